@@ -64,6 +64,7 @@ etcd_registry_tests(integration
         goodguest
         leasechecks
         clistatus
+        deadservices
         clifindings
         clifailures
         prometheus

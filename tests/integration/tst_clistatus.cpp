@@ -165,11 +165,10 @@ void TestCliStatus::includesStoredOutages()
         QTRY_COMPARE(window.counts().downServices, 1);
     }
     QCOMPARE(run(u"status"_s), 1);
-    QVERIFY2(
-        QString::fromUtf8(m_output)
-            .section(u'\n', 1, 1)
-            .contains(QRegularExpression(u"^down +kratos .*%1 +0 .*Stopped, was 10"_s.arg(name))),
-        m_output);
+    QVERIFY2(QString::fromUtf8(m_output)
+                 .section(u'\n', 1, 1)
+                 .contains(QRegularExpression(u"^down +kratos .*%1 +0 .*Gone, was 10"_s.arg(name))),
+             m_output);
     for (int i = 0; i < ReferenceCluster::instancesPerService; ++i)
         QVERIFY(m_cluster.restartInstance(perLayout + i));
     QVERIFY2(run(u"status"_s) == 0, m_output);

@@ -111,7 +111,7 @@ void TestProfiles::leavesOddFilesAlone_data()
     QTest::addColumn<QByteArray>("text");
     QTest::addColumn<QString>("words");
     QTest::newRow("broken") << QByteArray("{\"version\":1,") << u"at line 1, column 14"_s;
-    QTest::newRow("newer") << QByteArray("{\"version\":3,\"profiles\":[]}") << u"newer version"_s;
+    QTest::newRow("newer") << QByteArray("{\"version\":4,\"profiles\":[]}") << u"newer version"_s;
     QTest::newRow("another program's") << QByteArray("[1]") << u"no saved connections"_s;
     QTest::newRow("no name") << QByteArray(R"({"version":1,"profiles":[{"connection":"a:1"}]})")
                              << u"connection 1 is not valid"_s;

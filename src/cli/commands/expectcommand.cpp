@@ -6,6 +6,7 @@
 #include "cli/commands/historycommands.h"
 #include "cli/output/output.h"
 #include "cli/output/resulttable.h"
+#include "model/health/expectedservices.h"
 #include "model/rows/registrytitles.h"
 #include "model/rows/servicestate.h"
 
@@ -69,6 +70,11 @@ void ExpectCommand::surveyed()
         return printFile();
     if (m_options.setsBaseline)
         return setBaseline();
+    // The name of a DNS wildcard is no pattern.
+    if (m_options.name().contains(u'*')
+        && std::ranges::none_of(knownServices(),
+                                [this](const ServiceId &id) { return isSelected(id, m_options); }))
+        return answerPattern();
     const QList<ServiceId> services = namedServices();
     if (services.isEmpty() && m_options.expectation) // resolveAmong() has printed the full name
         return finish(WrongUsage);
@@ -107,6 +113,56 @@ void ExpectCommand::surveyed()
                                  ? tr("%1 is expected to have at least %2.")
                                        .arg(name, instancesText(expectation.minimum))
                                  : tr("%1 has no minimum and is not optional.").arg(name)}});
+}
+
+void ExpectCommand::answerPattern()
+{
+    const QString pattern = m_options.name();
+    if (m_options.hasPath() || m_options.expectation.value_or(Expectation()).minimum > 0) {
+        complain(tr("A pattern can't have a path or a minimum. Select a namespace with the "
+                    "connection, and a framework with --layout."));
+        return finish(WrongUsage);
+    }
+    Options scope = m_options;
+    scope.arguments.clear();
+    const RowsUpdate &update = *m_session.update();
+    const RegistryTitles titles(m_session.services());
+    QMap<ServiceId, QString> confirmations;
+    if (m_options.expectation) {
+        const bool isOptional = m_options.expectation->isOptional;
+        for (const QList<RegistryId> registries = m_session.registries().shown();
+             const RegistryId registry : registries)
+            confirmations.insert(
+                {registry, m_options.connection.nameSpace, pattern},
+                (isOptional ? tr("Services named %1 may be absent from %2.")
+                            : tr("Services named %1 are no longer optional in %2."))
+                    .arg(plainLine(pattern), plainLine(titles.registry(registry))));
+        m_session.answer(confirmations.keys(),
+                         Expectation{.isOptional = isOptional, .isPattern = isOptional});
+        return save(confirmations);
+    }
+    QList<ServiceId> candidates = m_options.undoes ? update.dismissed : QList<ServiceId>();
+    for (const auto all = update.services + update.unlisted; const ServiceCounts &each : all) {
+        if (!m_options.undoes && canDismiss(each))
+            candidates += each.id();
+    }
+    const QRegularExpression names = namePattern(pattern);
+    for (const ServiceId &id : std::as_const(candidates)) {
+        if (!id.name.contains(names) || !isSelected(id, scope))
+            continue;
+        confirmations.insert(id, (m_options.undoes ? tr("The losses of %1 count again.")
+                                                   : tr("Dismissed the losses of %1."))
+                                     .arg(plainLine(titles.service(id))));
+        if (m_options.undoes)
+            m_session.undismiss(id);
+    }
+    if (confirmations.isEmpty()) {
+        complain(tr("Nothing matches %1. Run status to see the services.").arg(plainLine(pattern)));
+        return finish(NothingFound);
+    }
+    if (!m_options.undoes)
+        m_session.answer(confirmations.keys());
+    save(confirmations);
 }
 
 void ExpectCommand::setBaseline()

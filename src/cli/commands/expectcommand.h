@@ -18,6 +18,7 @@ private:
     QList<ServiceId> namedServices() const;
     void printFile();
     void setBaseline();
+    void answerPattern();
     void save(const QMap<ServiceId, QString> &confirmations);
 };
 

@@ -21,7 +21,7 @@ namespace EtcdRegistry::Cli {
 StatusCommand::StatusCommand(const Options &options)
     : SurveyCommand(options)
 {
-    readPast(m_session);
+    options.records ? recordHistory(m_session) : readPast(m_session);
 }
 
 void StatusCommand::surveyed()
@@ -29,12 +29,43 @@ void StatusCommand::surveyed()
     const Moment since{QDateTime::currentDateTimeUtc().addMSecs(-inMs(HealthRules::lossLifetime))};
     m_session.history().span({.from = since, .maxEvents = 0, .withSummaries = false})
         | then(this, [this](const Result<HistorySpan> &span) {
-              for (const QList<HistoryGap> gaps = span ? span->gaps : QList<HistoryGap>();
-                   const HistoryGap &gap : gaps) {
-                  if (gap.revisions.from == 0 && gap.revisions.reason == GapReason::Compacted)
-                      complain(Session::tr("Earlier losses may be missing. %1").arg(gap.text()));
-              }
+              explainGaps(span ? span->gaps : QList<HistoryGap>());
               reportSkipped() | then(this, [this] { checkLeases([this] { report(); }); });
+          });
+}
+
+void StatusCommand::explainGaps(const QList<HistoryGap> &gaps) const
+{
+    bool isSampled = false;
+    bool hasNoPast = false;
+    for (const HistoryGap &gap : gaps) {
+        const auto &[from, to, reason] = gap.revisions;
+        if (from == 0 && reason == GapReason::Compacted)
+            complain(Session::tr("Earlier losses may be missing. %1").arg(gap.text()));
+        isSampled |= reason == GapReason::TooOld;
+        hasNoPast |= from == 0 && reason != GapReason::TooOld && gap.when.latest >= m_started;
+    }
+    if (isSampled)
+        complain(tr("Earlier losses may be missing, because etcd's past is too large to replay and "
+                    "was only sampled."));
+    if (hasNoPast && !m_options.records && m_options.expectations.path.isEmpty()
+        && isTerminal(stderr))
+        complain(tr("A service that has already gone may have left no trace. Add --record to "
+                    "remember what is registered, or list what must run with --expect."));
+}
+
+/// With --record, ends only when what it saw is on disk.
+void StatusCommand::finishStored(ExitStatus status)
+{
+    if (!m_options.records)
+        return finish(status);
+    // A query comes after the changes that are still waiting.
+    m_session.history().lastVersion({})
+        | then(this, [this](const std::optional<Instance> &) { return m_session.saveServices(); })
+        | then(this, [this, status](const QString &error) {
+              if (!error.isEmpty())
+                  complain(error);
+              finish(error.isEmpty() && !m_session.history().hasStoreFailed() ? status : Failed);
           });
 }
 
@@ -119,8 +150,9 @@ void StatusCommand::report()
     };
     if (std::erase_if(all, isIgnored) > 0)
         complain(advisoryNote());
-    finish(isWhole && !all.empty() && all.front().state <= ServiceState::Healthy ? Done
-                                                                                 : SomethingFound);
+    finishStored(isWhole && !all.empty() && all.front().state <= ServiceState::Healthy
+                     ? Done
+                     : SomethingFound);
 }
 
 } // namespace EtcdRegistry::Cli

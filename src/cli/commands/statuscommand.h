@@ -3,6 +3,7 @@
 
 #include "cli/commands/survey.h"
 #include "cli/output/servicestatus.h"
+#include "model/history/historyevent.h"
 
 namespace EtcdRegistry::Cli {
 
@@ -17,8 +18,12 @@ private:
     void surveyed() override;
     void surveyFailed(const Error &error) override;
     void report();
+    void explainGaps(const QList<HistoryGap> &gaps) const;
+    void finishStored(ExitStatus status);
     void explain(const std::vector<ServiceStatus> &rows) const;
     bool printMetrics(const std::vector<ServiceStatus> &services) const;
+
+    const QDateTime m_started = QDateTime::currentDateTimeUtc();
 };
 
 } // namespace EtcdRegistry::Cli

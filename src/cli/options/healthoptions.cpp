@@ -76,8 +76,7 @@ Result<void> readHealthOptions(const QCommandLineParser &parser, Options &option
     const QStringList judging{u"status"_s, u"doctor"_s, u"watch"_s, u"expect"_s, u"dismiss"_s};
     if (!options.profile.isEmpty() && judging.contains(options.command)) {
         if (const Result<Profile> profile = loadProfile(options.profile)) {
-            if (profile->environment != Environment::Unset)
-                options.isDevelopment = profile->environment == Environment::Development;
+            options.isDevelopment = profile->suppressesAlarms();
             if (path.isEmpty() && !options.printsExpectations)
                 path = profile->expectationsPath();
         }

@@ -73,7 +73,7 @@ struct Options
     bool check = false;
     bool writeOnly = false;
     bool dryRun = false;
-    bool records = false;              ///< watch --record
+    bool records = false;              ///< --record
     bool replaysAll = false;           ///< history --full
     bool hasDefaultApi = false;        ///< v3 is only its layout's default
     bool isProduction = false;         ///< by its saved connection

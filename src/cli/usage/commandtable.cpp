@@ -171,7 +171,8 @@ QList<CommandInfo> CommandTable::commands()
             "restarting, has late or broken instances, or has fewer than expected. It is unknown "
             "if some leases could not be checked.\n"
             "It finds earlier losses in the stored history and in etcd's past revisions, and "
-            "writes nothing. What they have in common, such as a host, is printed on stderr.\n"
+            "stores nothing without --record. What they have in common, such as a host, is printed "
+            "on stderr.\n"
             "The exit status is 0 if all services are healthy. It is 1 if a service is not "
             "healthy, none is found or the search for registries was incomplete, and 3 if the "
             "cluster can't be read.\n"
@@ -179,7 +180,7 @@ QList<CommandInfo> CommandTable::commands()
             "unchecked, broken, drained, versions (a count per version), root, expected, "
             "reasons (an array) and confirmed (false if nothing shows that a change is a "
             "failure)."),
-         0, 1, QStringList{u"expect"_s, u"verbose"_s} + output, Scopes::survey},
+         0, 1, QStringList{u"expect"_s, u"record"_s, u"verbose"_s} + output, Scopes::survey},
         {u"wait"_s, u"NAME"_s, tr("wait until a service has the wanted instances"),
          tr("Finds the service in any detected registry, even if neither exists yet, and continues "
             "through a failover. Late instances do not count. Without --for, there is no time "
@@ -194,11 +195,13 @@ QList<CommandInfo> CommandTable::commands()
         {u"dismiss"_s, u"[NAME]"_s, tr("accept a service's losses, or that it is gone"),
          tr("Ends the alarm for the instances that it has lost so far, here and in the window. "
             "Later losses count again. An absent service also loses its minimum. Nothing is "
-            "written to etcd. The exit status is 1 if there is nothing to dismiss."),
+            "written to etcd. In NAME, * stands for any text. The exit status is 1 if there is "
+            "nothing to dismiss."),
          0, 1, QStringList{u"baseline"_s, u"undo"_s} + output, Scopes::answer},
         {u"expect"_s, u"[NAME]"_s, tr("set a service's minimum, or mark it as optional"),
          tr("The choice is stored on this machine, and applies to status, doctor and the window. "
-            "Nothing is written to etcd."),
+            "Nothing is written to etcd. With --optional and --clear, * in NAME stands for any "
+            "text, and also covers future services."),
          0, 1, QStringList{u"min"_s, u"optional"_s, u"clear"_s, u"print"_s} + output,
          Scopes::answer},
         {u"list"_s, u"[NAME]"_s, tr("list registered instances"),

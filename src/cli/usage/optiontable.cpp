@@ -201,10 +201,10 @@ QList<OptionInfo> CommandTable::options()
          tr("Replay all events that etcd still has. This can block its writes for seconds. history "
             "prints an estimate first, and on a terminal asks for confirmation. watch replays what "
             "it missed during an interruption.")},
-        {u"record"_s,
-         {},
-         {},
-         tr("Watch all detected registries, and keep their history as the window does.")},
+        {.name = u"record"_s,
+         .text = tr("Watch all detected registries, and keep their history as the window does."),
+         .textFor = {{u"status"_s, tr("Store what is registered, so that the next run notices what "
+                                      "has gone. The exit status is 3 if that fails.")}}},
         {u"until"_s,
          {},
          u"EVENT"_s,

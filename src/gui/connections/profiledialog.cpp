@@ -110,6 +110,9 @@ void ProfileDialog::addMain(const Profile &profile, const QStringList &folders)
     connect(m_readOnly, &QCheckBox::clicked, this, [this](bool on) {
         change([on](ConnectionString &connection) { connection.readOnly = on; });
     });
+    m_quiet = new QCheckBox(tr("&Quiet: raise no alarms for stops and restarts"));
+    m_quiet->setChecked(profile.isQuiet);
+    m_form->addRow({}, m_quiet);
     m_expectations = addFile(tr("Expected services fi&le"));
     m_expectations->setObjectName(u"expectations"_s);
     m_expectations->setText(profile.expectations);
@@ -280,7 +283,8 @@ Profile ProfileDialog::profile() const
             .color = m_color->currentData().toString(),
             .environment = Environment(m_environment->currentData().toInt()),
             .connection = connection ? connection->toString() : m_connection->text(),
-            .expectations = m_expectations->text().trimmed()};
+            .expectations = m_expectations->text().trimmed(),
+            .isQuiet = m_quiet->isChecked()};
 }
 
 void ProfileDialog::test()

@@ -65,6 +65,7 @@ private:
     QLineEdit *m_name;
     QComboBox *m_folder;
     QComboBox *m_environment;
+    QCheckBox *m_quiet;
     QComboBox *m_color;
     QLineEdit *m_connection;
     FieldMessage *m_message; ///< below m_connection

@@ -175,8 +175,8 @@ void SessionPage::startSession(const ConnectionString &connection)
     applySettings();
     connect(m_session.get(), &Session::freshnessChanged, this, &SessionPage::follow);
     followLoading();
-    if (m_demo || m_profile.environment != Environment::Unset)
-        m_session->setDevelopment(!m_demo && m_profile.environment == Environment::Development);
+    if (m_demo || m_profile.suppressesAlarms())
+        m_session->setDevelopment(!m_demo && m_profile.isQuiet);
     if (m_demo) // it leaves nothing behind
         return m_session->start();
     m_session->storeServicesIn(m_settings.servicesFolder(), ServiceFile::Access::ReadWrite);
@@ -250,7 +250,6 @@ void SessionPage::makeCommands()
     connect(m_commands, &Commands::done, this, &SessionPage::done);
     connect(m_scenarios, &Scenarios::runningChanged, this, &SessionPage::offersChanged);
     connect(m_session.get(), &Session::registrationsChanged, this, &SessionPage::offersChanged);
-    connect(m_session.get(), &Session::updated, this, &SessionPage::offersChanged);
     connect(m_session.get(), &Session::freshnessChanged, this, [this] {
         tellPaused();
         Q_EMIT offersChanged();
@@ -353,6 +352,8 @@ void SessionPage::makeBrowser()
     connect(m_browser->instances(), &InstancePanel::filterRequested, m_filter, &QLineEdit::setText);
     connect(m_browser, &Browser::clearFilterRequested, this, &SessionPage::clearFilter);
     connect(m_browser, &Browser::selectionChanged, this, &SessionPage::offersChanged);
+    // Connected after the table, so that the offers are those for its new rows.
+    connect(m_session.get(), &Session::updated, m_browser, [this] { Q_EMIT offersChanged(); });
     connect(m_commands, &Commands::joined, m_browser, &Browser::chooseJoined);
     const auto showTools = [this] { // it would seem to filter problems or nodes
         m_filter->setVisible(m_browser->page() == Browser::Page::Services);

@@ -201,7 +201,8 @@ TabLabel ClusterTab::label() const
                      : isProduction          ? u"purple"_s
                                              : m_page->identity(),
             .isProduction = isProduction,
-            .isReadOnly = m_page->session()->isReadOnly()};
+            .isReadOnly = m_page->session()->isReadOnly(),
+            .isQuiet = profile.isQuiet};
 }
 
 } // namespace EtcdRegistry

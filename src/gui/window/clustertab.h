@@ -23,6 +23,7 @@ struct TabLabel
     bool isProduction = false;
     bool isReadOnly = false;
     bool needsSignIn = false;
+    bool isQuiet = false; ///< see Profile
 
     bool operator==(const TabLabel &) const = default;
 };

@@ -55,8 +55,8 @@ void ClusterTabBar::setLabel(int index, const TabLabel &label)
         setTabText(index, text);
     if (label.health.sign != before.health.sign)
         setTabIcon(index, label.health.sign ? Theme::stateIcon(*label.health.sign) : QIcon());
-    if (isNew || label.isProduction != before.isProduction
-        || label.isReadOnly != before.isReadOnly) {
+    if (isNew || label.isProduction != before.isProduction || label.isReadOnly != before.isReadOnly
+        || label.isQuiet != before.isQuiet) {
         if (QWidget *badges = tabButton(index, RightSide))
             badges->deleteLater();
         setTabButton(index, RightSide, makeBadges(label));
@@ -83,6 +83,8 @@ QWidget *ClusterTabBar::makeBadges(const TabLabel &label)
         addBadge(u"production"_s, tr("Production"));
     if (label.isReadOnly)
         addBadge(u"readOnly"_s, tr("Read-only"));
+    if (label.isQuiet)
+        addBadge(u"readOnly"_s, tr("Quiet"));
     auto *close = new QToolButton;
     close->setObjectName(u"closeTab"_s);
     close->setProperty("small", true);

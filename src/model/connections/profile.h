@@ -3,6 +3,7 @@
 
 #include <QList>
 #include <QString>
+#include <optional>
 
 namespace EtcdRegistry {
 
@@ -23,6 +24,15 @@ struct Profile
     Environment environment = Environment::Unset;
     QString connection;     ///< a connection string, without a password
     QString expectations{}; ///< the path of an expectations file, as typed; empty: none
+    bool isQuiet = false;   ///< stops, expiries and restarts are only questions
+
+    /// For HealthMonitor::setDevelopment(); no value: that depends on where the processes run.
+    std::optional<bool> suppressesAlarms() const
+    {
+        const bool isShared =
+            environment == Environment::Staging || environment == Environment::Production;
+        return isQuiet || isShared ? std::optional(isQuiet) : std::nullopt;
+    }
 
     QString
     expectationsPath() const; ///< a relative one starts in the folder of the saved connections

@@ -30,7 +30,8 @@ struct ProfilesText
     Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::Profiles)
 };
 
-constexpr int version = 2; ///< adds "expect"; without that field, 1 is written for older releases
+/// 2 adds "expect", and 3 "quiet". For older releases, the lowest version that fits is written.
+constexpr int version = 3;
 
 QJsonObject toJson(const Profile &profile)
 {
@@ -41,6 +42,8 @@ QJsonObject toJson(const Profile &profile)
         object.insert(u"color"_s, profile.color);
     if (!profile.expectations.isEmpty())
         object.insert(u"expect"_s, profile.expectations);
+    if (profile.isQuiet)
+        object.insert(u"quiet"_s, true);
     if (profile.environment != Environment::Unset)
         object.insert(u"environment"_s, keywordOf(profile.environment));
     return object;
@@ -81,8 +84,9 @@ QString readProfile(const QByteArray &json, Profile &profile)
     const auto fields = Json::fields(json);
     if (!fields)
         return ProfilesText::tr("it is not a JSON object");
-    if (QString error = checkFieldNames(*fields, {u"name"_s, u"connection"_s, u"environment"_s,
-                                                  u"folder"_s, u"color"_s, u"expect"_s});
+    if (QString error =
+            checkFieldNames(*fields, {u"name"_s, u"connection"_s, u"environment"_s, u"folder"_s,
+                                      u"color"_s, u"expect"_s, u"quiet"_s});
         !error.isEmpty())
         return error;
     const QJsonObject object = QJsonDocument::fromJson(json).object();
@@ -90,7 +94,10 @@ QString readProfile(const QByteArray &json, Profile &profile)
                .folder = object["folder"_L1].toString(),
                .color = object["color"_L1].toString(),
                .connection = object["connection"_L1].toString(),
-               .expectations = object["expect"_L1].toString()};
+               .expectations = object["expect"_L1].toString(),
+               .isQuiet = object["quiet"_L1].toBool()};
+    if (object.contains("quiet"_L1) && !object["quiet"_L1].isBool())
+        return ProfilesText::tr("\"quiet\" must be true or false");
     if (object.contains("expect"_L1) && !object["expect"_L1].isString())
         return ProfilesText::tr("\"expect\" must be the path of a file");
     if (profile.name.isEmpty())
@@ -124,7 +131,7 @@ bool mergeProfile(Profile &stored, const Profile &before, const Profile &after)
     };
     return merge(&Profile::name) && merge(&Profile::folder) && merge(&Profile::color)
            && merge(&Profile::environment) && merge(&Profile::connection)
-           && merge(&Profile::expectations);
+           && merge(&Profile::expectations) && merge(&Profile::isQuiet);
 }
 
 /// Reads the profiles of a file into `all`. Returns an empty text, or why that is not possible.
@@ -314,11 +321,11 @@ QByteArray Profiles::exported(const QList<Profile> &profiles)
     QJsonArray array;
     for (const Profile &profile : profiles)
         array.append(toJson(profile));
-    const bool fitsFirstVersion =
-        std::ranges::all_of(profiles, &QString::isEmpty, &Profile::expectations);
-    return QJsonDocument(
-               QJsonObject{{u"version"_s, fitsFirstVersion ? 1 : version}, {u"profiles"_s, array}})
-        .toJson();
+    const int needed = std::ranges::any_of(profiles, &Profile::isQuiet) ? version
+                       : std::ranges::all_of(profiles, &QString::isEmpty, &Profile::expectations)
+                           ? 1
+                           : 2;
+    return QJsonDocument(QJsonObject{{u"version"_s, needed}, {u"profiles"_s, array}}).toJson();
 }
 
 Result<Profile> loadProfile(const QString &name)

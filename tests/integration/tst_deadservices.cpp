@@ -1,0 +1,160 @@
+// SPDX-License-Identifier: MIT
+#include "cli.h"
+#include "etcdcluster.h"
+#include "layout/layouts.h"
+#include "rawkeys.h"
+#include "testmain.h"
+#include "waiting.h"
+
+#include <QJsonObject>
+#include <QTest>
+
+#include <csignal>
+
+using namespace EtcdRegistry;
+using namespace Qt::StringLiterals;
+
+namespace DeadServicesTests {
+
+static QByteArray memberValue(const QString &name, const QByteArray &fields)
+{
+    return "{\"conn_url\":\"postgres://127.7.0.1:543" + name.toUtf8()
+           + "/db\",\"api_url\":\"http://127.7.0.1:8008/patroni\"," + fields + '}';
+}
+
+/// A dead service stays dead, in `status` and `history`, against a real etcd.
+class TestDeadServices : public IsolatedTest
+{
+    Q_OBJECT
+
+    QStringList arguments(const QString &words) const
+    {
+        return QStringList{u"-e"_s,
+                           m_etcd->connectionString(m_api == Api::V2 ? u"?api=v2"_s : u"?api=v3"_s)}
+               + words.split(u' ');
+    }
+    int run(const QString &words)
+    {
+        Cli command(arguments(words));
+        const int status = command.run().status();
+        m_output = QString::fromUtf8(command.output + command.error).simplified();
+        return status;
+    }
+    Layout::Record record(const QString &name, int port) const
+    {
+        return layoutOf(RegistryId(m_api, u"native"_s))
+            .encode({.name = name, .hostname = u"127.7.0.%1"_s.arg(port), .port = port})
+            .value();
+    }
+    bool put(const QString &name, int port, int ttl = 900)
+    {
+        const Layout::Record each = record(name, port);
+        return m_etcd->put(m_api, each.key, each.value, ttl);
+    }
+    bool remove(const QString &name, int port)
+    {
+        return m_etcd->remove(m_api, record(name, port).key);
+    }
+
+    std::optional<EtcdCluster> m_etcd;
+    Api m_api = Api::V3;
+    QString m_output;
+
+private Q_SLOTS:
+    void init()
+    {
+        IsolatedTest::init();
+        m_api = Api::V3;
+        QVERIFY2(m_etcd.emplace().start(), qPrintable(m_etcd->error()));
+    }
+
+    void recordsUntilItReturns_data()
+    {
+        QTest::addColumn<bool>("isV2");
+        QTest::newRow("v2") << true;
+        QTest::newRow("v3") << false;
+    }
+
+    void recordsUntilItReturns()
+    {
+        QFETCH(bool, isV2);
+        m_api = isV2 ? Api::V2 : Api::V3;
+        QVERIFY(put(u"web"_s, 1) && put(u"web"_s, 2) && put(u"pay"_s, 1));
+        QCOMPARE(run(u"status --record"_s), 0);
+        QVERIFY(remove(u"pay"_s, 1));
+        for (int port = 1; port <= 10; ++port) {
+            QVERIFY(remove(u"web"_s, port) && put(u"web"_s, port + 2));
+            if (!isV2 && port % 5 == 1)
+                QVERIFY(RawKeys::compact(*m_etcd));
+            if (port % 3 != 1)
+                continue;
+            QCOMPARE(run(u"status --record"_s), 1);
+            QVERIFY2(m_output.contains(u"pay 0"), qPrintable(m_output));
+        }
+        QCOMPARE(run(u"status"_s), 1);
+        QVERIFY(put(u"pay"_s, 1));
+        QVERIFY2(run(u"status --record"_s) == 0, qPrintable(m_output));
+    }
+
+    void answersPatterns()
+    {
+        const auto dies = [this](const QString &name) { return put(name, 1) && remove(name, 1); };
+        QVERIFY(put(u"web"_s, 1) && dies(u"pr-a"_s) && dies(u"pr-b"_s));
+        QCOMPARE(run(u"status"_s), 1);
+        QCOMPARE(run(u"dismiss job-*"_s), 1);
+        QCOMPARE(run(u"dismiss pr-*"_s), 0);
+        QCOMPARE(run(u"status"_s), 0);
+        QCOMPARE(run(u"dismiss pr-* --undo"_s), 0);
+        QCOMPARE(run(u"status"_s), 1);
+        QCOMPARE(run(u"expect pr-* --min 1"_s), 2);
+        QCOMPARE(run(u"expect pr-* --optional"_s), 0);
+        QVERIFY(dies(u"pr-c"_s));
+        QCOMPARE(run(u"status"_s), 0);
+        QCOMPARE(run(u"expect pr-c --min 1"_s), 0);
+        QCOMPARE(run(u"status"_s), 1);
+        QCOMPARE(run(u"expect pr-c --clear"_s), 0);
+        QCOMPARE(run(u"expect pr-* --clear"_s), 0);
+        QCOMPARE(run(u"status"_s), 1);
+    }
+
+    void historyJudgesAsStatusDoes()
+    {
+        QVERIFY(put(u"web"_s, 1) && put(u"opt"_s, 1) && put(u"pay"_s, 1));
+        Held mine(arguments(u"join mine -h 127.7.0.9 -p 80"_s));
+        QCOMPARE(run(u"expect opt --optional"_s), 0);
+        QCOMPARE(run(u"status --record"_s), 0);
+        QCOMPARE(mine.end(SIGINT), 0);
+        QVERIFY(remove(u"opt"_s, 1) && remove(u"pay"_s, 1));
+        QCOMPARE(run(u"history"_s), 0);
+        QVERIFY2(m_output.contains(u"; pay went down"), qPrintable(m_output));
+    }
+
+    void aMemberThatStaysStoppedDegrades()
+    {
+        const qint64 lease = RawKeys::grant(*m_etcd, 12);
+        const auto member = [&](const QString &name, const QByteArray &fields) {
+            return RawKeys::put(*m_etcd, "/service/db/members/" + name.toUtf8(),
+                                memberValue(name, fields), lease);
+        };
+        const auto exitsWith = [&](int status) {
+            return m_etcd->post(u"/v3/lease/keepalive"_s, {{u"ID"_s, QString::number(lease)}})
+                           .status
+                       == 200
+                   && run(u"status --record --layout patroni"_s) == status;
+        };
+        QVERIFY(member(u"1"_s, R"("state":"running")") && member(u"2"_s, R"("state":"stopped")"));
+        QVERIFY(m_etcd->put(Api::V3, u"/service/db/leader"_s, "1", 900));
+        QVERIFY2(exitsWith(0), qPrintable(m_output));
+        QVERIFY2(m_output.contains(u"1 stopped"), qPrintable(m_output));
+        QVERIFY2(eventually([&] { return exitsWith(1); }), qPrintable(m_output));
+        QVERIFY2(m_output.contains(u"state is stopped"), qPrintable(m_output));
+        QVERIFY2(member(u"2"_s, R"("state":"stopped","pause":true)") && exitsWith(0),
+                 qPrintable(m_output));
+    }
+};
+
+QTEST_GUILESS_MAIN(TestDeadServices)
+
+} // namespace DeadServicesTests
+
+#include "tst_deadservices.moc"
