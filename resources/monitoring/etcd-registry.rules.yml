@@ -6,22 +6,28 @@ groups:
       # minutes pass without a bad step, so that flapping raises one alert.
       - alert: EtcdRegistryServiceDown
         expr: >-
-          count_over_time((etcd_registry_service_state{state="down"} == 1)[5m:15s]) > 4
-          or (count_over_time((etcd_registry_service_state{state="down"} == 1)[5m:15s])
+          count_over_time((etcd_registry_service_state{state="down"} == 1
+            unless ignoring (state) etcd_registry_service_confirmed == 0)[5m:15s]) > 4
+          or (count_over_time((etcd_registry_service_state{state="down"} == 1
+            unless ignoring (state) etcd_registry_service_confirmed == 0)[5m:15s])
             and ignoring (alertname, alertstate, severity) ALERTS{alertname="EtcdRegistryServiceDown"})
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.service }} has no instance in traffic on {{ $labels.connection }}."
 
-      # A crash loop alternates between down and degraded, so both count.
+      # Questions count too, and so does "down", with which a crash loop alternates. Time in which
+      # the alert above fires does not, so that one outage fires one alert.
       - alert: EtcdRegistryServiceDegraded
         expr: >-
-          count_over_time((sum without (state) (etcd_registry_service_state{state=~"degraded|down"}) == 1)[15m:15s]) > 20
-          or (count_over_time((sum without (state) (etcd_registry_service_state{state=~"degraded|down"}) == 1)[5m:15s])
-            and ignoring (alertname, alertstate, severity) ALERTS{alertname="EtcdRegistryServiceDegraded"})
+          (count_over_time((sum without (state) (etcd_registry_service_state{state=~"degraded|down"}) == 1
+            unless ignoring (alertname, alertstate, severity, state) ALERTS{alertname="EtcdRegistryServiceDown"})[15m:15s]) > 20
+          or (count_over_time((sum without (state) (etcd_registry_service_state{state=~"degraded|down"}) == 1
+            unless ignoring (alertname, alertstate, severity, state) ALERTS{alertname="EtcdRegistryServiceDown"})[5m:15s])
+            and ignoring (alertname, alertstate, severity) ALERTS{alertname="EtcdRegistryServiceDegraded"}))
+          unless ignoring (alertname, alertstate, severity, state) ALERTS{alertname="EtcdRegistryServiceDown"}
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.service }} is not healthy on {{ $labels.connection }}."
+          summary: "{{ $labels.service }} is degraded, or gone for an unknown reason, on {{ $labels.connection }}."
 
       - alert: EtcdRegistryUnreachable
         expr: >-

@@ -19,7 +19,6 @@ tests:
         eval_time: 25m
         exp_samples:
           - *down
-          - { labels: '{alertname="EtcdRegistryServiceDegraded",connection="a"}', value: 1 }
           - { labels: '{alertname="EtcdRegistryRecorderDead",connection="a"}', value: 1 }
       - expr: *firing
         eval_time: 45m
@@ -45,6 +44,20 @@ tests:
         eval_time: 35m
         exp_samples:
           - { labels: '{alertname="EtcdRegistryServiceDown",service="loop"}', value: 1 }
-          - { labels: '{alertname="EtcdRegistryServiceDegraded",service="loop"}', value: 1 }
-      - { expr: count(ALERTS), eval_time: 19m, exp_samples: [{ labels: '{}', value: 2 }] }
+      - { expr: count(ALERTS), eval_time: 19m, exp_samples: [{ labels: '{}', value: 1 }] }
       - { expr: ALERTS, eval_time: 22m, exp_samples: [] }
+
+  - interval: 1m
+    input_series:
+      # Nothing shows why retired has gone. dead is confirmed, and returns at 20m.
+      - { series: 'etcd_registry_service_state{connection="a",service="retired",state="down"}', values: 1+0x40 }
+      - { series: 'etcd_registry_service_confirmed{connection="a",service="retired"}', values: 0+0x40 }
+      - { series: 'etcd_registry_service_state{connection="a",service="dead",state="down"}', values: 1+0x19 0+0x20 }
+      - { series: 'etcd_registry_service_confirmed{connection="a",service="dead"}', values: 1+0x40 }
+      - { series: 'etcd_registry_up{connection="a"}', values: 1+0x40 }
+    promql_expr_test:
+      - expr: count by (service, severity) (count_over_time(ALERTS[40m]))
+        eval_time: 40m
+        exp_samples:
+          - { labels: '{service="retired",severity="warning"}', value: 1 }
+          - { labels: '{service="dead",severity="critical"}', value: 1 }
