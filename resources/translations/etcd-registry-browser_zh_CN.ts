@@ -575,6 +575,10 @@ With fewer in traffic, it raises an alarm. 0 removes the minimum.</source>
         <source>%1. Services gone: %2; smaller: %3.</source>
         <translation>%1。消失的服务：%2 个；实例减少的服务：%3 个。</translation>
     </message>
+    <message>
+        <source>%1 dropped out %2 times</source>
+        <translation>%1 掉线 %2 次</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Chip</name>
@@ -899,6 +903,22 @@ With fewer in traffic, it raises an alarm. 0 removes the minimum.</source>
         <source>%1 could mean %2. Use one of these names.</source>
         <translation>%1 可能指 %2。请使用其中一个名称。</translation>
     </message>
+    <message>
+        <source>A pattern can&apos;t have a path or a minimum. Select a namespace with the connection, and a framework with --layout.</source>
+        <translation>通配模式不能带路径或最小实例数。请用连接选择命名空间，用 --layout 选择框架。</translation>
+    </message>
+    <message>
+        <source>Services named %1 may be absent from %2.</source>
+        <translation>名为 %1 的服务可以不在 %2 中。</translation>
+    </message>
+    <message>
+        <source>Services named %1 are no longer optional in %2.</source>
+        <translation>名为 %1 的服务在 %2 中不再是可选的。</translation>
+    </message>
+    <message>
+        <source>Nothing matches %1. Run status to see the services.</source>
+        <translation>没有与 %1 匹配的服务。运行 status 可查看服务。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Cli::ExportAtCommand</name>
@@ -1202,6 +1222,14 @@ With fewer in traffic, it raises an alarm. 0 removes the minimum.</source>
     <message>
         <source>%1 (was %2)</source>
         <translation>%1（原有 %2 个）</translation>
+    </message>
+    <message>
+        <source>Earlier losses may be missing, because etcd&apos;s past is too large to replay and was only sampled.</source>
+        <translation>可能遗漏更早的丢失，因为 etcd 的历史过大，无法重放，只进行了抽样。</translation>
+    </message>
+    <message>
+        <source>A service that has already gone may have left no trace. Add --record to remember what is registered, or list what must run with --expect.</source>
+        <translation>已经消失的服务可能没有留下痕迹。请加上 --record 记住已注册的内容，或用 --expect 列出必须运行的服务。</translation>
     </message>
 </context>
 <context>
@@ -1599,6 +1627,10 @@ With fewer in traffic, it raises an alarm. 0 removes the minimum.</source>
     <message>
         <source>Close this tab</source>
         <translation>关闭此标签页</translation>
+    </message>
+    <message>
+        <source>Quiet</source>
+        <translation>静默</translation>
     </message>
 </context>
 <context>
@@ -2343,16 +2375,8 @@ FILE 是 export、list --json、watch --json 或 etcdctl get -w json 的输出�
         <translation>忽略服务的实例丢失或消失</translation>
     </message>
     <message>
-        <source>Ends the alarm for the instances that it has lost so far, here and in the window. Later losses count again. An absent service also loses its minimum. Nothing is written to etcd. The exit status is 1 if there is nothing to dismiss.</source>
-        <translation>在命令行和窗口中结束对目前已丢失实例的告警。之后的丢失会重新计入。不存在的服务还会被移除最少实例数。不会写入 etcd。没有可忽略的内容时退出状态为 1。</translation>
-    </message>
-    <message>
         <source>set a service&apos;s minimum, or mark it as optional</source>
         <translation>设置服务的最少实例数，或将其标记为可选</translation>
-    </message>
-    <message>
-        <source>The choice is stored on this machine, and applies to status, doctor and the window. Nothing is written to etcd.</source>
-        <translation>该设置保存在本机，适用于 status、doctor 和窗口。不会写入 etcd。</translation>
     </message>
     <message>
         <source>Prints one line per finding. No data is changed: write access is tested with writes that cannot succeed.
@@ -2439,16 +2463,6 @@ JSON 字段：time、event、namespace、name、url、key 和 document。变更�
         <translation>在 FILE 中持续更新所有检测到的注册中心中接收流量的实例，供 Prometheus 的 file_sd 使用。</translation>
     </message>
     <message>
-        <source>Covers all detected registries, unless a layout or a namespace is given. A service is down if no instance is in traffic. It is degraded if it has lost instances, is restarting, has late or broken instances, or has fewer than expected. It is unknown if some leases could not be checked.
-It finds earlier losses in the stored history and in etcd&apos;s past revisions, and writes nothing. What they have in common, such as a host, is printed on stderr.
-The exit status is 0 if all services are healthy. It is 1 if a service is not healthy, none is found or the search for registries was incomplete, and 3 if the cluster can&apos;t be read.
-JSON fields: layout, namespace, name, state, instances, late (including expiring), unchecked, broken, drained, versions (a count per version), root, expected, reasons (an array) and confirmed (false if nothing shows that a change is a failure).</source>
-        <translation>除非指定了布局或命名空间，否则涵盖所有检测到的注册中心。没有实例接收流量的服务为 down。丢失实例、反复重启、有心跳延迟或损坏的实例，或实例少于预期的服务为 degraded。部分租约无法检查时为 unknown。
-此命令从已保存的历史和 etcd 的历史修订版本中查找此前丢失的实例，不写入任何内容。它们的共同点（例如主机）输出到 stderr。
-所有服务都健康时退出状态为 0。有服务不健康、未找到服务或注册中心搜索不完整时为 1，无法读取集群时为 3。
-JSON 字段：layout、namespace、name、state、instances、late（含 expiring）、unchecked、broken、drained、versions（各版本的数量）、root、expected、reasons（数组）和 confirmed（没有证据表明变化是故障时为 false）。</translation>
-    </message>
-    <message>
         <source>Print the rule and evidence of each verdict on stderr.</source>
         <translation>将每项判定的规则和依据输出到 stderr。</translation>
     </message>
@@ -2515,6 +2529,28 @@ With --layout all, the JSON object has the same fields as in list.</source>
         <translation>单独的 NAME 只在连接的命名空间中查找：先查原生注册中心，再查其他注册中心。要在另一个命名空间中查找，请写出路径，例如 native/staging/db。
 跳过不接收流量的实例。在原生布局中，仅标点不同的名称共用一个键前缀；优先选择与 NAME 完全匹配的实例。
 使用 --layout all 时，JSON 对象的字段与 list 相同。</translation>
+    </message>
+    <message>
+        <source>Covers all detected registries, unless a layout or a namespace is given. A service is down if no instance is in traffic. It is degraded if it has lost instances, is restarting, has late or broken instances, or has fewer than expected. It is unknown if some leases could not be checked.
+It finds earlier losses in the stored history and in etcd&apos;s past revisions, and stores nothing without --record. What they have in common, such as a host, is printed on stderr.
+The exit status is 0 if all services are healthy. It is 1 if a service is not healthy, none is found or the search for registries was incomplete, and 3 if the cluster can&apos;t be read.
+JSON fields: layout, namespace, name, state, instances, late (including expiring), unchecked, broken, drained, versions (a count per version), root, expected, reasons (an array) and confirmed (false if nothing shows that a change is a failure).</source>
+        <translation>除非指定了布局或命名空间，否则涵盖所有检测到的注册中心。没有实例接收流量的服务为 down。丢失实例、反复重启、有心跳延迟或损坏的实例，或实例少于预期的服务为 degraded。部分租约无法检查时为 unknown。
+此命令从已保存的历史和 etcd 的历史修订版本中查找此前丢失的实例，不加 --record 时不保存任何内容。它们的共同点（例如主机）输出到 stderr。
+所有服务都健康时退出状态为 0。有服务不健康、未找到服务或注册中心搜索不完整时为 1，无法读取集群时为 3。
+JSON 字段：layout、namespace、name、state、instances、late（含 expiring）、unchecked、broken、drained、versions（各版本的数量）、root、expected、reasons（数组）和 confirmed（没有证据表明变化是故障时为 false）。</translation>
+    </message>
+    <message>
+        <source>Ends the alarm for the instances that it has lost so far, here and in the window. Later losses count again. An absent service also loses its minimum. Nothing is written to etcd. In NAME, * stands for any text. The exit status is 1 if there is nothing to dismiss.</source>
+        <translation>在命令行和窗口中结束对目前已丢失实例的告警。之后的丢失会重新计入。不存在的服务还会被移除最少实例数。不会写入 etcd。没有可忽略的内容时退出状态为 1。NAME 中的 * 代表任意文本。</translation>
+    </message>
+    <message>
+        <source>The choice is stored on this machine, and applies to status, doctor and the window. Nothing is written to etcd. With --optional and --clear, * in NAME stands for any text, and also covers future services.</source>
+        <translation>该设置保存在本机，适用于 status、doctor 和窗口。不会写入 etcd。使用 --optional 和 --clear 时，NAME 中的 * 代表任意文本，也适用于以后出现的服务。</translation>
+    </message>
+    <message>
+        <source>Store what is registered, so that the next run notices what has gone. The exit status is 3 if that fails.</source>
+        <translation>保存已注册的内容，以便下次运行时发现消失的服务。保存失败时退出状态为 3。</translation>
     </message>
 </context>
 <context>
@@ -4489,12 +4525,12 @@ With --layout all, the JSON object has the same fields as in list.</source>
         <translation>保存(&amp;S)</translation>
     </message>
     <message>
-        <source>This moves your registration to %1, with a new key.</source>
-        <translation>这会将您的注册迁移到 %1，并使用新的键。</translation>
-    </message>
-    <message>
         <source>Moved %1 to %2.</source>
         <translation>已将 %1 迁移到 %2。</translation>
+    </message>
+    <message>
+        <source>This moves your registration to %1. Its key and its other address fields will follow.</source>
+        <translation>这会把你的注册移到 %1，其键和其他地址字段也会随之改变。</translation>
     </message>
 </context>
 <context>
@@ -5292,16 +5328,8 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>请检查为何没有成员能获取 Leader 键。</translation>
     </message>
     <message>
-        <source>Check the service&apos;s processes and hosts. Dismiss it if it was retired, or mark it as optional if it is a job.</source>
-        <translation>请检查该服务的进程和主机。如果已下线，请忽略；如果是任务，请标记为可选。</translation>
-    </message>
-    <message>
         <source>Start more instances, or lower the minimum.</source>
         <translation>请启动更多实例，或降低最少实例数。</translation>
-    </message>
-    <message>
-        <source>Start replacements, or dismiss the loss if it was intended.</source>
-        <translation>请启动替代实例；如果是有意缩减，请忽略。</translation>
     </message>
     <message>
         <source>Went down %1. It had %2.</source>
@@ -5346,6 +5374,14 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Reduce the load, or start more instances.</source>
         <translation>请降低负载，或启动更多实例。</translation>
+    </message>
+    <message>
+        <source>Check its processes and hosts. If it was retired: Accept as normal (dismiss). If it is a job: Comes and goes (expect --optional).</source>
+        <translation>请检查其进程和主机。如果已下线：视为正常（dismiss）。如果是任务：时有时无（expect --optional）。</translation>
+    </message>
+    <message>
+        <source>Start replacements. If the loss was intended: Accept as normal (dismiss).</source>
+        <translation>请启动替代实例。如果是有意为之：视为正常（dismiss）。</translation>
     </message>
 </context>
 <context>
@@ -10856,6 +10892,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Proxy or tunnel</source>
         <translation>代理或隧道</translation>
     </message>
+    <message>
+        <source>&amp;Quiet: raise no alarms for stops and restarts</source>
+        <translation>静默：停止和重启不触发告警(&amp;Q)</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::ProfileList</name>
@@ -10949,6 +10989,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Not set</source>
         <translation>未设置</translation>
+    </message>
+    <message>
+        <source>&quot;quiet&quot; must be true or false</source>
+        <translation>"quiet" 必须是 true 或 false</translation>
     </message>
 </context>
 <context>
@@ -12353,10 +12397,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>反复重启：一个进程连续启动了 %L1 次。</translation>
     </message>
     <message>
-        <source>A development cluster raises no alarm for this.</source>
-        <translation>开发集群不会为此告警。</translation>
-    </message>
-    <message>
         <source>Minimum: %L1.</source>
         <translation>最少实例数：%L1。</translation>
     </message>
@@ -12364,10 +12404,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source> </source>
         <comment>between sentences</comment>
         <translation> </translation>
-    </message>
-    <message>
-        <source>Usual: it was not observed, and the service has often been this small or absent while others started.</source>
-        <translation>常见：未观察到这次变化，且其他服务启动时该服务经常处于这种规模或不存在。</translation>
     </message>
     <message>
         <source>A member&apos;s %1 is %2 behind</source>
@@ -12404,6 +12440,26 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Clean: it deregistered, or was drained or shut down.</source>
         <translation>正常退出：已注销、摘流或关闭。</translation>
+    </message>
+    <message>
+        <source>%L1 stopped</source>
+        <translation>%L1 个已停止</translation>
+    </message>
+    <message>
+        <source>It was also deployed, so the lost addresses are not known.</source>
+        <translation>该服务同时也进行了部署，因此无法确定丢失的地址。</translation>
+    </message>
+    <message>
+        <source>Rollback: an extra process ended within 10 minutes, and the earlier ones still run.</source>
+        <translation>回滚：额外的进程在 10 分钟内结束，原有进程仍在运行。</translation>
+    </message>
+    <message>
+        <source>Usual: it was not observed, and the service has often been this small, or comes and goes.</source>
+        <translation>常见：未被观察到，且该服务经常是这个规模，或时有时无。</translation>
+    </message>
+    <message>
+        <source>A quiet connection, or a cluster on this machine, raises no alarm for this.</source>
+        <translation>静默连接或本机上的集群不会为此告警。</translation>
     </message>
 </context>
 <context>
@@ -13329,6 +13385,10 @@ Production clusters always require confirmation.</source>
     <message>
         <source>%1; %2 services lost instances</source>
         <translation>%1；%2 个服务丢失了实例</translation>
+    </message>
+    <message>
+        <source>%1 went out of traffic</source>
+        <translation>%1 不再接收流量</translation>
     </message>
 </context>
 <context>

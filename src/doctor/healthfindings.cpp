@@ -31,12 +31,13 @@ static QString serviceAdvice(const ServiceCounts &service)
         return HealthFindingsText::tr("Check the service's processes and hosts, and its entry in "
                                       "the file of expected services.");
     if (releasedStateOf(service) == ServiceState::Down)
-        return HealthFindingsText::tr("Check the service's processes and hosts. Dismiss it if it "
-                                      "was retired, or mark it as optional if it is a job.");
+        return HealthFindingsText::tr(
+            "Check its processes and hosts. If it was retired: Accept as normal (dismiss). If it "
+            "is a job: Comes and goes (expect --optional).");
     return service.expectation.minimum > 0
                ? HealthFindingsText::tr("Start more instances, or lower the minimum.")
                : HealthFindingsText::tr(
-                   "Start replacements, or dismiss the loss if it was intended.");
+                   "Start replacements. If the loss was intended: Accept as normal (dismiss).");
 }
 
 std::optional<Finding> serviceFinding(const ServiceCounts &service)

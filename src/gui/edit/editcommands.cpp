@@ -143,7 +143,8 @@ void EditCommands::edit(const Instance &instance)
     dialog->setNote(editConsequence(instance, m_session.ourInstances().contains(instance.id())));
     dialog->setAdviser([this, instance, moved](const QByteArray &value) {
         if (const std::optional<Service> service = moved(value))
-            return tr("This moves your registration to %1, with a new key.")
+            return tr("This moves your registration to %1. Its key and its other address fields "
+                      "will follow.")
                 .arg(addressText(plannedInstance(*service, instance.registry)));
         return previewEdit(instance, value, m_session.rows()).warnings.join(u' ');
     });
