@@ -103,7 +103,7 @@ etcd_registry_library(gui
         browser/panels.cpp browser/panels.h
         browser/scopeheading.cpp browser/scopeheading.h
         browser/servicedelegate.cpp browser/servicedelegate.h
-        browser/selection.cpp browser/selection.h
+        edit/selection.cpp edit/selection.h
         browser/servicetree.cpp browser/servicetree.h
         browser/statechips.cpp browser/statechips.h
         demo/demochoice.cpp demo/demochoice.h

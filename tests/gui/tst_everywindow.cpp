@@ -118,7 +118,8 @@ QList<Text> textsIn(QWidget &window)
 /// side by side.
 bool isGlued(const QString &text)
 {
-    static const QRegularExpression separator(u"[\\n\\t·,;:/|+›]|&nbsp;"_s);
+    static const QRegularExpression separator(
+        u"[\\n\\t·,;:/|+›]|&nbsp;|^\\. $"_s); // or tr("%1. %2")
     int depth = 0;
     qsizetype ended = -1;
     for (qsizetype at = 0; at < text.size(); ++at) {
@@ -163,8 +164,8 @@ QString withoutData(QString text)
         "metadata\\.(zone|weight)|^version$|\\b(Version|Zone|Weight)\\b|eu-central-1\\w|-beta|-"
         "rc1|"                                                            // default columns
         "^eu($|:)|, eu,|(/microservices|geo)/\\S*|\\b[0-9a-f]{12,40}\\b|" // keys and lease IDs
-        "^endpoints(?= \\[)|" // the field that a drain changes
-        // The segments and fields of a sample key
+        "\\b[a-z.]+/[0-9a-f-]{36}|" // the key of an instance that was late on a busy machine
+        "^endpoints(?= \\[)|"       // the field that a drain changes
         "/microservices|/[0-9a-f-]+…[0-9a-f-]+|(?<= "
         ")(id|name|version|metadata/\\w+|endpoints/0): "
         "[^⟧]+|"

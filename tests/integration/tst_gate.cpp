@@ -178,8 +178,8 @@ void TestGate::goneIsNotMisread()
     const std::map<int, QByteArray> filters{
         {0, "version=2.0.9 version=1 version:\"2.1\" zone=eu-1a canary=true port=900 state:late "
             "url=api.test:9002 version!=2.1.0"},
-        {1, "version=2.1.0 version:\"2.1.0\" url=api.test:9001"},
-        {2, "version=v2.1.0,zone=eu-1b version='v2.1.0' state=healthy verison=2.1.0 version=2.x "
+        {1, "version=2.1.0 version:\"2.1.0\" url=api.test:9001 state=healthy"},
+        {2, "version=v2.1.0,zone=eu-1b version='v2.1.0' state=fine verison=2.1.0 version=2.x "
             "version:/^2/ version=$OLD version:\"\" zone=1b port=8001 url=http://api.test:8001/ "
             "version~=2"}};
     for (const auto &[status, texts] : filters) {

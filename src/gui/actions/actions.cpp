@@ -405,11 +405,12 @@ void Actions::enable(SessionPage::Offers offers, const SessionPage::Refusals &re
     for (QAction *action : std::as_const(m_actions)) {
         const SessionPage::Offer need = needOf(action);
         QString refusal = writeRefusalOf(idOf(action), refusals);
+        const bool isForbidden = !refusal.isEmpty(); // then its keys are of no use either
         if (refusal.isEmpty() && need != SessionPage::Offer::None && !offers.testFlag(need))
             refusal = hintFor(offers ? need : SessionPage::Offer::Page);
         action->setEnabled(refusal.isEmpty());
         QString toolTip = refusal.isEmpty() ? m_toolTips[action] : refusal;
-        if (const QKeySequence keys = action->shortcut(); !keys.isEmpty())
+        if (const QKeySequence keys = action->shortcut(); !keys.isEmpty() && !isForbidden)
             toolTip += u'\n' + keys.toString(QKeySequence::NativeText);
         action->setToolTip(toolTip);
     }

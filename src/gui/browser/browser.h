@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "gui/browser/selection.h"
+#include "gui/edit/selection.h"
 #include "layout/service.h"
 #include "model/edit/edit.h"
 #include "model/rows/arrangement.h"

@@ -27,6 +27,7 @@ DetailsPanel::DetailsPanel(Session &session, QWidget *parent)
     , m_session(session)
     , m_ui(std::make_unique<Ui::DetailsPanel>())
 {
+    setFocusPolicy(Qt::ClickFocus); // see focusInEvent()
     setAutoFillBackground(true);
     setBackgroundRole(QPalette::Base);
     auto *content = new QWidget;

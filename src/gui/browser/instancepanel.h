@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "gui/browser/selection.h"
+#include "gui/edit/selection.h"
 #include "model/items/instanceexport.h"
 #include "model/items/instancemodel.h"
 

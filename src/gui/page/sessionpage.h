@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/connectionstring.h"
-#include "gui/browser/selection.h"
+#include "gui/edit/selection.h"
 #include "model/connections/profile.h"
 #include "model/facts/statustext.h"
 

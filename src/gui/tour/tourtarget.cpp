@@ -12,6 +12,7 @@
 
 #include <QToolButton>
 #include <QTreeView>
+#include <algorithm>
 
 namespace EtcdRegistry {
 
@@ -55,8 +56,11 @@ TourTarget TourTarget::of(const TourStep::Place &place, const SessionPage &page)
     const QWidget &window = *page.window();
     if (const auto *action = window.findChild<QAction *>(place.object))
         return action->isEnabled() ? buttonOf(*action, window) : TourTarget();
-    const auto named = tourWidgets(page, place.object);
-    for (QWidget *widget : named) {
+    auto named = tourWidgets(page, place.object);
+    // Inspect has the same widgets as the details pane, and is in front of it.
+    std::stable_partition(named.begin(), named.end(),
+                          [&](const QWidget *each) { return each->window() != &window; });
+    for (QWidget *widget : std::as_const(named)) {
         if (!canBeUsed(*widget))
             continue;
         if (place.row.isEmpty())

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "gui/browser/selection.h"
+#include "gui/edit/selection.h"
 
 #include "base/plaintext.h"
 #include "model/rows/registrytitles.h"
