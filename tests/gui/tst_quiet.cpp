@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "gui/browser/browser.h"
+#include "gui/browser/panels.h"
 #include "gui/browser/servicetree.h"
 #include "gui/compare/comparewindow.h"
 #include "gui/history/historyview.h"
@@ -201,6 +202,7 @@ private:
     {
         TestWindow &window = *m_window;
         Browser &browser = *window.page().browser();
+        browser.panels()->setTabsOpen(true); // as in the later looks, which remember it
         window.trigger("showInstances");
         TableView *instances = browser.instances()->table();
         const QModelIndex afterLongName = instances->model()->index(

@@ -123,7 +123,7 @@ void TestReferenceWindow::mainJob()
         child(*dialog, field)->clear();
         QTest::keyClicks(child(*dialog, field), text);
     }
-    QVERIFY(clickButton(*dialog, u"^Register"_s));
+    QVERIFY(clickButton(*dialog, u"^Join"_s));
     QTRY_VERIFY(!dialog || !dialog->isVisible());
     QTRY_COMPARE(rows(), usual + 1);
     const QString ours = selectPort(panel, 8080);

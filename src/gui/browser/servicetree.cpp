@@ -77,8 +77,10 @@ void ServiceTree::restore(const ViewSettings &view)
 void ServiceTree::save(ViewSettings &view) const
 {
     constexpr qsizetype maxKeys = 500;
-    view.expanded.set(m_chosen.keys(true).mid(0, maxKeys));
-    view.collapsed.set(m_chosen.keys(false).mid(0, maxKeys));
+    const QStringList expanded = m_chosen.keys(true);
+    const QStringList collapsed = m_chosen.keys(false);
+    view.expanded.set(expanded.mid(0, maxKeys));
+    view.collapsed.set(collapsed.mid(0, maxKeys));
 }
 
 void ServiceTree::setPausedServices(const QList<ServiceId> &services)

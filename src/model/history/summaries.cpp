@@ -161,8 +161,9 @@ private:
                 serving.insert(each.key);
         }
         qsizetype recovery = -1;
-        for (auto i = indexes.crbegin(); i != indexes.crend(); ++i) {
-            const HistoryEvent &event = m_events[*i];
+        for (qsizetype place = indexes.size() - 1; place >= 0; --place) {
+            const qsizetype i = indexes[place];
+            const HistoryEvent &event = m_events[i];
             const bool isEmpty = serving.isEmpty();
             if (event.kind != Change::Kind::Joined
                 && serves(event.before && !isGone(event.kind) ? event.before : event.instance))
@@ -170,9 +171,9 @@ private:
             else
                 serving.remove(event.instance->key);
             if (isEmpty && !serving.isEmpty())
-                gaps.insert(*i, recovery);
+                gaps.insert(i, recovery);
             else if (!isEmpty && serving.isEmpty())
-                recovery = *i;
+                recovery = i;
         }
         return gaps;
     }
