@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "cli.h"
 #include "etcdcluster.h"
+#include "isolatedtest.h"
 #include "layout/layouts.h"
 #include "rawkeys.h"
 #include "testmain.h"
