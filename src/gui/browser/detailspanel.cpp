@@ -28,6 +28,7 @@ DetailsPanel::DetailsPanel(Session &session, QWidget *parent)
     , m_ui(std::make_unique<Ui::DetailsPanel>())
 {
     setFocusPolicy(Qt::ClickFocus); // see focusInEvent()
+    setAccessibleName(tr("Details"));
     setAutoFillBackground(true);
     setBackgroundRole(QPalette::Base);
     auto *content = new QWidget;
