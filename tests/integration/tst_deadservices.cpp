@@ -130,6 +130,73 @@ private Q_SLOTS:
         QVERIFY2(m_output.contains(u"; pay went down"), qPrintable(m_output));
     }
 
+    void aLaterJoinOfOursIsNoRecovery()
+    {
+        QVERIFY(put(u"web"_s, 1) && put(u"pay"_s, 1) && remove(u"pay"_s, 1));
+        QCOMPARE(Held(arguments(u"join pay -h 127.7.0.9 -p 80"_s)).end(SIGINT), 0);
+        QCOMPARE(run(u"status"_s), 1);
+        QVERIFY2(m_output.contains(u"pay 0"), qPrintable(m_output));
+        QVERIFY(put(u"pay"_s, 2));
+        QCOMPARE(run(u"leave pay --yes"_s), 0);
+        QVERIFY2(run(u"status"_s) == 0, qPrintable(m_output));
+    }
+
+    void aLaterJoinOfOursErasesNoRecordedStop()
+    {
+        QVERIFY(put(u"web"_s, 1) && put(u"pay"_s, 1));
+        QCOMPARE(run(u"status --record"_s), 0);
+        Cli recorder(arguments(u"watch --record"_s));
+        recorder.start();
+        QVERIFY(eventually([&] {
+            return put(u"probe"_s, 1) && remove(u"probe"_s, 1) && recorder.waitForReadyRead(500);
+        }));
+        QVERIFY(remove(u"pay"_s, 1));
+        const auto isDown = [this] {
+            return run(u"status"_s) == 1 && m_output.contains(u"down native pay 0 Stopped");
+        };
+        QTRY_VERIFY2(isDown(), qPrintable(m_output));
+        QCOMPARE(Held(arguments(u"join pay -h 127.7.0.9 -p 80"_s)).end(SIGINT), 0);
+        QTest::qWait(2500); // the recorder learns of own exits a moment later
+        QVERIFY2(isDown(), qPrintable(m_output));
+    }
+
+    /// The indexes of v2 and the revisions of v3 are unrelated.
+    void v3DeploysDoNotExcuseAV2Death()
+    {
+        m_api = Api::V2;
+        QVERIFY(put(u"npm"_s, 1) && put(u"other"_s, 1));
+        QCOMPARE(run(u"status --record"_s), 0);
+        QVERIFY(remove(u"npm"_s, 1));
+        m_api = Api::V3;
+        QVERIFY(put(u"web"_s, 1) && put(u"web"_s, 2));
+        for (int port = 1; port <= 20; ++port)
+            QVERIFY(remove(u"web"_s, port) && put(u"web"_s, port + 2));
+        Cli both({u"-e"_s, m_etcd->connectionString(), u"status"_s});
+        QCOMPARE(both.run().status(), 1);
+        QVERIFY2(both.output.simplified().contains("npm 0"), both.output + both.error);
+    }
+
+    /// Between two listings it is not known which process was lost.
+    void blamesNoVersionAfterAnUnobservedDeploy()
+    {
+        m_api = Api::V2;
+        const auto putVersion = [this](const QString &name, int port, const QByteArray &version) {
+            Layout::Record each = record(name, port);
+            return m_etcd->put(m_api, each.key,
+                               each.value.insert(1, "\"version\":\"" + version + "\","), 900);
+        };
+        const QStringList names{u"web"_s, u"pay"_s, u"cart"_s};
+        for (const QString &name : names)
+            QVERIFY(putVersion(name, 1, "1.0.0") && putVersion(name, 2, "1.0.0"));
+        QCOMPARE(run(u"status --record"_s), 0);
+        for (const QString &name : names)
+            QVERIFY(remove(name, 1) && remove(name, 2) && putVersion(name, 3, "2.0.0"));
+        QCOMPARE(run(u"status"_s), 1);
+        QVERIFY2(m_output.contains(u"was 2") && !m_output.contains(u"1.0.0")
+                     && !m_output.contains(u"127.7.0.1") && !m_output.contains(u"127.7.0.2"),
+                 qPrintable(m_output));
+    }
+
     void aMemberThatStaysStoppedDegrades()
     {
         const qint64 lease = RawKeys::grant(*m_etcd, 12);

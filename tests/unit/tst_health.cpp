@@ -232,7 +232,7 @@ private Q_SLOTS:
         story.host = u"other"_s;
         story.play(u"j2 j102 j202 j301 g301 j302 j3 g1 j103 g101 j203 g201 w1"_s);
         QVERIFY(story.update.causes.isEmpty());
-        QCOMPARE(story.outcome(), u"healthy"_s);
+        QCOMPARE(story.outcome(), u"healthy: Moved to another host"_s);
     }
 
     void exemptsOnlyTheTestsOwnLifetime()
@@ -243,6 +243,7 @@ private Q_SLOTS:
             return ownershipOf({instance, began, {9, 90'000, 99'000}, Exit::Unknown}, cluster);
         };
         QCOMPARE(ownership({2, 5001, 5001}), Ownership::Test);
+        QCOMPARE(ownership({2, 1000, 1000}), Ownership::Test); // it was late on a new lease
         QCOMPARE(ownership({4, 5001, 60'000}), Ownership::Other);
         QCOMPARE(ownership({4, 60'000, 60'000}), Ownership::Other);
     }
@@ -312,7 +313,7 @@ private Q_SLOTS:
         const QTemporaryDir folder;
         const Instance instance{.key = u"k"_s, .lease = (1LL << 62) + 1};
         QCOMPARE(addOwnExits(folder.path(), {instance}, 5), QString());
-        QCOMPARE(readOwnExits(folder.path())->value(u"k"_s), std::pair(instance.lease, EpochMs(5)));
+        QCOMPARE(readOwnExits(folder.path())->value(u"k"_s), (OwnExit{instance.lease, 5}));
         QCOMPARE(saveFile(folder.filePath(u"own-exits.json"_s), "{"), QString());
         QVERIFY(addOwnExits(folder.path(), {instance}, 6).contains("own-exits.json"_L1));
         QVERIFY(!readOwnExits(folder.path()));

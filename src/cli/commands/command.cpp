@@ -149,11 +149,11 @@ void Command::finishEmpty(const QList<Instance> &others)
     QTimer::singleShot(maxHintTime, this, [report] { report({}); });
 }
 
-void Command::noteOwnExits(const QList<Instance> &instances)
+void Command::noteOwnExits(const QList<Instance> &instances, bool wereHeld)
 {
     // Without a writable home folder they become questions, which is no reason to fail or warn.
-    std::ignore =
-        addOwnExits(ServiceFile::defaultFolder(), instances, QDateTime::currentMSecsSinceEpoch());
+    std::ignore = addOwnExits(ServiceFile::defaultFolder(), instances,
+                              QDateTime::currentMSecsSinceEpoch(), wereHeld);
 }
 
 void Command::noteOwnExits() const
@@ -164,7 +164,7 @@ void Command::noteOwnExits() const
         if (each.isHeld())
             held += Instance{.key = each.key, .lease = each.lease};
     }
-    noteOwnExits(held);
+    noteOwnExits(held, true);
 }
 
 QSet<QString> Command::keysOf(const QList<Instance> &instances)

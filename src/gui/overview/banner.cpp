@@ -25,7 +25,7 @@ static QString changesSummary(const RowsUpdate &update)
     changes.removeIf([&](const ServiceCounts &each) {
         return each.counts.questions == 0
                && (update.counts.questions > 0 || each.lastDeparture.isExact()
-                   || each.rule < Rule::Clean);
+                   || each.rule < Rule::Clean || each.rule == Rule::Moved);
     });
     if (changes.isEmpty())
         return {};

@@ -13,6 +13,11 @@ struct Evidence
     const Explanation &explanation;
 
     bool isReplaced(const Process &each) const { return !each.isOpen() || each.isDismissed; }
+    /// The loss of one process after a scale-up looks the same, so it is a note.
+    bool isMoved(const Process &each) const
+    {
+        return each.isMoved && !each.isDismissed && !each.isOurs && trace.running > 0;
+    }
     bool isOurs(const Process &each) const { return each.isOurs; }
     bool isJob(const Process &each) const { return each.isJobRun; }
     /// Permanent and drained keys never expire, but an unobserved end of all is still unexplained.
@@ -35,6 +40,7 @@ struct Evidence
     Rule classify(const Process &departure) const
     {
         static constexpr std::array rules{
+            std::pair(Rule::Moved, &Evidence::isMoved),
             std::pair(Rule::Replaced, &Evidence::isReplaced),
             std::pair(Rule::Ours, &Evidence::isOurs),
             std::pair(Rule::Job, &Evidence::isJob),
@@ -74,10 +80,15 @@ Outcome judgeLosses(ServiceCounts &service, const ServiceReview &review, const E
                     HealthClock &clock)
 {
     bool isAlarming = review.lifeless > 0;
+    const Process *moved = nullptr;
     for (const Process &each : review.notable) {
         const Rule rule = evidence.classify(each);
         if (rule == Rule::Replaced || !clock.isWithin(each.ended.latest, HealthRules::lossLifetime))
             continue;
+        if (rule == Rule::Moved) {
+            moved = &each;
+            continue;
+        }
         countDeparture(service, each, rule);
         if (rule >= Rule::Unknown)
             service.missing.append(each);
@@ -85,6 +96,8 @@ Outcome judgeLosses(ServiceCounts &service, const ServiceReview &review, const E
                       && (evidence.isShared(each)
                           || clock.isWithin(each.ended.latest, HealthRules::smallLossAlarm));
     }
+    if (moved && service.departed == 0)
+        countDeparture(service, *moved, Rule::Moved);
     const qsizetype rest =
         service.inTraffic + service.counts[InstanceState::Drained] + review.lifeless;
     const auto unobserved = std::ranges::count_if(

@@ -8,21 +8,24 @@
 
 namespace EtcdRegistry {
 
-static bool isOwnExit(const Lifetime &departure, const OwnExits &exits)
+static Ownership ownershipOfExit(const Lifetime &departure, const OwnExits &exits)
 {
     const PackedInstance &instance = *departure.instance;
     if (departure.exit == Exit::Expired)
-        return false;
+        return Ownership::Other;
     if (markOf(instance.lease).mode == WriteMode::Restore // a scenario, on any machine
         && (departure.exit == Exit::Clean || !departure.ended.isExact()))
-        return true;
+        return Ownership::Held;
     const auto [first, last] = exits.equal_range(exits.isEmpty() ? QString() : instance.key());
-    return std::any_of(first, last, [&](const std::pair<qint64, EpochMs> &exit) {
+    const auto found = std::find_if(first, last, [&](const OwnExit &exit) {
         const qint64 margin = inMs(HealthRules::shutdownWindow);
-        return exit.first == instance.lease && exit.second >= departure.began.earliest
-               && exit.second >= departure.ended.earliest - margin
-               && exit.second <= departure.ended.latest;
+        return exit.lease == instance.lease && exit.time >= departure.began.earliest
+               && exit.time >= departure.ended.earliest - margin
+               && exit.time <= departure.ended.latest;
     });
+    if (found == last)
+        return Ownership::Other;
+    return found->wasHeld ? Ownership::Held : Ownership::Ended;
 }
 
 static bool isTestJoin(const Lifetime &departure, const TestJoins &joins)
@@ -35,16 +38,16 @@ static bool isTestJoin(const Lifetime &departure, const TestJoins &joins)
     const EpochMs after = began.earliest == 0 ? began.latest - inMs(HealthRules::shutdownWindow)
                           : began.isExact()   ? began.earliest - margin
                                               : began.earliest;
+    const EpochMs until = std::max(began.latest + margin, departure.ended.earliest - margin);
     const auto [first, last] = joins.equal_range(departure.instance->id());
-    return std::any_of(first, last,
-                       [&](EpochMs time) { return time > after && time <= began.latest + margin; });
+    return std::any_of(first, last, [&](EpochMs time) { return time > after && time <= until; });
 }
 
 Ownership ownershipOf(const Lifetime &departure, const ClusterPast &cluster)
 {
     if (departure.isTest || isTestJoin(departure, cluster.testJoins))
         return Ownership::Test;
-    return isOwnExit(departure, cluster.ownExits) ? Ownership::Ended : Ownership::Other;
+    return ownershipOfExit(departure, cluster.ownExits);
 }
 
 } // namespace EtcdRegistry

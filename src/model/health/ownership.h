@@ -7,7 +7,8 @@ namespace EtcdRegistry {
 
 enum class Ownership : quint8 {
     Other,
-    Ended, ///< a program on this machine deregistered it, or it belonged to a scenario
+    Ended, ///< a program on this machine deregistered it
+    Held,  ///< that program had also registered it, or it belonged to a scenario
     Test,  ///< a window registered it, so it plays no part in the verdict
 };
 

@@ -80,6 +80,10 @@ public:
         if (!m_wasSeen)
             countSamples(std::numeric_limits<qint64>::max());
         m_trace.isUsual = m_trace.running > 0 ? isUsualCount() : isRecurring() || isNumbered();
+        for (Process &each : m_all) { // a move is news only while its result stands
+            if (each.predecessor >= 0 && each.exit != Exit::Running)
+                m_all[each.predecessor].isMoved = false;
+        }
         markJobs();
         markLoops(clock);
         markRollbacks();
@@ -124,6 +128,7 @@ private:
         if (const int reopened = std::exchange(m_all[replacement].predecessor, former);
             reopened >= 0) {
             m_all[reopened].replacedAt = 0;
+            m_all[reopened].isMoved = false;
             m_open.emplace(m_all[reopened].ended.revision, reopened);
         }
         m_all[former].replacedAt = std::max<qint64>(m_all[replacement].began.revision, 1);
@@ -185,8 +190,11 @@ private:
                 || ((first < 0 || m_all[first].predecessor >= 0) && isDeployed(process, arrival)))
                 first = each->second;
         }
-        if (first < 0 && followsArrival && hasMoved(process, m_all[m_lastArrival]))
+        process.isMoved = first < 0 && followsArrival && hasMoved(process, m_all[m_lastArrival]);
+        if (process.isMoved) {
             first = m_lastArrival;
+            process.isMoved = versionOf(*process.instance) == versionOf(*m_all[first].instance);
+        }
         first >= 0 ? link(index, first) : closeGeneration(index);
     }
 

@@ -17,6 +17,7 @@ struct Process : Lifetime
     bool isDismissed = false;
     bool isRequired = false; ///< its service must run, and so is no job
     bool isOurs = false;     ///< we ended it
+    bool wasHeld = false;    ///< and had registered it
     bool isStored = false;   ///< the services file has it as missing
 
     // Set by traceProcesses():
@@ -26,6 +27,7 @@ struct Process : Lifetime
     bool isTakenOver = false;  ///< its key moved to the lease of the next process
     bool isLooping = false;    ///< it belongs to a crash loop
     bool isJobRun = false;     ///< a short run of a service that is not a standing one
+    bool isMoved = false;      ///< only the order suggests that its replacement is one
     bool isRollback = false;   ///< it was an extra one, and the service is as before it
     bool isUsual = false;      ///< it went unobserved, and see ProcessTrace::isUsual
 

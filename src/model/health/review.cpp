@@ -137,6 +137,25 @@ void markUnknownPlaces(Processes &all)
             isListed(each) && !versions.isEmpty() && !versions.contains(versionOf(*each.instance));
 }
 
+/// A short registration of ours after the last process has gone is no recovery.
+void dropStandIns(Processes &all)
+{
+    const Process *last = nullptr;
+    for (const Process &each : all) {
+        if (each.exit == Exit::Running)
+            return;
+        if (!each.wasHeld && (!last || each.ended.revision > last->ended.revision))
+            last = &each;
+    }
+    if (!last || last->isOurs || last->isDismissed)
+        return;
+    std::erase_if(all, [since = last->ended.revision](const Process &each) {
+        return each.wasHeld && each.began.revision > since
+               && (each.began.latest == 0
+                   || each.ended.earliest - each.began.latest < inMs(HealthRules::maxJobDuration));
+    });
+}
+
 /// Whether a process has run for longer than a job since the absence.
 bool hasRecovered(const Processes &all, const Shortage &absence, HealthClock &clock)
 {
@@ -223,10 +242,12 @@ ServiceReview reviewService(const ServiceId &id, const Rows &rows, const Service
         all.push_back({each});
         all.back().isDismissed = instance.modRevision < dismissal.revision
                                  && dismissal.fingerprints.contains(each.fingerprint());
-        all.back().isOurs = ownership == Ownership::Ended;
+        all.back().isOurs = ownership != Ownership::Other;
+        all.back().wasHeld = ownership == Ownership::Held;
         all.back().isStored =
             std::ranges::count(stored.departures, each.instance, &Lifetime::instance) > 0;
     }
+    dropStandIns(all);
     for (Process &each : all) {
         each.ttl = each.instance->ttl.value_or(usualTtl.value_or(HealthRules::assumedTtl));
         each.isRequired = hasMinimum || review.isTextOnly; // its name should still resolve

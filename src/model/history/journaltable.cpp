@@ -142,6 +142,14 @@ QList<JournalEntry> JournalTable::notes(Database &database, qint64 from, qint64 
     return reversedEntries(rows);
 }
 
+/// Pausing or resuming moves a key to another lease, which begins a lifetime.
+static bool showsRunning(const JournalEntry &entry)
+{
+    return entry.kind <= JournalEntry::Kind::Changed || entry.kind == JournalEntry::Kind::Late
+           || entry.what == JournalEntry::What::BeatPaused
+           || entry.what == JournalEntry::What::BeatResumed;
+}
+
 TestJoins JournalTable::testJoins(Database &database)
 {
     constexpr int maxSearched = 100'000;
@@ -151,7 +159,7 @@ TestJoins JournalTable::testJoins(Database &database)
                                    {maxSearched, QByteArray("\"ours\"")});
          row.next();) {
         if (const auto entry = JournalEntry::fromJson(row.bytes(0));
-            entry && entry->ours && entry->kind <= JournalEntry::Kind::Changed)
+            entry && entry->ours && showsRunning(*entry))
             joins.insert({entry->registry, entry->key}, entry->time.toMSecsSinceEpoch());
     }
     return joins;

@@ -75,7 +75,7 @@ struct RegistryPast
     std::map<ServiceId, ServicePast> services{};
 };
 
-/// When a window on this machine registered a key.
+/// When a window on this machine is known to have held a key.
 using TestJoins = QMultiHash<InstanceId, EpochMs>;
 
 struct RecentPast
@@ -119,8 +119,16 @@ struct Shortage
     bool operator==(const Shortage &) const = default;
 };
 
-/// The lease and the time at which a program on this machine ended a key, by the key.
-using OwnExits = QMultiHash<QString, std::pair<qint64, EpochMs>>;
+/// A key that a program on this machine ended.
+struct OwnExit
+{
+    qint64 lease = 0;
+    EpochMs time = 0;
+    bool wasHeld = false; ///< that program had also registered it
+
+    bool operator==(const OwnExit &) const = default;
+};
+using OwnExits = QMultiHash<QString, OwnExit>; ///< by the key
 
 /// What the rest of a cluster adds to the lifetimes of one service.
 struct ClusterPast
@@ -142,10 +150,12 @@ struct ServiceRecords
     std::map<ServiceId, Expectation> expectations{};
     std::map<ServiceId, Dismissal> dismissals{};
     std::optional<OwnExits> ownExits{}; ///< all of them, if they have changed
+    QSet<RegistryId> monitored{};       ///< see RegistryList::isAdvisory(); never removed
 
     bool isEmpty() const
     {
-        return shortages.empty() && expectations.empty() && dismissals.empty() && !ownExits;
+        return shortages.empty() && expectations.empty() && dismissals.empty() && !ownExits
+               && monitored.isEmpty();
     }
 };
 

@@ -130,6 +130,8 @@ QStringList noteTexts(const ServiceCounts &service, const QDateTime &now)
     QStringList notes;
     if (service.isFinished || (service.rule == Rule::Job && service.inTraffic == 0))
         notes += ServiceStateText::tr("Finished");
+    else if (service.rule == Rule::Moved)
+        notes += ServiceStateText::tr("Moved to another host");
     else if (const int departed = std::max(service.lost, service.departed);
              departed > 0 && shortageTexts(service, now).isEmpty()
              && (service.inTraffic > 0 || !service.reasons || service.reasons == Reason::Absent))
@@ -271,6 +273,9 @@ QString evidenceText(const ServiceCounts &service)
                           "Job: it ran for a short time and left cleanly."),
         QT_TRANSLATE_NOOP("EtcdRegistry::ServiceState",
                           "Clean: it deregistered, or was drained or shut down."),
+        QT_TRANSLATE_NOOP(
+            "EtcdRegistry::ServiceState",
+            "Moved: it went just after an extra process had started on another host."),
         QT_TRANSLATE_NOOP(
             "EtcdRegistry::ServiceState",
             "Rollback: an extra process ended within 10 minutes, and the earlier ones still run."),

@@ -36,6 +36,7 @@ enum class Rule : quint8 {
     Ours,
     Job,
     Clean,
+    Moved,
     Rollback,
     Usual,
     Unknown,

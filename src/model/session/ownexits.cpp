@@ -21,11 +21,13 @@ Result<OwnExits> readOwnExits(const QString &folder)
         return file.error();
     OwnExits exits;
     for (const QJsonArray all = file->value("exits"_L1).toArray(); const auto &each : all)
-        exits.insert(each[0].toString(), {each[1].toString().toLongLong(), each[2].toInteger()});
+        exits.insert(each[0].toString(),
+                     {each[1].toString().toLongLong(), each[2].toInteger(), each[3].toBool()});
     return exits;
 }
 
-QString addOwnExits(const QString &folder, const QList<Instance> &instances, EpochMs time)
+QString addOwnExits(const QString &folder, const QList<Instance> &instances, EpochMs time,
+                    bool wereHeld)
 {
     const QString path = folder + ownExitsFile;
     return instances.isEmpty() ? QString() : withFileLock(path, [&] {
@@ -34,7 +36,7 @@ QString addOwnExits(const QString &folder, const QList<Instance> &instances, Epo
             return file.error().detail;
         QJsonArray exits; // the latest first
         for (const Instance &each : instances.first(std::min(instances.size(), maxOwnExits)))
-            exits.append(QJsonArray{each.key, QString::number(each.lease), time});
+            exits.append(QJsonArray{each.key, QString::number(each.lease), time, wereHeld});
         const QJsonArray known = file->value("exits"_L1).toArray();
         for (qsizetype i = 0; i < known.size() && exits.size() < maxOwnExits; ++i)
             exits.append(known[i]);

@@ -10,8 +10,9 @@ namespace EtcdRegistry {
 // end in a file in the folder of the services files. These wait for the disk; any thread.
 
 Result<OwnExits> readOwnExits(const QString &folder);
-/// `time`: before the first was deleted. Returns an error in sentences, or nothing.
+/// `time`: before the first was deleted. `wereHeld`: see OwnExit. Returns an error in sentences, or
+/// nothing.
 [[nodiscard]] QString addOwnExits(const QString &folder, const QList<Instance> &instances,
-                                  EpochMs time);
+                                  EpochMs time, bool wereHeld = false);
 
 } // namespace EtcdRegistry
