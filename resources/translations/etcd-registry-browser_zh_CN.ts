@@ -755,6 +755,10 @@ With fewer in traffic, it raises an alarm. 0 removes the minimum.</source>
         <source>An inferred registry is read-only until you save its layout with detect --save NAME --writable.</source>
         <translation>推断的注册中心是只读的，用 detect --save NAME --writable 保存其布局后才能写入。</translation>
     </message>
+    <message>
+        <source>The layout %1 already reads %2. Give a longer PREFIX for other keys, or add --yes to save a second layout.</source>
+        <translation>布局 %1 已能读取 %2。如需其他键，请给出更长的 PREFIX；或加上 --yes 以保存第二个布局。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Cli::DiffCommand</name>
@@ -3987,6 +3991,10 @@ JSON 字段：layout、namespace、name、state、instances、late（含 expirin
     <message>
         <source>It is no longer registered.</source>
         <translation>该实例已不再注册。</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>详情</translation>
     </message>
 </context>
 <context>
@@ -8190,6 +8198,14 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>A running server writes its key again, by default within 60 seconds.</source>
         <translation>运行中的服务器会重新写入其键，默认在 60 秒内。</translation>
     </message>
+    <message>
+        <source>this file is from a newer release; upgrade the program</source>
+        <translation>此文件来自更新的版本；请升级程序</translation>
+    </message>
+    <message>
+        <source>expected the name of an inferred layout</source>
+        <translation>应为推断布局的名称</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::LayoutDialog</name>
@@ -10992,7 +11008,7 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
     <message>
         <source>&quot;quiet&quot; must be true or false</source>
-        <translation>"quiet" 必须是 true 或 false</translation>
+        <translation>&quot;quiet&quot; 必须是 true 或 false</translation>
     </message>
 </context>
 <context>
@@ -12460,6 +12476,14 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>A quiet connection, or a cluster on this machine, raises no alarm for this.</source>
         <translation>静默连接或本机上的集群不会为此告警。</translation>
+    </message>
+    <message>
+        <source>Moved to another host</source>
+        <translation>已迁移到其他主机</translation>
+    </message>
+    <message>
+        <source>Moved: it went just after an extra process had started on another host.</source>
+        <translation>迁移：另一台主机上刚启动一个额外进程，它随即消失。</translation>
     </message>
 </context>
 <context>

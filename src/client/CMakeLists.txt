@@ -117,6 +117,7 @@ etcd_registry_library(client
         layout/layouts.cpp layout/layouts.h
         layout/lockkeys.cpp layout/lockkeys.h
         layout/nativelayout.cpp layout/nativelayout.h
+        layout/ownids.cpp layout/ownids.h
         layout/packedinstance.cpp layout/packedinstance.h
         layout/registryid.cpp layout/registryid.h
         layout/semantics.cpp layout/semantics.h
@@ -124,6 +125,7 @@ etcd_registry_library(client
         layout/servicenames.cpp layout/servicenames.h
         layout/siblingkeys.cpp layout/siblingkeys.h
         layout/snapshot.h
+        layout/succession.cpp layout/succession.h
         layout/titledlayout.cpp layout/titledlayout.h
         layout/usability.cpp layout/usability.h
         layout/valuerules.cpp layout/valuerules.h

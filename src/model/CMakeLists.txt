@@ -50,7 +50,9 @@ etcd_registry_library(model
         facts/statustext.cpp facts/statustext.h
         health/causes.cpp health/causes.h
         health/expectedservices.cpp health/expectedservices.h
+        health/healthanswers.cpp
         health/healthmonitor.cpp health/healthmonitor.h
+        health/healthsuccession.cpp
         health/judgement.cpp health/judgement.h
         health/ownership.cpp health/ownership.h
         health/processes.cpp health/processes.h
@@ -61,6 +63,7 @@ etcd_registry_library(model
         history/backfill.cpp history/backfill.h
         history/database.cpp history/database.h
         history/feed.cpp history/feed.h
+        history/feedsuccession.cpp history/feedsuccession.h
         history/feedwriter.cpp history/feedwriter.h
         history/gapsampler.cpp history/gapsampler.h
         history/history.cpp history/history.h

@@ -8,17 +8,21 @@
 #include "model/history/historyfile.h"
 #include "model/history/journaltable.h"
 #include "model/history/report.h"
+#include "model/session/previousregistrations.h"
+#include "model/session/session.h"
 #include "model/session/settings.h"
 #include "rawkeys.h"
 #include "released.h"
 #include "scenario/scenario.h"
 #include "testmain.h"
+#include "waiting.h"
 
 #include <QCryptographicHash>
 #include <QDir>
 #include <QTemporaryDir>
 #include <QTest>
 #include <QTimer>
+#include <QUuid>
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
@@ -52,6 +56,12 @@ struct ReleasedHome
                        .toHex()
                        .first(12));
         history = data.filePath(u"etcd-registry-browser/journal/%1.sqlite"_s.arg(name));
+        if (QFile::exists(sample("acme.json", release))
+            && !(data.mkpath(u"layouts"_s) && data.mkpath(u"services"_s)
+                 && QFile::copy(sample("acme.json", release), data.filePath(u"layouts/acme.json"_s))
+                 && QFile::copy(sample("own-exits.json", release),
+                                data.filePath(u"services/own-exits.json"_s))))
+            return false;
         return data.mkpath(u"services/edits"_s) && data.mkpath(u"etcd-registry-browser/journal"_s)
                && QFile::copy(sample("history.sqlite", release), history)
                && QFile::copy(sample("services.json", release),
@@ -83,6 +93,9 @@ private Q_SLOTS:
     void opensTheVerdictsOfRelease110();
     void keepsTheMetricsAndDrainsOfRelease110();
     void opensTheExportsOfRelease110();
+    void opensTheVerdictsOfRelease120();
+    void keepsTheMetricsAndDrainsOfRelease120();
+    void opensTheOtherFilesOfRelease120();
     void importsExportsAndScenarios();
     void opensSettingsAndConnections();
     void keepsEveryOption();
@@ -170,12 +183,11 @@ void TestReleasedStores::opensTheVerdictsOfRelease110()
     }
 }
 
-void TestReleasedStores::keepsTheMetricsAndDrainsOfRelease110()
+static void compareMetrics(const ReleasedHome &released, const char *release, const char *endpoint,
+                           qsizetype lineCount)
 {
-    ReleasedHome released;
     const EtcdCluster &etcd = released.etcd;
-    QVERIFY2(released.restore("1.1.0"), qPrintable(etcd.error()));
-    QVERIFY(QFile::copy(sample("edits.json", "1.1.0"),
+    QVERIFY(QFile::copy(sample("edits.json", release),
                         released.data.filePath(u"services/edits/%1.json"_s.arg(released.name))));
     const QString metrics = released.home.filePath(u"m.prom"_s);
     const QString targets = released.home.filePath(u"t.json"_s);
@@ -183,11 +195,11 @@ void TestReleasedStores::keepsTheMetricsAndDrainsOfRelease110()
                u"--targets"_s, targets});
     watch.start();
     const QByteArrayList lines =
-        bytesInFile(sample("metrics.prom", "1.1.0"))
-            .replace("127.0.0.1:55019", etcd.endpoints().constFirst().authority().toUtf8())
+        bytesInFile(sample("metrics.prom", release))
+            .replace(endpoint, etcd.endpoints().constFirst().authority().toUtf8())
             .trimmed()
             .split('\n');
-    QCOMPARE(lines.size(), 2 * 9 + 57);
+    QCOMPARE(lines.size(), lineCount);
     for (const QByteArray &line : lines) {
         // Many values depend on the time since the sample was made.
         const QByteArray kept = line.startsWith("# TYPE") || line.contains("in_traffic{")
@@ -195,10 +207,17 @@ void TestReleasedStores::keepsTheMetricsAndDrainsOfRelease110()
                                     : line.left(line.lastIndexOf(' '));
         QTRY_VERIFY2(line.startsWith("# HELP") || bytesInFile(metrics).contains(kept), line);
     }
-    QTRY_COMPARE(Released::loss(Released::values(bytesInFile(sample("targets.json", "1.1.0"))),
+    QTRY_COMPARE(Released::loss(Released::values(bytesInFile(sample("targets.json", release))),
                                 Released::values(bytesInFile(targets))),
                  QString());
+}
 
+void TestReleasedStores::keepsTheMetricsAndDrainsOfRelease110()
+{
+    ReleasedHome released;
+    const EtcdCluster &etcd = released.etcd;
+    QVERIFY2(released.restore("1.1.0"), qPrintable(etcd.error()));
+    compareMetrics(released, "1.1.0", "127.0.0.1:55019", 2 * 9 + 57);
     for (const QString &service : {u"web"_s, u"front"_s, u"greeter --url 127.9.3.1:80"_s}) {
         const QByteArray result = run(etcd, u"undrain --yes --json "_s + service);
         QVERIFY2(result.count(R"("result":"done")") == 1, result);
@@ -223,6 +242,100 @@ void TestReleasedStores::opensTheExportsOfRelease110()
     QCOMPARE(
         Released::loss(Released::values(journal), Released::values(journalAs(u"jsonl"_s, entries))),
         QString());
+}
+
+void TestReleasedStores::opensTheVerdictsOfRelease120()
+{
+    ReleasedHome released;
+    const EtcdCluster &etcd = released.etcd;
+    QVERIFY2(released.restore("1.2.0"), qPrintable(etcd.error()));
+    Database database(released.history, Database::Mode::ReadOnly);
+    QCOMPARE(JournalTable().last(database, 1000).size(), 19);
+    const QByteArray events = run(etcd, u"history --json"_s);
+    const auto count = [&events](const QByteArray &word) {
+        return events.count(R"("event":")" + word);
+    };
+    QCOMPARE((QList{count(""), count("joined"), count("left"), count("changed"), count("gone"),
+                    count("expired"), events.count(R"({"time":")")}),
+             (QList<qsizetype>{30, 18, 5, 3, 2, 2, 16}));
+    QCOMPARE(run(etcd, u"list --layout all --at rev:15"_s).count('\n'), 14);
+    const auto troubled = [&etcd](const QString &more) {
+        Cli status(QStringList{u"-e"_s, etcd.connectionString(), u"status"_s, u"--json"_s}
+                   + more.split(u' ', Qt::SkipEmptyParts));
+        QStringList found;
+        for (const auto all = QJsonDocument::fromJson(status.run().output).array();
+             const auto &each : all) {
+            if (each[u"state"] != "healthy"_L1)
+                found += each[u"name"].toString() + u' ' + each[u"state"].toString();
+        }
+        found.sort();
+        return found.join(u',');
+    };
+    for (int i = 0; i < 2; ++i) {
+        QCOMPARE(troubled({}), u"chat degraded,payment down"_s);
+        QCOMPARE(troubled("--expect "_L1 + sample("expectations.json", "1.2.0")),
+                 u"chat degraded,payment down"_s);
+        QCOMPARE(troubled("--expect "_L1 + sample("expectations-patterns.json", "1.2.0")),
+                 u"chat degraded,orders degraded"_s);
+        QVERIFY(run(etcd, u"history payment --json"_s).contains(":09.7")); // in any time zone
+        run(etcd, u"detect /corp/ --save corp"_s); // which changes none of that
+    }
+    QVERIFY(run(etcd, u"status chat --json"_s).contains(R"("corp")"));
+    run(etcd, u"dismiss legacy --undo"_s);
+    QCOMPARE(troubled({}), u"chat degraded,legacy down,payment down"_s);
+}
+
+void TestReleasedStores::keepsTheMetricsAndDrainsOfRelease120()
+{
+    ReleasedHome released;
+    const EtcdCluster &etcd = released.etcd;
+    QVERIFY2(released.restore("1.2.0"), qPrintable(etcd.error()));
+    compareMetrics(released, "1.2.0", "127.0.0.1:60845", 2 * 10 + 63);
+    const QByteArray result = run(etcd, u"undrain --yes --json web"_s);
+    QVERIFY2(result.count(R"("result":"done")") == 1, result);
+    run(etcd, u"join x -h 127.9.7.9 -p 81 --layout acme --write-only"_s);
+    const QByteArray exported = run(etcd, u"export --layout all"_s);
+    QVERIFY2(exported.contains("grpc://127.9.0.2:9000")
+                 && exported.contains(R"({"ip":"127.9.7.9","port":81,"zone":"b"})"),
+             exported);
+}
+
+void TestReleasedStores::opensTheOtherFilesOfRelease120()
+{
+    ReleasedHome released;
+    QVERIFY2(released.restore("1.2.0"), qPrintable(released.etcd.error()));
+    EtcdCluster empty({.v2 = false});
+    QVERIFY2(empty.start(), qPrintable(empty.error()));
+    Cli import({u"import"_s, sample("export-all.jsonl", "1.2.0"), u"--write-only"_s, u"-e"_s,
+                empty.connectionString()});
+    QCOMPARE(import.run().status(), 0);
+    QCOMPARE(import.output.count('\n'), 6);
+    const QByteArrayList lines =
+        bytesInFile(sample("journal-export.jsonl", "1.2.0")).trimmed().split('\n');
+    QCOMPARE(std::ranges::count_if(
+                 lines, [](const auto &line) { return JournalEntry::fromJson(line).has_value(); }),
+             16);
+    const auto copyOf = [&released](const char *name, const QString &to) {
+        QString path = released.data.filePath(to);
+        QDir().mkpath(QFileInfo(path).path());
+        QFile::copy(sample(name, "1.2.0"), path);
+        return path;
+    };
+    Profiles profiles(copyOf("connections.json", u"connections.json"_s));
+    QCOMPARE(profiles.load(), QString());
+    QVERIFY(!profiles.find(u"Shop"_s)->isQuiet);
+    const Settings settings(copyOf("etcd-registry-browser.conf", u"settings.conf"_s));
+    QCOMPARE(settings.problems(), QStringList());
+    QCOMPARE(settings.tabs.value(), QStringList{u"profile:Shop"_s});
+
+    const QString id = QUuid::createUuidV5(QUuid(), released.address + u'/').toString(QUuid::Id128);
+    copyOf("registrations.json", u"services/registrations/%1.json"_s.arg(id));
+    Session session(*ConnectionString::parse(released.etcd.connectionString()));
+    const PreviousRegistrations previous(session, released.data.filePath(u"services"_s), nullptr);
+    QTRY_VERIFY2(previous.names().contains(u"127.9.2.1:8080")
+                     && previous.names().contains(u"127.9.2.2:2525"),
+                 qPrintable(previous.text()));
+    QVERIFY(session.registrations().isEmpty());
 }
 
 void TestReleasedStores::importsExportsAndScenarios()
@@ -260,6 +373,7 @@ void TestReleasedStores::opensSettingsAndConnections()
     QCOMPARE(profiles.find(u"Shop live"_s)->environment, Environment::Production);
     const Profile staging = *profiles.find(u"Shop staging"_s);
     QCOMPARE(staging.folder + staging.color, u"Europeorange"_s);
+    QVERIFY(!staging.isQuiet);
     Profiles later(copyOf("../1.1.0/connections.json"));
     QCOMPARE(later.load(), QString());
     QVERIFY(later.find(u"Shop test"_s)->expectationsPath().endsWith(u"expectations.json"));
@@ -301,4 +415,3 @@ QTEST_GUILESS_MAIN(TestReleasedStores)
 } // namespace ReleasedStoresTests
 
 #include "tst_releasedstores.moc"
-#include "waiting.h"

@@ -87,6 +87,7 @@ etcd_registry_tests(integration
         replay
         textrecords
         inference
+        homemade
         carriers
         shortapi
         scopes

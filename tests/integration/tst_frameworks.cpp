@@ -4,6 +4,7 @@
 #include "files.h"
 #include "layout/layouts.h"
 #include "layout/siblingkeys.h"
+#include "leasehidingrelay.h"
 #include "model/health/healthmonitor.h"
 #include "model/rows/servicestate.h"
 #include "rawkeys.h"
@@ -208,30 +209,15 @@ void TestFrameworks::twoLeaders()
     }
 }
 
-/// The relay imitates etcd 3.7, whose keys-only reads have no leases.
 void TestFrameworks::keysWithoutLeases()
 {
     QVERIFY(put("/registry/pay.rpc/7587848943834334001", "127.0.0.1:1"));
     QVERIFY(RawKeys::put(*m_etcd, "/registry/secrets/1", "secret"));
-    QByteArray received;
-    QTcpServer relay;
-    QVERIFY(relay.listen(QHostAddress::LocalHost));
-    connect(&relay, &QTcpServer::newConnection, &relay, [&] {
-        QTcpSocket *client = relay.nextPendingConnection();
-        auto *node = new QTcpSocket(client);
-        node->connectToHost(QHostAddress::LocalHost,
-                            quint16(m_etcd->endpoints().constFirst().port()));
-        connect(client, &QTcpSocket::readyRead, node, [=] { node->write(client->readAll()); });
-        connect(node, &QTcpSocket::readyRead, client, [=, all = &received] {
-            QByteArray bytes = node->readAll();
-            *all += bytes;
-            client->write(bytes.contains("\"value\"") ? bytes
-                                                      : bytes.replace("\"lease\"", "\"other\""));
-        });
-    });
-    m_connection = u"127.0.0.1:%1?wire=gateway&refresh=false"_s.arg(relay.serverPort());
+    const LeaseHidingRelay relay(*m_etcd);
+    m_connection = relay.connectionString();
+    QVERIFY2(prints("status", 0, {"pay.rpc"}), m_output);
     QVERIFY2(prints("status --layout go-zero", 0, {"pay.rpc"}), m_output);
-    QVERIFY(!received.contains("secret"_ba.toBase64()));
+    QVERIFY(!relay.received().contains("secret"_ba.toBase64()));
 }
 
 QTEST_GUILESS_MAIN(TestFrameworks)

@@ -159,7 +159,7 @@ private Q_SLOTS:
         QVERIFY(put(u"/web/v1/1"_s, hostAndPort) && put(u"/cache/v1/1"_s, hostAndPort));
         QVERIFY(put(u"/myco/jobs/1"_s, hostAndPort) && put(u"/myco/api/1"_s, hostAndPort));
         QVERIFY(put(u"/myco/sessions/1"_s, R"({"ip":"127.7.0.1","userId":7})"));
-        QCOMPARE(listed().join(u',').remove(" 127.7.0.1:8080"_L1), u"api,jobs,web"_s);
+        QCOMPARE(listed().join(u',').remove(" 127.7.0.1:8080"_L1), u"api,cache,jobs,web"_s);
 
         QCOMPARE(run(u"join pay -h 127.7.0.2 -p 1 --layout kratos --write-only"_s).status(), 0);
         QCOMPARE(run(u"detect /web/ --save ours --writable"_s).status(), 0);

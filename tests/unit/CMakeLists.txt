@@ -85,6 +85,7 @@ etcd_registry_tests(unit
         paging
         clock
         leaserenewal
+        siblings
     ${grpc}
 )
 

@@ -405,7 +405,8 @@ void TestLayouts::schemaKnowsEachField()
         QFile file(folder.filePath(name));
         return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
     };
-    QSet<QString> known, used;
+    QSet<QString> known;
+    QSet<QString> used{u"version"_s, u"savedFrom"_s}; // by saved layouts
     const auto schema = Json::fields(read(u"layout.schema.json"_s));
     QVERIFY(schema);
     for (const Json::Field &field : *schema) {

@@ -127,11 +127,14 @@ void TestSemantics::leaseHabits()
 {
     const auto id = [](const QString &layout) { return RegistryId(Api::V3, layout); };
     const qint64 lease = newLeaseId({});
-    QVERIFY(isRestart(id(u"native"_s), lease, newLeaseId({})));
-    QVERIFY(isRestart(id(u"kitex"_s), lease, lease + 2)); // as etcd numbers them
-    QVERIFY(!isRestart(id(u"dubbo-app"_s), lease, lease + 2));
-    QVERIFY(!isRestart(id(u"native"_s), lease, newLeaseId({.predecessor = lease})));
-    QVERIFY(!isRestart(id(u"native"_s), lease, newLeaseId({WriteMode::RestoreOnce})));
+    QVERIFY(isRestart({.lease = newLeaseId({}), .registry = id(u"native"_s)}, lease));
+    QVERIFY(
+        isRestart({.lease = lease + 2, .registry = id(u"kitex"_s)}, lease)); // as etcd numbers them
+    QVERIFY(!isRestart({.lease = lease + 2, .registry = id(u"dubbo-app"_s)}, lease));
+    QVERIFY(!isRestart({.lease = newLeaseId({.predecessor = lease}), .registry = id(u"native"_s)},
+                       lease));
+    QVERIFY(!isRestart({.lease = newLeaseId({WriteMode::RestoreOnce}), .registry = id(u"native"_s)},
+                       lease));
     QVERIFY(mayStayUnregistered(id(u"kratos"_s)));
     QVERIFY(!mayStayUnregistered(id(u"native"_s)) && !mayStayUnregistered(id(u"go-zero"_s)));
 }

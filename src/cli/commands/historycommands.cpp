@@ -7,6 +7,7 @@
 #include "cli/output/resulttable.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
+#include "layout/succession.h"
 #include "model/base/translation.h"
 #include "model/history/history.h"
 #include "model/history/historyfile.h"
@@ -94,9 +95,9 @@ static QList<HistorySource> storedSources(Database &database, const ConnectionSt
         "SELECT registry, max(viewer) FROM feeds WHERE viewer IN ('', ?) GROUP BY registry",
         {Recorder::viewerOf(connection.user, true)});
     while (row.next()) {
-        const RegistryId id = RegistryId::fromString(row.text(0));
-        if (!id.isNull() && checkLayout({.layout = id.layout()})
-            && connection.api.value_or(id.api()) == id.api()
+        const RegistryId id = successorOf(RegistryId::fromString(row.text(0)));
+        if (!id.isNull() && std::ranges::count(sources, id, &HistorySource::registry) == 0
+            && checkLayout({.layout = id.layout()}) && connection.api.value_or(id.api()) == id.api()
             && (coversAll || id == layoutOf(connection).id(id.api())))
             sources.append({id, layoutOf(id).prefix(connection.nameSpace), row.text(1)});
     }

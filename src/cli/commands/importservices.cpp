@@ -110,6 +110,7 @@ private:
 
     Result<void> add(ImportRecord record)
     {
+        followRegistry(record, false);
         // The native layout restores any document below its root, as it did before inference.
         if (isInferred({Api::V3, record.layout}) && m_preset.layout.isEmpty()
             && record.key.startsWith(nativeLayout().prefix({})) && record.document.startsWith('{'))

@@ -5,6 +5,7 @@
 #include "base/plaintext.h"
 #include "cli/output/output.h"
 #include "cli/output/resulttable.h"
+#include "layout/claims.h"
 #include "layout/layouts.h"
 #include "model/keys/keysample.h"
 #include "model/keys/layoutdraft.h"
@@ -55,24 +56,39 @@ void DetectCommand::start()
             return api && api != each->api();
         });
         sampleKeys(stores, prefix, &m_request)
-            | then(this, [this](const Result<KeySample> &sample) {
-                  sample ? describe(sample->entries.first(), sample->api) : fail(sample.error());
+            | then(this, [this, prefix](const Result<KeySample> &sample) {
+                  if (sample)
+                      describe(sample->entries.first(), sample->api, sample->inferred);
+                  else if (programOf(prefix).isEmpty())
+                      fail(sample.error());
+                  else // only detection finds the leases there that etcd 3.7 does not list
+                      detect(&DetectCommand::describeInferred);
               });
         return;
     }
+    detect(makesLayout ? &DetectCommand::describeInferred : &DetectCommand::tell);
+}
+
+void DetectCommand::detect(void (DetectCommand::*report)(const Detection::Found &))
+{
     auto *detection = new Detection(m_options.connection, this);
     connect(detection, &Detection::failed, this, &DetectCommand::fail);
-    connect(detection, &Detection::found, this,
-            makesLayout ? &DetectCommand::describeInferred : &DetectCommand::tell);
+    connect(detection, &Detection::found, this, report);
     detection->start();
 }
 
 void DetectCommand::describeInferred(const Detection::Found &found)
 {
     QList<FoundRegistry> inferred = found.registries;
-    inferred.removeIf([](const FoundRegistry &each) { return !isInferred(each.id()); });
+    const QString prefix = m_options.arguments.value(0);
+    inferred.removeIf([&](const FoundRegistry &each) {
+        return !isInferred(each.id()) || !each.sample.key.startsWith(prefix);
+    });
+    if (inferred.isEmpty() && !prefix.isEmpty())
+        return fail(noSampleError(prefix));
     if (inferred.size() == 1)
-        return describe(inferred.constFirst().sample, inferred.constFirst().api);
+        return describe(inferred.constFirst().sample, inferred.constFirst().api,
+                        inferred.constFirst().id());
     for (const FoundRegistry &each : std::as_const(inferred))
         complain(each.toString());
     fail({.code = Error::Code::InvalidArgument,
@@ -80,10 +96,17 @@ void DetectCommand::describeInferred(const Detection::Found &found)
                         .arg(inferred.size())});
 }
 
-void DetectCommand::describe(const Entry &sample, Api api)
+void DetectCommand::describe(const Entry &sample, Api api, RegistryId inferred)
 {
-    LayoutDraft draft = LayoutDraft::guess(sample, api);
+    LayoutDraft draft = LayoutDraft::guess(sample, api, inferred);
     const bool saves = !m_options.savedLayout.isEmpty();
+    if (const std::optional<Claim> claim = saves ? bestClaim(sample, api) : std::nullopt;
+        claim && claim->about && !claim->about->isBuiltIn && !m_options.yes
+        && claim->about->name != m_options.savedLayout)
+        return fail({.code = Error::Code::InvalidArgument,
+                     .detail = tr("The layout %1 already reads %2. Give a longer PREFIX for other "
+                                  "keys, or add --yes to save a second layout.")
+                                   .arg(claim->about->name, plainLine(sample.key))});
     draft.name = saves ? m_options.savedLayout : draft.name;
     draft.isWritable = m_options.isLayoutWritable;
     const Result<QByteArray> file = draft.file();

@@ -21,8 +21,9 @@ public:
 
 private:
     void tell(const Detection::Found &found);
+    void detect(void (DetectCommand::*report)(const Detection::Found &));
     void describeInferred(const Detection::Found &found);
-    void describe(const Entry &sample, Api api);
+    void describe(const Entry &sample, Api api, RegistryId inferred);
 
     Connection m_connection{m_options.connection};
     KeyspaceV2 m_v2{m_connection};

@@ -61,6 +61,9 @@ void PrometheusFiles::writeIfDue()
     if (isUp)
         m_silenceLimit.setRemainingTime(metricsRefresh);
     const bool isCertain = isUp || m_session.status().error || m_silenceLimit.hasExpired();
+    // A registry that is being listed, as after a change of its layout, would seem to be empty.
+    if (isUp && m_hasVerdict && !m_session.registries().isComplete())
+        return;
     if (isCertain && m_metricsPause.hasExpired() && (m_hasNews || m_refresh.hasExpired()))
         writeMetrics();
     if (m_targetsPause.hasExpired())
@@ -136,11 +139,15 @@ void PrometheusFiles::writeTargets()
     const RegistryList &registries = m_session.registries();
     if (m_options.targetsFile.isEmpty()
         || (m_targets.text().isEmpty()
-            && !(registries.isCurrent() && registries.errors().isEmpty())))
+            && !(registries.isCurrent() && registries.errors().isEmpty()))
+        || (!registries.isComplete() && isEtcdUp(m_session)))
         return;
+    QList<RegistryId> advisory = registries.shown();
+    advisory.removeIf([&](RegistryId each) { return !registries.isAdvisory(each); });
+    m_hasOtherRows |= std::exchange(m_advisory, advisory) != advisory;
     const bool hasOtherRows = std::exchange(m_hasOtherRows, false);
     Rows rows = m_session.rows();
-    if (hasOtherRows && std::ranges::any_of(registries.shown(), isInferred))
+    if (hasOtherRows && !advisory.isEmpty())
         rows.removeIf([this](const Row &row) {
             return isAdvisory(ServiceId::of(*row.instance), m_session, m_options);
         });

@@ -33,7 +33,8 @@ private:
     QHash<ServiceId, QDeadlineTimer> m_seen; ///< until when a vanished service is kept at 0
     QByteArray m_earlierMetrics;             ///< of the previous run, until there is a verdict
     PrometheusTargets m_targets;
-    bool m_hasOtherRows = true; ///< than m_targets
+    QList<RegistryId> m_advisory; ///< as of m_targets
+    bool m_hasOtherRows = true;   ///< than m_targets
     bool m_hasNews = true;
     bool m_hasVerdict = false;
     QDeadlineTimer m_startLimit; ///< for the first verdict

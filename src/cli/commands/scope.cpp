@@ -9,6 +9,7 @@
 #include "cli/options/healthoptions.h"
 #include "cli/output/output.h"
 #include "layout/layouts.h"
+#include "layout/succession.h"
 #include "process/terminal.h"
 
 #include <QCoreApplication>
@@ -174,10 +175,13 @@ static QFuture<Options> withInferredRoot(Options options, QObject *context)
     };
     const auto choose = [options, refuse](FoundRegistries found) mutable {
         ConnectionString &connection = options.connection;
+        const bool isAny = connection.layout == "inferred"_L1;
+        const auto isMeant = [&](const FoundRegistry &each) {
+            return isInferred(each.id()) && (isAny || each.layout == connection.layout);
+        };
+        const bool isSaved = std::ranges::none_of(found.all, isMeant);
         found.all.removeIf([&](const FoundRegistry &each) {
-            const bool isMeant =
-                connection.layout == "inferred"_L1 || each.layout == connection.layout;
-            return !isInferred(each.id()) || !isMeant
+            return !(isSaved ? wasSavedFrom(each.id(), connection.layout) : isMeant(each))
                    || (!options.hasDefaultApi && connection.api != each.api);
         });
         QStringList choices;

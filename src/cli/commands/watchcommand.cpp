@@ -44,6 +44,12 @@ WatchCommand::WatchCommand(const Options &options)
     QMetaObject::invokeMethod(
         &m_live, [live = &m_live, name = options.name()] { live->setFallbackService(name); });
     connect(&m_live, &LiveCluster::began, this, &WatchCommand::begin);
+    connect(&m_registries, &RegistryList::hidden, this, [this](RegistryId registry) {
+        for (const QList<InstanceId> ids = m_instances.keys(); const InstanceId &id : ids) {
+            if (id.registry == registry && m_instances.remove(id))
+                m_relisted.insert(id.key);
+        }
+    });
     if (options.replaysAll)
         QMetaObject::invokeMethod(&m_live, [live = &m_live] { live->setReplaysAll(true); });
     connect(&m_live, &LiveCluster::observed, this, &WatchCommand::reportSkippedEvents);
@@ -169,7 +175,8 @@ void WatchCommand::begin(RegistryId registry, const QList<PackedLiveInstance> &i
         if (!isWanted(*live.instance))
             continue;
         m_instances.insert(live.instance->id(), live);
-        if (m_hasListedAll || m_options.until == "joined"_L1)
+        if ((m_hasListedAll || m_options.until == "joined"_L1)
+            && !m_relisted.remove(live.instance->key()))
             tell(u"joined"_s, *live.instance);
     }
     m_uncheckedNotice.setRemainingTime(uncheckedPatience);

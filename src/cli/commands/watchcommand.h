@@ -59,6 +59,7 @@ private:
     QHash<InstanceId, PackedLiveInstance> m_instances; ///< those that the user asked for
     QSet<InstanceId> m_late;                           ///< instances that were told to be late
     QHash<RegistryId, Instance::Clock::time_point> m_looked;
+    QSet<QString> m_relisted;       ///< keys whose registry is being listed with another layout
     QList<InstancePtr> m_forgotten; ///< in the latest changes
     QStringList m_reportedGaps;
     QDeadlineTimer m_uncheckedNotice; ///< until leases that stay unchecked are reported

@@ -7,6 +7,7 @@
 #include <QList>
 #include <QSet>
 
+#include <map>
 #include <memory>
 
 namespace EtcdRegistry {
@@ -20,8 +21,7 @@ struct Candidate
     const Layout *layout; ///< lives as long as the program
     int score = 0;        ///< of the entry that fits it best
     int votes = 0;
-    int entries = 0; ///< with such keys
-    QSet<QString> services = {};
+    QStringList keys = {}; ///< of the sampled entries that it has
 };
 using CandidatePtr = std::shared_ptr<Candidate>;
 
@@ -37,6 +37,14 @@ struct QuickSearch
 /// that fit it best. A root of somebody's choice counts where key and value say more than a chance
 /// would. A pure function; any thread.
 QList<CandidatePtr> candidatesFor(const QList<Entry> &samples, Api api);
+
+/// Its two steps. The first adds the entries that no framework has to `rest`.
+QList<CandidatePtr> frameworkCandidates(const QList<Entry> &samples, Api api, QList<Entry> &rest);
+QList<CandidatePtr> inferredCandidates(const QList<Entry> &rest, Api api);
+
+/// Samples of sorted entries, by rank: one of each directory before a second one of any, and of
+/// directories that differ only in their IDs, one before the others.
+std::multimap<int, Entry> rankedSamples(const QList<Entry> &entries, qsizetype maxCount);
 
 /// At most `count` entries, evenly spaced.
 QList<Entry> spreadOf(const QList<Entry> &entries, qsizetype count);

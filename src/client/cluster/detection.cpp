@@ -35,9 +35,18 @@ void Detection::Found::addUnrecognised(const QList<Entry> &entries, Api api)
         const QString key = rootedKey(entry.key, api);
         const bool isAmongGuesses = std::ranges::any_of(
             guessedRoots, [&](const QString &root) { return key.startsWith(root); });
-        const QString prefix = isAmongGuesses             ? directoryOf(key)
-                               : subtreeOf(key).isEmpty() ? key
-                                                          : subtreeOf(key);
+        QString prefix = subtreeOf(key).isEmpty() ? key : subtreeOf(key);
+        const auto isBelowPrefix = [&prefix](const QString &root) {
+            return root.startsWith(prefix);
+        };
+        if (isAmongGuesses)
+            prefix = directoryOf(key);
+        // Its own directory, not one that it shares with a registry
+        while (std::ranges::any_of(guessedRoots, isBelowPrefix) && !isAmongGuesses
+               && prefix != key) {
+            const qsizetype slash = key.indexOf(u'/', prefix.size());
+            prefix = slash < 0 ? key : key.first(slash + 1);
+        }
         // Among services, a directory named "lock" may be one too.
         const bool mayBeInstance = hasExpiry(entry) && !unrecognised.value(prefix)
                                    && !hasLockWord(isAmongGuesses ? key.sliced(prefix.size()) : key)

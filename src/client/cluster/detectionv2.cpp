@@ -111,7 +111,7 @@ void DetectionV2::take(const QString &directory, const Result<Listing> &listing)
     }
     if (!directory.isEmpty() && listing->entries.size() >= largeDirectory)
         m_skipped.insert(directory);
-    static const QStringList usual = usualDirectories();
+    const QStringList usual = usualDirectories();
     qsizetype files = 0;
     qsizetype directories = 0;
     for (const Entry &entry : listing->entries) {
@@ -121,7 +121,9 @@ void DetectionV2::take(const QString &directory, const Result<Listing> &listing)
             m_samples.append(entry);
             if (m_isQuick && detectedClaim(entry, Api::V2)) // count() lists its neighbours
                 files = samplesOfEach;
-        } else if (directory.isEmpty() || directories++ < samplesOfEach) {
+        } else if (directory.isEmpty() || directories++ < samplesOfEach
+                   || std::ranges::any_of(
+                       usual, [&](const QString &root) { return root.startsWith(entry.key); })) {
             const bool isUsual = std::ranges::any_of(usual, [&](const QString &root) {
                 return root.startsWith(entry.key) || entry.key.startsWith(root);
             });

@@ -4,6 +4,7 @@
 #include "cluster/keyscope.h"
 #include "layout/claims.h"
 #include "layout/layout.h"
+#include "layout/lockkeys.h"
 
 #include <algorithm>
 #include <map>
@@ -60,56 +61,65 @@ QFuture<Result<void>> DetectionV3::readValues(const QStringList &keys)
 }
 
 /// Groups the keys by where a registry would have its root, and takes from all groups in turn, so
-/// that no subtree uses up the samples. Keys with leases come first.
+/// that no subtree uses up the samples. Keys that are known to have leases come first.
 QStringList DetectionV3::samples()
 {
-    std::map<std::tuple<bool, QString, QString, qsizetype>, QStringList> groups;
+    constexpr qsizetype maxPerGroup = 48;
+    std::map<std::tuple<bool, QString, QString, qsizetype>, QList<Entry>> groups;
     QHash<QString, QStringList> placesBySubtree;
     for (const Entry &entry : std::as_const(m_overview.keys)) {
         const QString subtree = subtreeOf(entry.key);
-        if (subtree.isEmpty() && entry.lease == 0)
+        if (subtree.isEmpty() && !hasExpiry(entry))
             continue;
         const QString place = entry.key.section(u'/', 0, -3).section(u'/', 0, 3);
         QStringList &places = placesBySubtree[subtree];
         if (places.size() < maxPlacesPerSubtree && !places.contains(place))
             places.append(place);
-        groups[{entry.lease == 0, subtree, places.contains(place) ? place : QString(),
+        groups[{!hasExpiry(entry), subtree, places.contains(place) ? place : QString(),
                 entry.key.count(u'/')}]
-            .append(entry.key);
+            .append(entry);
     }
+    std::multimap<std::pair<int, int>, QString> ordered; // by rank, and place in the group
+    for (const auto &[group, members] : groups) {
+        int place = 0;
+        for (const auto &[rank, entry] : rankedSamples(members, maxPerGroup))
+            ordered.emplace(std::pair(rank, place++), entry.key);
+    }
+    const qsizetype limit =
+        std::min<qsizetype>(std::ssize(groups), maxFirstSamples) + maxFurtherSamples;
     QStringList keys;
-    qsizetype limit = maxFirstSamples;
-    for (const int eleventh : {0, 11, 5, 8, 3, 1, 10, 6, 2, 9, 4, 7}) {
-        for (const auto &[group, members] : groups) {
-            const QString &key = members.at((members.size() - 1) * eleventh / 11);
-            if (keys.size() < limit && !keys.contains(key))
-                keys.append(key);
-        }
-        if (eleventh == 0)
-            limit = keys.size() + maxFurtherSamples;
-    }
+    for (auto each = ordered.cbegin(); each != ordered.cend() && keys.size() < limit; ++each)
+        keys += each->second;
     m_overview.hasMore |= std::ssize(groups) > maxFirstSamples;
     return keys;
 }
 
-/// By subtree, so that unrelated keys do not lower the confidence in a rootless layout.
+/// Frameworks by subtree, so that unrelated keys do not lower the confidence in a rootless layout.
 void DetectionV3::vote()
 {
     m_winners.clear();
+    const auto placeOf = [](const QString &key) {
+        const QString subtree = subtreeOf(key);
+        return subtree.isEmpty() ? key : subtree;
+    };
+    const auto add = [this](const CandidatePtr &candidate, const QString &place) {
+        Winner &winner = m_winners[candidate->layout->id(Api::V3)];
+        if (!winner.candidate)
+            winner.candidate = candidate;
+        const QString prefix = candidate->layout->prefix({});
+        winner.prefixes.insert(KeyScope::isRootless(prefix) ? place : prefix);
+    };
     QMap<QString, QList<Entry>> bySubtree;
-    for (const Entry &entry : std::as_const(m_values)) {
-        const QString subtree = subtreeOf(entry.key);
-        bySubtree[subtree.isEmpty() ? entry.key : subtree].append(entry);
-    }
+    for (const Entry &entry : std::as_const(m_values))
+        bySubtree[placeOf(entry.key)].append(entry);
+    QList<Entry> rest;
     for (const auto &[subtree, entries] : bySubtree.asKeyValueRange()) {
-        const QList<CandidatePtr> candidates = candidatesFor(entries, Api::V3);
-        for (const CandidatePtr &candidate : candidates) {
-            Winner &winner = m_winners[candidate->layout->id(Api::V3)];
-            if (!winner.candidate)
-                winner.candidate = candidate;
-            const QString prefix = candidate->layout->prefix({});
-            winner.prefixes.insert(KeyScope::isRootless(prefix) ? subtree : prefix);
-        }
+        for (const auto all = frameworkCandidates(entries, Api::V3, rest); const auto &each : all)
+            add(each, subtree);
+    }
+    for (const auto all = inferredCandidates(rest, Api::V3); const CandidatePtr &each : all) {
+        for (const QString &key : std::as_const(each->keys))
+            add(each, placeOf(key));
     }
 }
 
@@ -121,6 +131,26 @@ QList<Entry> DetectionV3::entriesBelow(const QString &prefix) const
          ++key)
         entries.append(m_values.value(key->key, *key));
     return entries;
+}
+
+/// Samples for each custom layout that the first ones did not show.
+QStringList DetectionV3::savedLayoutKeys() const
+{
+    QStringList keys;
+    for (const LayoutDescription &about : describedLayouts()) {
+        const RegistryId id(Api::V3, about.name);
+        if (about.isBuiltIn || about.api == Api::V2 || about.root.size() < 2
+            || m_winners.contains(id))
+            continue;
+        const Layout &layout = layoutOf(id);
+        QList<Entry> entries = entriesBelow(layout.prefix({}));
+        entries.removeIf([&](const Entry &each) {
+            return m_values.contains(each.key) || !layout.has(each.key);
+        });
+        for (const auto &[rank, entry] : rankedSamples(entries, maxFurtherSamples))
+            keys += entry.key;
+    }
+    return keys;
 }
 
 /// Keys of which only the value shows whether their layout lists them.
@@ -135,7 +165,7 @@ QStringList DetectionV3::undecidedKeys() const
                                      })
                > 1;
     };
-    QStringList keys;
+    QStringList keys = savedLayoutKeys();
     for (const Winner &winner : m_winners) {
         const Layout &layout = *winner.candidate->layout;
         for (const QString &prefix : winner.prefixes) {

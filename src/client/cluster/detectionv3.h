@@ -34,6 +34,7 @@ private:
     QStringList samples();
     void vote();
     QList<Entry> entriesBelow(const QString &prefix) const;
+    QStringList savedLayoutKeys() const;
     QStringList undecidedKeys() const;
     FoundRegistry counted(const Winner &winner, QSet<QString> &ownKeys) const;
     Detection::Found result() const;

@@ -4,6 +4,7 @@
 #include "etcd/values.h"
 #include "layout/registryid.h"
 
+#include <QSet>
 #include <QString>
 
 namespace EtcdRegistry {
@@ -19,8 +20,10 @@ struct FoundRegistry
     bool hasMoreServices = false; ///< only the first keys were read
     qint64 instances = 0;
     qint64 keys = 0;
-    int confidence = 0; ///< percent
-    Entry sample = {};  ///< one of its entries
+    int confidence = 0;             ///< percent
+    Entry sample = {};              ///< one of its entries
+    QSet<RegistryId> replaced = {}; ///< see InferredRegistry
+    bool isUncertain = false;       ///< likewise
 
     RegistryId id() const;
     QString toString() const; ///< "Kratos at /microservices: 212 instances of 31 services"

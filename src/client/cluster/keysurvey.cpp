@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: MIT
 #include "cluster/keysurvey.h"
 
+#include "etcd/answer.h"
+#include "etcd/callsv3.h"
 #include "etcd/gatewayjson.h"
 #include "etcd/keyranges.h"
 #include "etcd/rangesv3.h"
 #include "layout/layouts.h"
+#include "layout/lockkeys.h"
 #include "layout/nativelayout.h"
 
 #include <algorithm>
@@ -55,6 +58,69 @@ static QList<KeyRange> usualRootsIn(const QList<KeyRange> &ranges)
     return intersected(roots, rangeOf({}));
 }
 
+QFuture<QStringList> leasedAmong(CallsV3 &calls, const QStringList &keys)
+{
+    constexpr qsizetype maxCompares = 128; // etcd's default for --max-txn-ops
+    const auto split = [&calls, keys] {
+        const QList halves{leasedAmong(calls, keys.first(keys.size() / 2)),
+                           leasedAmong(calls, keys.sliced(keys.size() / 2))};
+        return whenAll(halves, &calls)
+               | then(&calls, [](const QList<QStringList> &found) { return found[0] + found[1]; });
+    };
+    if (keys.isEmpty() || keys.size() > maxCompares)
+        return keys.isEmpty() ? ready(keys) : split();
+    QList<Message> arePermanent;
+    for (const QString &key : keys)
+        arePermanent += Message{{ApiV3::Compare::key, GatewayJson::bytesOf(key)},
+                                {ApiV3::Compare::target, ApiV3::Compare::byLease},
+                                {ApiV3::Compare::lease, qint64(0)}};
+    HttpRequest request = calls.requestOf(ApiV3::txn, {ApiV3::Txn::compare, arePermanent});
+    request.effect = Effect::Read;
+    request.hasFallback = true;
+    return calls.call(request) | then(&calls, [keys, split](const Result<HttpReply> &reply) {
+               const Result<Answer> answer = Answer::of(reply);
+               if (!answer || answer->integer(ApiV3::Txn::succeeded) != 0)
+                   return ready(QStringList());
+               return keys.size() == 1 ? ready(keys) : split();
+           });
+}
+
+/// From etcd 3.7 on, a listing of keys shows no leases. They matter for flat keys and below a
+/// well-known program's prefix, where the values of permanent keys are never read. The newest key
+/// stands for those like it.
+static QFuture<Result<Listing>> withLeases(CallsV3 &calls, const Result<Listing> &page)
+{
+    constexpr qsizetype maxChecked = 256;
+    static const auto kindOf = [](const Entry &entry) {
+        static const QRegularExpression id(QStringLiteral("[0-9].*"));
+        if (subtreeOf(entry.key).isEmpty())
+            return QString(entry.key).replace(id, QStringLiteral("0"));
+        const bool matters = !programOf(entry).isEmpty()
+                             && programOf(Entry{.key = entry.key, .hasTtl = true}).isEmpty();
+        return matters ? directoryOf(entry.key) : QString();
+    };
+    if (!page || std::ranges::any_of(page->entries, hasExpiry))
+        return ready(page);
+    QMap<QString, Entry> newest;
+    for (const Entry &entry : page->entries) {
+        const QString kind = kindOf(entry);
+        if (!kind.isEmpty() && (newest.size() < maxChecked || newest.contains(kind))
+            && newest[kind].modRevision <= entry.modRevision)
+            newest[kind] = entry;
+    }
+    QStringList keys;
+    for (const Entry &entry : std::as_const(newest))
+        keys += entry.key;
+    return leasedAmong(calls, keys)
+           | then(&calls, [listing = *page, newest](const QStringList &leased) {
+                 Listing marked = listing;
+                 for (qsizetype i = 0; i < marked.entries.size() && !leased.isEmpty(); ++i)
+                     marked.entries[i].hasTtl =
+                         leased.contains(newest.value(kindOf(marked.entries[i])).key);
+                 return Result<Listing>(marked);
+             });
+}
+
 KeySurvey::KeySurvey(Connection &connection, qint64 revision)
     : m_connection(connection)
     , m_unread{rangeOf({})}
@@ -88,6 +154,10 @@ QFuture<Result<void>> KeySurvey::run()
     }
     const KeyRange range = m_unread.takeFirst();
     return readKeys(*m_connection.calls(), range, surveyPageSize, m_revision)
+           | then(this,
+                  [this](const Result<Listing> &page) {
+                      return m_isThorough ? ready(page) : withLeases(*m_connection.calls(), page);
+                  })
            | then(this, [this, range](const Result<Listing> &page) { return take(range, page); });
 }
 

@@ -13,6 +13,10 @@ namespace EtcdRegistry {
 /// its layout; empty: it has neither.
 QString subtreeOf(const QString &key);
 
+/// Those of the keys that have a lease, found by bisection and without reading a value. A key that
+/// cannot be checked counts as permanent.
+QFuture<QStringList> leasedAmong(CallsV3 &calls, const QStringList &keys);
+
 /// Reads a bounded overview of the keys in the v3 store, without values. It only counts the keys of
 /// well-known programs and the rest of very large directories. For one run(), on an open
 /// connection.

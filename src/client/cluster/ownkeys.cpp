@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "cluster/ownkeys.h"
 
-#include "etcd/answer.h"
 #include "etcd/callsv3.h"
 #include "etcd/gatewayjson.h"
 #include "etcd/keyranges.h"
@@ -12,35 +11,6 @@ namespace EtcdRegistry {
 // Each range takes a watch, and a request in every listing and check.
 constexpr qsizetype maxUnusedRanges = 8;
 constexpr qsizetype maxOwnRanges = 48;
-
-/// Those of the keys that have a lease, found by bisection and without reading a value. A key that
-/// cannot be checked counts as permanent.
-static QFuture<QStringList> leasedAmong(CallsV3 &calls, const QStringList &keys)
-{
-    constexpr qsizetype maxCompares = 128; // etcd's default for --max-txn-ops
-    const auto split = [&calls, keys] {
-        const QList halves{leasedAmong(calls, keys.first(keys.size() / 2)),
-                           leasedAmong(calls, keys.sliced(keys.size() / 2))};
-        return whenAll(halves, &calls)
-               | then(&calls, [](const QList<QStringList> &found) { return found[0] + found[1]; });
-    };
-    if (keys.isEmpty() || keys.size() > maxCompares)
-        return keys.isEmpty() ? ready(keys) : split();
-    QList<Message> arePermanent;
-    for (const QString &key : keys)
-        arePermanent += Message{{ApiV3::Compare::key, GatewayJson::bytesOf(key)},
-                                {ApiV3::Compare::target, ApiV3::Compare::byLease},
-                                {ApiV3::Compare::lease, qint64(0)}};
-    HttpRequest request = calls.requestOf(ApiV3::txn, {ApiV3::Txn::compare, arePermanent});
-    request.effect = Effect::Read;
-    request.hasFallback = true;
-    return calls.call(request) | then(&calls, [keys, split](const Result<HttpReply> &reply) {
-               const Result<Answer> answer = Answer::of(reply);
-               if (!answer || answer->integer(ApiV3::Txn::succeeded) != 0)
-                   return ready(QStringList());
-               return keys.size() == 1 ? ready(keys) : split();
-           });
-}
 
 /// From etcd 3.7 on, a survey shows no leases. Returns the keys for which that matters: the newest
 /// in each directory of a well-known program.

@@ -143,6 +143,11 @@ FoundAddress findAddress(QStringView key, const QByteArray &value)
             consider(parsedAddress(Json::text(field.value)), portBeside(field.name, fields));
     }
     consider(addressInKey(key.toString()), portBeside({}, fields));
+    for (qsizetype i = 0; i < fields.size() && found.text.isEmpty(); ++i) { // under any other name
+        if (const FoundAddress each = parsedAddress(Json::text(fields.at(i).value));
+            hasIpHost(each) && !each.port.isEmpty())
+            found = each;
+    }
     return found;
 }
 

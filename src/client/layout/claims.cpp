@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: MIT
 #include "layout/claims.h"
 
+#include "base/jsonpath.h"
+#include "layout/addresssearch.h"
 #include "layout/entryreader.h"
 #include "layout/inference.h"
 #include "layout/keyroles.h"
 #include "layout/layouts.h"
 #include "layout/lockkeys.h"
 #include "layout/nativelayout.h"
+#include "layout/semantics.h"
 
 #include <algorithm>
 
@@ -28,11 +31,6 @@ bool repeatsItsKey(const LayoutDescription &about)
     return std::ranges::any_of(about.fields, [](auto &field) { return field.samePart >= 0; });
 }
 
-QString asDirectory(const QString &root)
-{
-    return root.isEmpty() || root.endsWith(u'/') ? root : root + u'/';
-}
-
 /// The default root of the layout that the key is below; null: none.
 const QString *usualRootOf(const LayoutDescription &about, const QString &key)
 {
@@ -52,14 +50,56 @@ bool isCommonRoot(const QString &root)
            || root == "/ms"_L1;
 }
 
-/// Whether a value names the layout's field for the address, or all that it requires.
-bool resemblesFormat(const LayoutDescription &about, const QByteArray &value)
+bool namesField(const LayoutDescription &about, qsizetype field, const QByteArray &value)
 {
+    return QLatin1StringView(value).contains(QLatin1StringView(about.fields[field].path.first()),
+                                             about.sensitivity());
+}
+
+/// For a framework that is known by the ID and name in its documents, as many home-made ones are
+/// too: its field for the address. Else -1.
+qsizetype tellingField(const LayoutDescription &about)
+{
+    return about.isBuiltIn && about.needsAddress && repeatsItsKey(about)
+               ? std::max(about.url.field, about.address.field)
+               : -1;
+}
+
+/// Whether such a document has a fuller address than the framework would read.
+bool isLookalike(const LayoutDescription &about, const Entry &entry)
+{
+    const qsizetype field = tellingField(about);
+    if (field < 0)
+        return false;
+    const FoundAddress found = findAddress(entry.key, entry.value);
+    if (!namesField(about, field, entry.value))
+        return !found.text.isEmpty();
+    const QByteArrayView own =
+        Json::valueAt(entry.value, about.fields[field].dottedPath(), about.sensitivity());
+    return !found.port.isEmpty() && !found.host.isEmpty() && Json::text(own) == found.host;
+}
+
+/// Whether a value has a framework's marker, or all of its fields, in its own spelling.
+bool isExactDocument(const LayoutDescription &about, const QByteArray &value)
+{
+    const auto isSpelt = [&](const LayoutDescription::Field &field) {
+        return value.contains(field.path.first());
+    };
+    return about.isBuiltIn
+           && (about.markerField >= 0
+                   ? isSpelt(about.fields[about.markerField])
+                   : about.fields.size() > 2 && std::ranges::all_of(about.fields, isSpelt));
+}
+
+/// Whether a value names the layout's field for the address, or all that it requires.
+bool resemblesFormat(const LayoutDescription &about, const Entry &entry)
+{
+    if (isLookalike(about, entry))
+        return false;
     int required = 0, present = 0;
     for (qsizetype i = 0; i < about.fields.size(); ++i) {
         const LayoutDescription::Field &field = about.fields[i];
-        const bool isPresent = QLatin1StringView(value).contains(
-            QLatin1StringView(field.path.first()), about.sensitivity());
+        const bool isPresent = namesField(about, i, entry.value);
         if (isPresent && about.markerField < 0
             && (i == about.url.field || i == about.address.field))
             return true;
@@ -110,13 +150,28 @@ public:
 
     std::optional<Claim> run()
     {
+        search([](const LayoutDescription &) { return true; });
+        if (!m_best || m_best->about->isBuiltIn || !m_best->about->searchesAddress())
+            return m_best;
+        // A saved layout takes any document with an address, but not a framework's own.
+        const Claim saved = *std::exchange(m_best, std::nullopt);
+        search([&](const LayoutDescription &about) {
+            return isExactDocument(about, m_entry.value)
+                   && !isExactDocument(about, saved.about->written);
+        });
+        return m_best.value_or(saved);
+    }
+
+private:
+    void search(const auto &isWanted)
+    {
         // Default roots come first: their high scores spare most other layouts the decoding.
         const bool mayBeJson = m_entry.value.contains('{');
         QVarLengthArray<const LayoutDescription *, 64> others;
         for (const LayoutDescription &about : describedLayouts()) {
             const bool needsJson =
                 about.value == LayoutDescription::Value::Json && !about.mayLackValue;
-            if (about.api.value_or(m_api) != m_api || (needsJson && !mayBeJson))
+            if (about.api.value_or(m_api) != m_api || (needsJson && !mayBeJson) || !isWanted(about))
                 continue;
             if (const QString *root = usualRootOf(about, m_key))
                 tryAt(about, *root, leastScore, 30);
@@ -127,10 +182,8 @@ public:
             if (!m_best || formatScore(*about) + ClaimEvidence().score(*about) > m_best->score)
                 tryElsewhere(*about);
         }
-        return m_best;
     }
 
-private:
     void tryElsewhere(const LayoutDescription &about)
     {
         if (about.root.isEmpty() && m_api == Api::V3) // v2 has directories, so that there is a root
@@ -152,7 +205,17 @@ private:
         Instance read;
         if (!reader.describe(read) || !reader.isRegistration(m_entry))
             return;
-        if (least == leastElsewhere && !repeatsItsKey(about) && read.port.isEmpty())
+        if (read.port.isEmpty()) {
+            const qsizetype field = tellingField(about);
+            const bool isOwnForm =
+                repeatsItsKey(about) && (field < 0 || namesField(about, field, m_entry.value));
+            if ((least == leastElsewhere && !isOwnForm) || isLookalike(about, m_entry))
+                return;
+        }
+        // A service may be called "lock", but that alone is no sign of a registry.
+        if (about.isBuiltIn && about.markerField >= 0 && !isExactDocument(about, m_entry.value)
+            && !m_entry.value.contains(about.fields.value(about.address.field).path.value(0))
+            && isCoordinationKey(m_entry.key))
             return;
         const QStringView last = QStringView(m_key).sliced(m_key.lastIndexOf(u'/') + 1);
         const auto isSpelt = [this](const LayoutDescription::Field &field) {
@@ -222,22 +285,39 @@ std::optional<Claim> suspectedClaim(const Entry &entry, Api api)
                 ? about.servicesField < 0
                 : !about.written.isEmpty() && hasExpiry(entry);
         if (mayBeInstance
-            && (resemblesFormat(about, entry.value)
+            && (resemblesFormat(about, entry)
                 || (isBelowFrameworkRoot(key) && (hasExpiry(entry) || about.mayBePermanent))))
             return Claim{&about, *root, 0};
     }
     return {};
 }
 
+std::optional<Claim> frameworkClaim(const Entry &entry, Api api)
+{
+    const std::optional<Claim> claim = bestClaim(entry, api);
+    return claim || NativeLayout::isInstanceKey(entry.key) ? claim : suspectedClaim(entry, api);
+}
+
 std::optional<Claim> detectedClaim(const Entry &entry, Api api)
 {
-    if (std::optional<Claim> claim = bestClaim(entry, api);
+    if (std::optional<Claim> claim = frameworkClaim(entry, api);
         claim || NativeLayout::isInstanceKey(entry.key))
-        return claim;
-    if (std::optional<Claim> claim = suspectedClaim(entry, api))
         return claim;
     const std::optional<Claim> claim = inferredClaim(entry, api);
     return claim && claim->score > 0 ? claim : std::nullopt;
+}
+
+RegistryId registryOf(const Claim &claim, Api api)
+{
+    return layoutOf(ConnectionString{.api = api,
+                                     .layout = claim.about ? claim.about->name : u"native"_s,
+                                     .root = claim.root})
+        .id(api);
+}
+
+QString asDirectory(const QString &root)
+{
+    return root.isEmpty() || root.endsWith(u'/') ? root : root + u'/';
 }
 
 QString rootedKey(const QString &key, Api api)
@@ -271,13 +351,13 @@ bool ExclusiveLayout::owns(const Entry &entry) const
         return isClaimed(*claim);
     if (!m_about || !m_about->isInferred)
         return ownsUnclaimed(entry) && !isOtherFormat(entry);
-    const std::optional<Claim> claim = inferredClaim(entry, m_api);
-    return claim && claim->about == m_about && asDirectory(claim->root) == m_root
-           && !suspectedClaim(entry, m_api);
+    return isInferredInstance(entry, m_api, *m_about, m_root) && !suspectedClaim(entry, m_api);
 }
 
 bool ExclusiveLayout::ownsAmongInstances(const Entry &entry) const
 {
+    if (m_layout.ownsAmongInstances(entry) && !m_layout.owns(entry))
+        return !bestClaim(entry, m_api);
     return !(m_about && m_about->isInferred) && m_layout.owns(entry) && isOtherFormat(entry);
 }
 
@@ -288,10 +368,18 @@ bool ExclusiveLayout::isClaimed(const Claim &claim) const
            && m_root.startsWith(asDirectory(claim.root));
 }
 
-/// Whether an entry is a home-made registration rather than a broken one of this layout.
+/// Whether an entry is a home-made registration or other data, rather than a broken one of ours.
 bool ExclusiveLayout::isOtherFormat(const Entry &entry) const
 {
-    const bool resembles = m_about && resemblesFormat(*m_about, entry.value);
+    if (m_about && m_about->value == LayoutDescription::Value::Text && m_root.size() > 1) {
+        const Instance read = m_layout.decode(entry, m_api, {});
+        if (read.problem == Instance::Problem::None) // whatever the service is called
+            return false;
+        // A company's prefix also has its sessions and settings.
+        if (!read.registry.root().isEmpty() && isLooseMatch(*m_about, read))
+            return true;
+    }
+    const bool resembles = m_about && resemblesFormat(*m_about, entry);
     const std::optional<Claim> claim = resembles ? std::nullopt : detectedClaim(entry, m_api);
     return claim && claim->about && claim->about->isInferred;
 }

@@ -21,9 +21,13 @@ std::optional<Claim> bestClaim(const Entry &entry, Api api);
 /// registration. The score is 0.
 std::optional<Claim> suspectedClaim(const Entry &entry, Api api);
 
-/// The first of bestClaim(), suspectedClaim() and a convincing inferredClaim().
+/// The first of those two.
+std::optional<Claim> frameworkClaim(const Entry &entry, Api api);
+/// The same, or else a convincing inferredClaim().
 std::optional<Claim> detectedClaim(const Entry &entry, Api api);
 
+RegistryId registryOf(const Claim &claim, Api api);
+QString asDirectory(const QString &root);       ///< with a final slash, or empty
 QString rootedKey(const QString &key, Api api); ///< as roots are written
 /// Whether the key is below a default root that no other program would choose, unlike /services.
 bool isBelowFrameworkRoot(const QString &key);

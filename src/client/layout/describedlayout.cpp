@@ -4,6 +4,7 @@
 #include "base/localaddress.h"
 #include "layout/entryreader.h"
 #include "layout/lockkeys.h"
+#include "layout/semantics.h"
 #include "layout/servicenames.h"
 #include "layout/valuerules.h"
 
@@ -46,7 +47,8 @@ QByteArray filled(QByteArrayView json, const QByteArrayList &path, const LayoutD
         bool isNumber = field != about.fields.end()
                         && (field->type == Type::Number || field->type == Type::Integer
                             || field->type == Type::Unsigned);
-        if (isNumber && text.isEmpty() && field->isOptional)
+        isNumber |= json == R"("{uniquenumber}")";
+        if (isNumber && text.isEmpty() && field != about.fields.end() && field->isOptional)
             return {};
         const qint64 number = isNumber ? text.toLongLong(&isNumber) : 0;
         return isNumber ? QByteArray::number(number) : Json::quoted(text);
@@ -163,18 +165,29 @@ bool DescribedLayout::owns(const Entry &entry) const
         m_about.searchesAddress() && (!hasExpiry(entry) || isCoordinationKey(entry.key));
     const bool isDistinct =
         hasOwnPrefix && !m_about.key.lacksLast(parts) && !mayBeLock && !mayBeOtherData;
-    if (isDistinct && m_about.servicesField < 0)
+    // A saved layout shares its root with other data, such as sessions.
+    const bool isSaved = m_about.searchesAddress() && m_about.isRootFixed;
+    if (isDistinct && m_about.servicesField < 0 && !isSaved)
         return true;
     const EntryReader reader(m_about, belowRoot(entry.key), entry.value);
     Instance read;
-    return reader.describe(read) ? reader.isRegistration(entry) : isDistinct;
+    return reader.describe(read) ? reader.isRegistration(entry) : isDistinct && !isSaved;
+}
+
+bool DescribedLayout::ownsAmongInstances(const Entry &entry) const
+{
+    return m_about.searchesAddress() && m_about.isRootFixed && m_about.savedFrom.isEmpty()
+           && m_root.size() > 1 && has(entry.key) && hasExpiry(entry)
+           && !isCoordinationKey(entry.key) && !isSessionKey(entry) && !isElectionKey(entry.key);
 }
 
 Instance DescribedLayout::decode(const Entry &entry, Api api,
                                  Instance::Clock::time_point observed) const
 {
     Instance instance = instanceOf(entry, api, observed);
-    instance.heartbeatPercent = m_about.heartbeatPercent;
+    constexpr quint8 unknownHeartbeat = 90;
+    instance.heartbeatPercent =
+        isLooseMatch(m_about, instance) ? unknownHeartbeat : m_about.heartbeatPercent;
     instance.mayBePermanent = m_about.mayBePermanent;
     const EntryReader reader(m_about, belowRoot(entry.key), entry.value);
     reader.describe(instance);
@@ -239,6 +252,8 @@ Result<Layout::Record> DescribedLayout::encode(const Service &service) const
                    {u"address"_s, address},
                    {u"protocol"_s, protocol},
                    {u"url"_s, url},
+                   {u"uniqueid"_s, id.toString(QUuid::WithoutBraces)},
+                   {u"uniquenumber"_s, QString::number(number >> 32)}, // it fits 32 bits
                    {u"instance"_s, m_about.hasNumbers ? QString::number(number)
                                                       : id.toString(QUuid::WithoutBraces)}});
     return checked({m_root + m_about.key.make(values), valueOf(values, further)});

@@ -22,6 +22,7 @@ public:
     bool has(const QString &key) const override;
     /// Without a root any key may be of the same shape, so that only what can be read counts.
     bool owns(const Entry &entry) const override;
+    bool ownsAmongInstances(const Entry &entry) const override;
     Result<Record> encode(const Service &service) const override;
     Instance decode(const Entry &entry, Api api,
                     Instance::Clock::time_point observed) const override;

@@ -5,6 +5,7 @@
 #include "base/secrets.h"
 #include "layout/addresssearch.h"
 #include "layout/fieldtype.h"
+#include "layout/inference.h"
 #include "layout/layout.h"
 #include "layout/lockkeys.h"
 #include "layout/servicenames.h"
@@ -235,6 +236,12 @@ QStringView EntryReader::nameSpace() const
 
 bool EntryReader::isRegistration(const Entry &entry) const
 {
+    if (const LayoutDescription *inferred =
+            m_about.savedFrom.isEmpty() ? nullptr : inferredLayout(m_about.savedFrom)) {
+        const Api api = m_about.api.value_or(Api::V3);
+        return isInferredInstance(entry, api, *inferred,
+                                  rootedKey(entry.key, api).chopped(m_key.size()));
+    }
     // Some frameworks name instances by their lease too, but only they write their kind of
     // document.
     const bool mayBeLock = m_about.value == LayoutDescription::Value::Text
@@ -246,7 +253,7 @@ bool EntryReader::isRegistration(const Entry &entry) const
             || hasLockWord(entry.key)))
         return false;
     if (m_about.searchesAddress()
-        && (isCoordinationKey(entry.key) || !(hasExpiry(entry) || m_about.mayBePermanent)))
+        && (isLockOrLeader(entry, service()) || !(hasExpiry(entry) || m_about.mayBePermanent)))
         return false;
     if (m_about.markerField >= 0 && !hasField(m_about.markerField)
         && (m_hasForeignFields || looksLikeLock(entry)))
@@ -254,7 +261,7 @@ bool EntryReader::isRegistration(const Entry &entry) const
     // Anybody may write {"addr": ...}, but frameworks keep to their own spelling.
     if (m_about.isBuiltIn && m_about.markerField >= 0 && !hasField(m_about.markerField)
         && !m_value.contains(m_about.fields.value(m_about.address.field).path.value(0))
-        && (isCoordinationKey(entry.key) || namesOtherData(nameSpace().toString())))
+        && (isLockOrLeader(entry, service()) || namesOtherData(nameSpace().toString())))
         return false;
     return m_about.servicesField < 0 || !m_services.isEmpty();
 }

@@ -54,7 +54,8 @@ Result<KeyPattern> KeyPattern::parse(const QString &whole, Qt::CaseSensitivity s
             return fail(KeyPatternText::tr(
                 "%1: the kind of a part must be number, hex, uuid, address, encoded or domain"));
         const QString before = pattern.sliced(end, match.capturedStart() - end);
-        if (before.isEmpty() && !result.m_parts.isEmpty())
+        if (before.isEmpty() && !result.m_parts.isEmpty()
+            && !(result.m_parts.constLast().isMany && match.capturedEnd() == pattern.size()))
             return fail(KeyPatternText::tr("%1: adjacent parts need a separator"));
         result.m_parts.append({.before = before,
                                .name = match.captured(1),
@@ -139,8 +140,10 @@ bool KeyPattern::match(QStringView key, Parts &parts) const
     for (qsizetype last = m_parts.size() - 1; last > first; --last) {
         // Without the -1 Qt 6.4 may find what stands behind the view.
         const qsizetype skipped = m_parts[last].kind == Kind::Uuid ? uuidLength : 0;
+        static const QRegularExpression digits(uR"((?<=[^\d.:])[\d.:]+$)"_s);
         const auto at =
-            rest.size() <= skipped
+            m_parts[last].before.isEmpty() ? rest.indexOf(digits)
+            : rest.size() <= skipped
                 ? -1
                 : rest.chopped(skipped).lastIndexOf(m_parts[last].before, -1, m_sensitivity);
         const bool isWithoutNameSpace = at < 0 && last == first + 1 && first == 0;
@@ -191,6 +194,14 @@ QString KeyPattern::make(const Values &values) const
                                            : value;
     }
     return key + m_behind;
+}
+
+QString KeyPattern::shape() const
+{
+    QString shape;
+    for (const Part &part : m_parts)
+        shape += part.before + u'*';
+    return shape + m_behind;
 }
 
 int KeyPattern::strictness() const

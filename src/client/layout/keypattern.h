@@ -22,7 +22,8 @@ namespace EtcdRegistry {
 ///   encoded  percent-encoded
 ///   domain   the segments of a DNS name, the last label first
 ///
-/// Some instances may lack the last part, if it stands in brackets with what is before it:
+/// A last part needs no separator after one with a star: it is then the final digits, dots and
+/// colons. Some instances may lack the last part, if it stands in brackets with what is before it:
 /// `{service}[-{number:number}]`.
 ///
 /// A value; any thread.
@@ -39,6 +40,7 @@ public:
 
     qsizetype indexOf(QStringView name) const;         ///< -1: there is no such part
     const QString &suffix() const { return m_behind; } ///< the fixed text after the last part
+    QString shape() const;                             ///< the pattern with * for each part
     /// Splits a key; false if it has another shape.
     bool match(QStringView key, Parts &parts) const;
     /// A part of a key as people write it; whether that differs from how it stands there.

@@ -2,6 +2,7 @@
 #include "layout/keyroles.h"
 
 #include "base/jsonpath.h"
+#include "layout/lockkeys.h"
 
 #include <QRegularExpression>
 #include <QUuid>
@@ -48,6 +49,10 @@ KeySegments keySegments(const QString &key)
 {
     static const QRegularExpression finalUrl(uR"(/\w+://[^/]+:\d+)"_s);
     static const QRegularExpression flat = fullMatch(u"(%1)([-_:.])([^/]+)"_s.arg(registryWords));
+    static const QRegularExpression dotted =
+        fullMatch(uR"(([a-z][\w-]*)\.([a-z][\w-]*)\.((?!v\d)[a-z][a-z_-]*\d+(?:\.[a-z]+)?))"_s);
+    if (const QRegularExpressionMatch match = dotted.match(key); match.hasMatch())
+        return {{{}, match.captured(1)}, {u"."_s, match.captured(2)}, {u"."_s, match.captured(3)}};
     if (const QRegularExpressionMatch match = flat.match(key); match.hasMatch())
         return {{{}, match.captured(1)}, {match.captured(2), match.captured(3)}};
     const qsizetype url = key.indexOf(finalUrl);
@@ -66,6 +71,9 @@ QRegularExpressionMatch nameAndSuffix(const QString &text, bool isLast)
     static const QRegularExpression id = fullMatch(u"(.+?)([-_.:@#|])(%1)"_s.arg(idForms));
     static const QRegularExpression version = fullMatch(u"(.+?)([:@#])(%1)"_s.arg(versionForms));
     static const QRegularExpression bare = fullMatch(idForms + uR"(|[a-z][\w.-]*[a-z]:\d{4,5})"_s);
+    static const QRegularExpression joined = fullMatch(uR"((.*[a-z])()((?:\d+\.){3}\d+:\d+))"_s);
+    if (const QRegularExpressionMatch match = joined.match(text); isLast && match.hasMatch())
+        return match;
     return text.contains(bare) ? QRegularExpressionMatch() : (isLast ? id : version).match(text);
 }
 
@@ -118,6 +126,8 @@ qsizetype serviceSegment(const KeySegments &segments, qsizetype last, const QStr
         return last;
     if (!declared.isEmpty() && (before == Registry || (parentMayBeRoot && !hasDigit(declared))))
         return -1;
+    if (!declared.isEmpty() && segments[last].text.startsWith(declared + u'-'))
+        return -1;
     return parent >= 0 ? parent : std::min(last, std::max(first, last - 1));
 }
 
@@ -154,13 +164,20 @@ bool isGeneratedId(const QString &text)
 
 KeyRoles KeyRoles::guess(const QString &key, const QByteArray &value, const QString &host)
 {
+    return guess(key, value, host, {});
+}
+
+KeyRoles KeyRoles::guess(const QString &key, const QByteArray &value, const QString &host,
+                         const QString &name)
+{
     using enum SegmentKind;
     KeyRoles roles{keySegments(key), {}};
     KeySegments &segments = roles.segments;
-    QString declared;
+    QString &declared = roles.declaredName;
     for (const QString &field : {u"servicename"_s, u"service_name"_s, u"service"_s, u"name"_s}) {
-        const QByteArrayView name = Json::valueAt(value, field, Qt::CaseInsensitive);
-        if (declared = name.startsWith('"') ? Json::text(name) : QString(); !declared.isEmpty()) {
+        const QByteArrayView text = Json::valueAt(value, field, Qt::CaseInsensitive);
+        if (declared = text.startsWith('"') ? Json::text(text) : QString(); !declared.isEmpty()) {
+            declared = withName(declared, name, ordinaryName);
             roles.nameField = field;
             break;
         }
@@ -180,6 +197,13 @@ KeyRoles KeyRoles::guess(const QString &key, const QByteArray &value, const QStr
     if (service < 0)
         return roles;
     segments[service].role = Role::Service;
+    if (service > 1 && service < last && kindAt(service - 1) == Id
+        && segments[service - 1].text.startsWith(host + u':')) { // /server/ADDRESS/user/v1
+        segments[service - 1].role = Role::Instance;
+        for (qsizetype i = service + 1; i <= last; ++i)
+            segments[i].role = kindAt(i) == Version ? Role::Version : Role::Other;
+        return roles;
+    }
     const QRegularExpressionMatch split = nameAndSuffix(segments[service].text, service == last);
     if (split.hasMatch() && segments[service].text != declared) {
         segments[service].text = split.captured(1);
@@ -234,6 +258,7 @@ QString KeyRoles::pattern() const
         const Segment next = segments.value(i + 1);
         isMany |= !next.separator.isEmpty() && u"-_."_s.contains(next.separator)
                   && (isUuid(next) || !next.text.contains(next.separator));
+        isMany |= next.separator.isEmpty() && next.role == Role::Instance;
         pattern += u"{%1%2}"_s.arg(names.at(int(each.role)), isMany         ? "*"_L1
                                                              : isUuid(each) ? ":uuid"_L1
                                                                             : ""_L1);

@@ -19,11 +19,16 @@ struct KeyRoles
     };
 
     QList<Segment> segments;
-    QString nameField; ///< the field with the service's name, in lower case; may be empty
+    QString nameField;      ///< the field with the service's name, in lower case; may be empty
+    QString declaredName{}; ///< the text of that field
 
-    /// Judges one entry alone, so the result does not depend on which other services run. A v2 key
-    /// needs its leading slash.
+    /// Judges one entry alone; inferRegistries() compares the results. A v2 key needs its leading
+    /// slash.
     static KeyRoles guess(const QString &key, const QByteArray &value, const QString &host);
+    /// The same as if the service `name` had an ordinary one, which `key` has already.
+    static KeyRoles guess(const QString &key, const QByteArray &value, const QString &host,
+                          const QString &name);
+    static constexpr QLatin1StringView ordinaryName{"example"};
 
     QString root() const;            ///< the fixed directories, as in a layout file
     QString pattern() const;         ///< of the rest

@@ -3,6 +3,8 @@
 
 #include "base/duration.h"
 #include "base/json.h"
+#include "layout/inference.h"
+#include "layout/ownids.h"
 
 #include <QCoreApplication>
 
@@ -35,6 +37,9 @@ public:
         if (!read)
             return read.error();
         const bool hasKey = fields.contains(u"key"_s);
+        if (const QByteArrayView version = fields.value(u"version"_s);
+            !version.isNull() && positiveInteger(version) > LayoutDescription::formatVersion)
+            fail(version, tr("this file is from a newer release; upgrade the program"));
         // The key comes first, as others name its parts; then the fields, which sources may name.
         for (const QString &name :
              {u"anyCaseKey"_s, u"services"_s, u"key"_s, u"fields"_s, u"same"_s, u"ttl"_s}) {
@@ -43,6 +48,8 @@ public:
         }
         for (auto each = fields.cbegin(); each != fields.cend(); ++each)
             take(each.key(), *each);
+        if (!m_result.savedFrom.isEmpty() && !isInferredName(m_result.savedFrom))
+            fail(fields.value(u"savedFrom"_s), tr("expected the name of an inferred layout"));
         if (m_result.name.isEmpty() || !hasKey)
             fail(m_text, tr("name and key are required"));
         if (m_result.title.isEmpty())
@@ -51,6 +58,10 @@ public:
             && !fields.contains(u"host"_s))
             setDefaultAddress(fields.contains(u"value"_s));
         m_result.drained += m_result.failed + m_result.busy + m_result.stopped;
+        // Release 1.2.0 saved the ID of the sample as a constant.
+        if (!fields.contains(u"version"_s) && m_result.isRootFixed
+            && m_result.heartbeatPercent == 90)
+            m_result.written = withOwnIds(m_result.written);
         const bool isObject = m_result.written.startsWith('{');
         if (!m_result.written.isEmpty()
             && (m_result.value == Value::Json ? !isObject : !m_result.written.startsWith('"')))
@@ -138,7 +149,9 @@ private:
             readParts(value);
         else if (name == "ttl"_L1)
             to.ttl = std::chrono::ceil<std::chrono::seconds>(duration(name, value));
-        else if (name != "$schema"_L1)
+        else if (name == "savedFrom"_L1)
+            to.savedFrom = Json::text(value);
+        else if (name != "$schema"_L1 && name != "version"_L1)
             takeSemantics(name, value);
     }
 

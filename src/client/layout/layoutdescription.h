@@ -93,6 +93,8 @@ struct LayoutDescription
         std::optional<QRegularExpression> recordType; ///< in the name of such a record
     };
 
+    static constexpr int formatVersion = 5; ///< earlier files state none
+
     QString name;             ///< as in `layout=NAME`
     QString title;            ///< of the framework
     std::optional<Api> api;   ///< unset: either store, v3 unless the connection says v2
@@ -113,6 +115,7 @@ struct LayoutDescription
     Source http;      ///< the URL or port of an HTTP endpoint beside those
     QString defaultProtocol;
 
+    QString savedFrom; ///< the inferred layout that decides which keys are instances; may be empty
     bool isBuiltIn = false;
     bool isInferred = false;   ///< see inference.h
     bool isKeyAnyCase = false; ///< the fixed text of `key` matches in any letter case

@@ -7,9 +7,11 @@
 #include "layout/inference.h"
 #include "layout/lockkeys.h"
 #include "layout/nativelayout.h"
+#include "layout/succession.h"
 #include "layout/titledlayout.h"
 
 #include <QCoreApplication>
+#include <QDateTime>
 #include <QDir>
 #include <QMutex>
 #include <QRegularExpression>
@@ -56,11 +58,22 @@ QStringList intendedNames(const QFileInfo &info)
     return names;
 }
 
+/// Differs after any of the user's layout files was saved, edited or removed.
+size_t userLayoutsStamp()
+{
+    size_t stamp = 0;
+    const QFileInfoList files = QDir(userLayoutFolder()).entryInfoList({u"*.json"_s}, QDir::Files);
+    for (const QFileInfo &file : files)
+        stamp = qHashMulti(stamp, file.filePath(), file.lastModified(), file.size());
+    return stamp;
+}
+
 struct Descriptions
 {
     QList<LayoutDescription> all;
     QHash<QString, QString> faults; ///< by intendedNames()
     QStringList errors;             ///< the same messages, each once
+    size_t stamp = userLayoutsStamp();
 
     Descriptions()
     {
@@ -163,6 +176,20 @@ void reloadLayouts()
     currentDescriptions() = readDescriptions();
 }
 
+void reloadChangedLayouts()
+{
+    static std::atomic<size_t> rejected = 1;
+    const size_t stamp = userLayoutsStamp();
+    if (stamp == descriptions().stamp || stamp == rejected)
+        return;
+    // A file that is being edited must not end the monitoring of its registry.
+    if (const Descriptions *read = readDescriptions();
+        read->errors.size() <= descriptions().errors.size())
+        currentDescriptions() = read;
+    else
+        rejected = stamp;
+}
+
 QString userLayoutFolder()
 {
     return QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) + u'/'
@@ -173,19 +200,6 @@ bool isInferred(RegistryId registry)
 {
     const LayoutDescription *about = find(registry.layout());
     return about && about->isInferred;
-}
-
-bool isSuperseded(RegistryId registry)
-{
-    return isInferred(registry)
-           && std::ranges::any_of(describedLayouts(), [&](const LayoutDescription &each) {
-                  if (each.isBuiltIn)
-                      return false;
-                  const QString inferred = layoutOf(registry).prefix({});
-                  const QString custom = layoutOf(RegistryId(registry.api(), each.name)).prefix({});
-                  return custom.startsWith(inferred)
-                         || (custom.size() > 1 && inferred.startsWith(custom));
-              });
 }
 
 QStringList layoutFileErrors()
@@ -280,6 +294,13 @@ ConnectionString withLayout(ConnectionString connection)
         return connection;
     if (!connection.api)
         connection.api = description->api.value_or(Api::V3);
+    if (description->isInferred && !connection.isExclusive && !connection.root.isEmpty()) {
+        const RegistryId named = layoutOf(connection).id(connection.api.value_or(Api::V3));
+        if (const RegistryId saved = successorOf(named); saved != named) {
+            connection.layout = saved.layout();
+            connection.root.clear();
+        }
+    }
     const ConnectionString defaults;
     if (!connection.hasOwnTtl && connection.ttl == defaults.ttl
         && connection.heartbeat == defaults.heartbeat) {

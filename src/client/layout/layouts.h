@@ -42,12 +42,11 @@ const LayoutDescription *descriptionOf(RegistryId registry); ///< null: native, 
 /// below the system's folders for data (~/.local/share), which may replace ours. The list lives as
 /// long as the program.
 const QList<LayoutDescription> &describedLayouts();
-void reloadLayouts();       ///< reads the files again; open connections keep their layout
-QString userLayoutFolder(); ///< may not exist
+void reloadLayouts();        ///< reads the files again; open connections keep their layout
+void reloadChangedLayouts(); ///< the same if one was saved or removed, and is not faulty
+QString userLayoutFolder();  ///< may not exist
 
 bool isInferred(RegistryId registry); ///< see inference.h
-/// Whether the registry is inferred, and a custom layout now describes keys at its root.
-bool isSuperseded(RegistryId registry);
 
 /// One message for each layout file that cannot be used, with its path, line and column. A layout
 /// that such a file would replace is not available either.

@@ -56,6 +56,34 @@ bool isCoordinationKey(const QString &key)
     return key.contains(segment);
 }
 
+QString withName(const QString &key, const QString &name, const QString &text)
+{
+    QString result = key;
+    for (qsizetype at = name.isEmpty() ? -1 : key.lastIndexOf(name); at >= 0;
+         at = at == 0 ? -1 : key.lastIndexOf(name, at - 1)) {
+        const qsizetype end = at + name.size();
+        if ((at == 0 || !key[at - 1].isLetterOrNumber())
+            && (end == key.size() || !key[end].isLetterOrNumber()))
+            result.replace(at, name.size(), text);
+    }
+    return result;
+}
+
+bool isLockOrLeader(const Entry &entry, const QString &service)
+{
+    if (!isCoordinationKey(entry.key))
+        return false;
+    const QString key = withName(entry.key, service, u"x"_s);
+    static const QRegularExpression instance(
+        uR"([/:](?:(?:x|n|i|id|node|host|instance|server|pod)[-_@]?\d+|[^/]*[a-z\]]:\d{4,5}|)"
+        uR"([^/]*(?:\d+\.){3}\d+[^/]*|(?:x-)?[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12})(?:/\w+)?$)"_s);
+    static const QRegularExpression name(
+        uR"re((?i)"(?:service_?)?(?:name|service)" *: *"([^"]*)")re"_s);
+    return isCoordinationKey(key)
+           || (!key.contains(instance)
+               && name.match(QString::fromUtf8(entry.value)).captured(1) != service);
+}
+
 bool looksLikeLock(const Entry &entry)
 {
     return (entry.lease > 0 && entry.value.isEmpty()) || isSessionKey(entry)

@@ -26,6 +26,13 @@ bool namesOtherData(const QString &text); ///< the same, or such as "sessions" o
 /// Whether a whole segment of the key names a lock or an election, or the last one its holder.
 bool isCoordinationKey(const QString &key);
 
+/// The same, unless the word is only the name of the key's service, and the value repeats it or the
+/// key ends like an instance's.
+bool isLockOrLeader(const Entry &entry, const QString &service);
+
+/// The key with another text for the segment, or the start of a segment, that is `name`.
+QString withName(const QString &key, const QString &name, const QString &text);
+
 inline bool hasExpiry(const Entry &entry)
 {
     return entry.hasTtl || entry.lease != 0;

@@ -106,12 +106,23 @@ bool isNoise(const Instance &before, const Instance &after)
     return former != current && significant(former) == significant(current);
 }
 
-bool isRestart(RegistryId registry, qint64 formerLease, qint64 lease)
+bool isLooseMatch(const LayoutDescription &about, const Instance &instance)
 {
+    if (!about.isBuiltIn || about.value != LayoutDescription::Value::Text || !about.keepsLease)
+        return false;
+    if (about.root.isEmpty())
+        return instance.key.startsWith(u'/')
+               && !instance.key.endsWith(QString::number(instance.lease));
+    return !instance.registry.root().isEmpty() || !instance.document.contains("://");
+}
+
+bool isRestart(const Instance &instance, qint64 formerLease)
+{
+    const qint64 lease = instance.lease;
     if (lease == formerLease || lease == 0 || formerLease == 0 || isSuccessor(lease, formerLease))
         return false;
-    const LayoutDescription *about = descriptionOf(registry);
-    return !about || about->keepsLease;
+    const LayoutDescription *about = descriptionOf(instance.registry);
+    return !about || (about->keepsLease && !isLooseMatch(*about, instance));
 }
 
 bool mayStayUnregistered(RegistryId registry)

@@ -9,6 +9,8 @@
 
 namespace EtcdRegistry {
 
+struct LayoutDescription;
+
 // What instances mean to their frameworks, as the layout files declare it. A null or unknown
 // RegistryId counts as the native layout. Sentences are in the user's language. Any thread.
 
@@ -30,7 +32,10 @@ bool isNoiseField(RegistryId registry, const QString &path);
 bool isNoise(const Instance &before, const Instance &after);
 
 /// Whether a key that moves from one lease to another shows that its process has restarted.
-bool isRestart(RegistryId registry, qint64 formerLease, qint64 lease);
+bool isRestart(const Instance &instance, qint64 formerLease);
+/// Whether only a bare address ties the instance to the framework. Home-made clients write the
+/// same, so nothing is assumed about its heartbeats and leases.
+bool isLooseMatch(const LayoutDescription &about, const Instance &instance);
 /// Whether a running client may fail to register again after it has lost its lease.
 bool mayStayUnregistered(RegistryId registry);
 

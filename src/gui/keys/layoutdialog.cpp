@@ -104,7 +104,8 @@ void LayoutDialog::guess()
 {
     constexpr int columns = 5;
     constexpr int maxSegments = 15;
-    m_draft = LayoutDraft::guess(m_sample.entries.at(m_keys->currentIndex()), m_sample.api);
+    m_draft = LayoutDraft::guess(m_sample.entries.at(m_keys->currentIndex()), m_sample.api,
+                                 m_sample.inferred);
     while (const std::unique_ptr<QLayoutItem> item{m_segments->takeAt(0)})
         delete item->widget();
     m_roles.clear();

@@ -63,6 +63,8 @@ private:
 
     Result<void> add(ImportRecord record)
     {
+        if (!descriptionOf(m_hint))
+            followRegistry(record, true);
         if (record.form == ImportRecord::Form::Document) {
             if (Result<void> located = locateDocument(record, m_hint); !located)
                 return located;

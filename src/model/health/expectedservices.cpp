@@ -2,8 +2,10 @@
 #include "model/health/expectedservices.h"
 
 #include "base/plaintext.h"
+#include "layout/inference.h"
 #include "layout/layouts.h"
 #include "layout/servicenames.h"
+#include "layout/succession.h"
 #include "layout/titledlayout.h"
 #include "model/health/review.h"
 #include "model/rows/namefit.h"
@@ -21,7 +23,13 @@ using namespace Qt::StringLiterals;
 
 bool ExpectedService::fits(RegistryId registry) const
 {
-    return (layout.isEmpty() || layout == registry.layout()) && (!root || *root == registry.root());
+    if ((layout.isEmpty() || layout == registry.layout()) && (!root || *root == registry.root()))
+        return true;
+    if (!root)
+        return isInferredName(layout) && wasSavedFrom(registry, layout);
+    const LayoutDescription *about = descriptionOf(registry);
+    return layout.isEmpty() ? about && *root == about->root && wasSavedFrom(registry, u"inferred"_s)
+                            : successorOf(RegistryId(registry.api(), layout, *root)) == registry;
 }
 
 QRegularExpression namePattern(const QString &pattern)

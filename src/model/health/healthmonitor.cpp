@@ -58,7 +58,9 @@ static Rows withLastInstances(const Rows &registered, const QList<ServiceCounts>
 
 HealthMonitor::Tracked &HealthMonitor::touch(const ServiceId &id)
 {
-    Tracked &service = m_services[id];
+    const auto [place, isNew] = m_services.try_emplace(id);
+    Tracked &service = place->second;
+    m_hasNewServices |= isNew;
     service.review.validUntil = 0;
     m_isDirty = true;
     return service;
@@ -70,14 +72,13 @@ void HealthMonitor::setListed(RegistryId registry, bool isListed)
         m_listed.insert(registry);
     else
         m_listed.remove(registry);
-    m_isDirty = m_needsExplanation = true;
+    m_isDirty = m_needsExplanation = m_mayHaveMoved = true;
 }
 
 void HealthMonitor::record(const Change &change, const Stamp &when, qint64 lastSeen, bool isTest)
 {
     const Instance &instance = *change.live.instance;
-    const bool hasRestarted =
-        change.before && isRestart(instance.registry, change.before->lease, instance.lease);
+    const bool hasRestarted = change.before && isRestart(instance, change.before->lease);
     if (!isNews(change.kind) && !isGone(change.kind) && !hasRestarted)
         return;
     m_needsSamples |= !when.isExact();
@@ -168,11 +169,12 @@ void HealthMonitor::merge(const RecentPast &past, const HealthClock &clock)
     for (const TimeSpan &outage : past.outages)
         recordOutage(outage);
     m_explainedAt = 0;
-    m_isDirty = m_needsSamples = true;
+    m_isDirty = m_needsSamples = m_mayHaveMoved = true;
 }
 
 void HealthMonitor::restore(const ServiceRecords &records)
 {
+    m_mayHaveMoved |= !records.shortages.empty();
     for (const auto &[id, shortage] : records.shortages) {
         Tracked &service = touch(id);
         service.past.merge({shortage.departures});
@@ -191,105 +193,6 @@ void HealthMonitor::restore(const ServiceRecords &records)
         }
     }
     m_explainedAt = 0;
-}
-
-ServiceRecords HealthMonitor::recordsOf(const QList<ServiceId> &services)
-{
-    ServiceRecords records;
-    for (const ServiceId &id : services) {
-        const Tracked &service = touch(id);
-        records.shortages[id] = service.stored;
-        records.expectations[id] = service.expectation;
-        records.dismissals[id] = service.dismissal;
-    }
-    return records;
-}
-
-void HealthMonitor::undo(const ServiceRecords &before)
-{
-    for (const auto &[id, dismissal] : before.dismissals) {
-        if (Tracked &service = touch(id); service.expectation == Expectation())
-            service.expectation.minimum = service.dismissal.removedMinimum;
-    }
-    restore(before);
-    for (const auto &[id, dismissal] : before.dismissals) {
-        m_changes.shortages[id] = m_services[id].stored;
-        m_changes.expectations[id] = m_services[id].expectation;
-        m_changes.dismissals[id] = dismissal;
-    }
-}
-
-void HealthMonitor::setDevelopment(std::optional<bool> isDevelopment)
-{
-    m_isDevelopment = isDevelopment;
-    m_isDirty = true;
-}
-
-void HealthMonitor::dismiss(const ServiceId &id, const QList<Lifetime> &only, bool keepsMinimum)
-{
-    Tracked &service = touch(id);
-    Dismissal &dismissal = service.dismissal;
-    const bool isAbsent = rowsOfService(m_rows, id).empty();
-    if (only.isEmpty() && dismissal.fingerprints.size() > 10 * maxDeparturesPerService)
-        dismissal = {};
-    for (const Lifetime &each :
-         only.isEmpty() || isAbsent ? std::as_const(service.past.departures) : only) {
-        if (each.exit != Exit::Running && ServiceId::of(*each.instance) == id) {
-            dismissal.fingerprints.insert(each.fingerprint());
-            dismissal.revision = std::max(dismissal.revision, each.instance->modRevision + 1);
-        }
-    }
-    if (isAbsent && only.isEmpty() && !keepsMinimum && service.expectation.minimum > 0) {
-        dismissal.removedMinimum = service.expectation.minimum;
-        dismissal.revision = std::max<qint64>(dismissal.revision, 1);
-        expect(id, {});
-    }
-    m_changes.dismissals[id] = dismissal;
-    m_explainedAt = 0;
-}
-
-void HealthMonitor::expect(const ServiceId &id, const Expectation &expectation)
-{
-    m_changes.expectations[id] = touch(id).expectation = expectation;
-}
-
-void HealthMonitor::setExpected(const ExpectedServices &entries)
-{
-    m_expected = entries;
-    m_isDirty = true;
-}
-
-ResolvedExpectations HealthMonitor::trackExpected(const QList<ServiceCounts> &registered)
-{
-    ExpectedServices entries = m_expected;
-    for (const auto &[id, service] : m_services) {
-        if (service.expectation.isPattern)
-            entries += {.name = id.name,
-                        .layout = id.registry.layout(),
-                        .root = id.registry.root(),
-                        .expectation = {.isOptional = true},
-                        .scope = id.nameSpace,
-                        .isPattern = true};
-    }
-    if (entries.isEmpty())
-        return {};
-    QList<ServiceId> departed;
-    for (const auto &[id, service] : m_services) {
-        const bool isKnown =
-            !service.past.departures.isEmpty() || service.expectation != Expectation();
-        if (isKnown && !service.expectation.isPattern && m_listed.contains(id.registry)
-            && !findService(registered, id))
-            departed += id;
-    }
-    ResolvedExpectations resolved = resolveExpectations(entries, registered, departed);
-    std::erase_if(resolved.services, [this](const auto &each) { // a name wins over a pattern
-        const auto own = m_services.find(each.first);
-        return !each.second.isFromFile && own != m_services.end()
-               && own->second.expectation.minimum > 0;
-    });
-    for (const auto &entry : resolved.services)
-        m_services.try_emplace(entry.first);
-    return resolved;
 }
 
 /// Reads only the documents that have changed.
@@ -545,6 +448,11 @@ RowsUpdate HealthMonitor::update(const Rows &before, const Rows &registered, Hea
     const bool isSameBase = before.constData() == m_rows.constData();
     RowsUpdate update = updateOf(m_rows, registered);
     follow(update);
+    if (m_mayHaveMoved)
+        followDepartures();
+    if (m_mayHaveMoved || m_hasNewServices)
+        followAnswers();
+    m_mayHaveMoved = m_hasNewServices = false;
     if (std::ssize(m_services) > update.services.size() + maxAbsentServices)
         dropOldestAbsent();
     const ResolvedExpectations expected = trackExpected(update.services);

@@ -56,6 +56,11 @@ private:
     Tracked &touch(const ServiceId &id);
     void follow(const RowsUpdate &difference);
     void review(const ServiceId &id, Tracked &service, const HealthClock &clock);
+    // In healthsuccession.cpp:
+    void followDepartures();
+    void followAnswers();
+    void handOver(const ServiceId &from, const ServiceId &to);
+
     void recordOutage(const TimeSpan &outage);
     void sampleStarts();
     bool isAllLocal() const;
@@ -73,6 +78,8 @@ private:
     std::optional<bool> m_isHeard;         ///< no value: etcd has not been heard yet
     EpochMs m_silentSince = 0;
     bool m_needsSamples = false; ///< only unobserved departures do, so observed events add none
+    bool m_mayHaveMoved = false; ///< some keys may belong to another registry now
+    bool m_hasNewServices = false;
     std::optional<bool> m_isDevelopment;
     Rows m_rows; ///< registered, as of the last update
     Explanation m_explanation;

@@ -156,6 +156,36 @@ void dropStandIns(Processes &all)
     });
 }
 
+/// A key that still exists is no loss, although a listing with another layout has lacked it.
+void dropContinued(Processes &all)
+{
+    const auto isUnobserved = [](const Process &each) {
+        return each.exit != Exit::Running && !each.ended.isExact();
+    };
+    if (std::ranges::none_of(all, isUnobserved))
+        return;
+    QMultiHash<QString, const Process *> byKey;
+    for (const Process &each : all)
+        byKey.insert(each.instance->key(), &each);
+    QSet<const PackedInstance *> continued;
+    for (const Process &each : all) {
+        const auto continues = [&each](const Process *other) {
+            return other->began.revision < each.ended.revision
+                   && (other->exit == Exit::Running || other->ended.revision > each.ended.revision)
+                   && (each.instance->api == Api::V2
+                       || other->instance->createRevision == each.instance->createRevision)
+                   && (other->instance->lease == each.instance->lease
+                       || !isRestart(*other->instance, each.instance->lease));
+        };
+        const auto [first, last] = std::as_const(byKey).equal_range(each.instance->key());
+        if (isUnobserved(each) && std::any_of(first, last, continues))
+            continued.insert(each.instance.get());
+    }
+    std::erase_if(all, [&](const Process &each) {
+        return each.exit != Exit::Running && continued.contains(each.instance.get());
+    });
+}
+
 /// Whether a process has run for longer than a job since the absence.
 bool hasRecovered(const Processes &all, const Shortage &absence, HealthClock &clock)
 {
@@ -247,6 +277,8 @@ ServiceReview reviewService(const ServiceId &id, const Rows &rows, const Service
         all.back().isStored =
             std::ranges::count(stored.departures, each.instance, &Lifetime::instance) > 0;
     }
+    if (descriptionOf(id.registry))
+        dropContinued(all);
     dropStandIns(all);
     for (Process &each : all) {
         each.ttl = each.instance->ttl.value_or(usualTtl.value_or(HealthRules::assumedTtl));

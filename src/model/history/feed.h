@@ -7,6 +7,7 @@
 #include "model/history/moment.h"
 
 #include <limits>
+#include <optional>
 
 namespace EtcdRegistry {
 
@@ -69,8 +70,12 @@ struct Feed
 
     qint64 id = 0; ///< 0: nothing is stored
     qint64 era = 0;
-    bool isCurrent = true; ///< of the latest era
+    bool isCurrent = true; ///< of the latest era, and not inherited
     HistorySource source;
+    /// Of an inherited feed: the source under which some keys of `source` were recorded. It is
+    /// only read.
+    std::optional<HistorySource> former{};
+    bool wasCurrent = false;    ///< an inherited feed is of the latest era
     qint64 floor = 0;           ///< events up to this revision were deleted
     qint64 restoredAfter = 0;   ///< the last time of the previous era; 0: there is none
     QList<CoveredSpan> spans{}; ///< by their first revision; they may overlap

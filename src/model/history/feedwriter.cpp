@@ -99,12 +99,22 @@ bool FeedWriter::contradicts(const Baseline &baseline, qint64 time)
         covered = span.first <= baseline.revision
                       ? std::max(covered, std::min(span.last, baseline.revision))
                       : covered;
-    // That does not hold where keys can come into view later.
+    // That does not hold where keys can come into view later, as with another layout.
+    const LayoutDescription *about = descriptionOf(m_feed.source.registry);
+    const auto mayBeNewlyRead = [&](const PackedInstance &instance) {
+        return about && !about->isBuiltIn
+               && m_database.integer(
+                      "SELECT id FROM services WHERE feed = ? AND namespace = ? AND name = ?",
+                      {m_feed.id, notNull(instance.nameSpace), notNull(instance.service)})
+                      == 0;
+    };
     return m_feed.source.viewer.isEmpty() && !KeyScope::isRootless(m_feed.source.prefix)
            && std::ranges::any_of(baseline.instances, [&](const PackedInstancePtr &instance) {
                   if (instance->modRevision > covered)
                       return false;
                   const Version version = latest(bytesOf(instance->key()), covered);
+                  if (version.id == 0)
+                      return !mayBeNewlyRead(*instance);
                   return version.revision != instance->modRevision || version.until <= covered
                          || version.value != instance->documentView();
               });
@@ -229,8 +239,7 @@ void FeedWriter::put(const Instance &instance, Beginning beginning, qint64 time,
     // In v2 each heartbeat creates the key again.
     const bool isSameKey =
         before.until >= revision && (isV2() || before.created == instance.createRevision);
-    const bool hasRestarted =
-        isSameKey && isRestart(instance.registry, before.lease, instance.lease);
+    const bool hasRestarted = isSameKey && isRestart(instance, before.lease);
     const bool continues = isSameKey && !hasRestarted;
     const bool isRenewal = continues && before.value == instance.document;
     if (isRenewal && isV2() && same.id == 0)

@@ -126,7 +126,7 @@ History::History(ConnectionString connection, LiveCluster &live, HistoryStore &s
     connect(&store, &HistoryStore::warned, this,
             [this](const QString &warning) { m_warnings += warning; });
     connect(&store, &HistoryStore::opened, this,
-            [this](const QList<RegistryId> &registries, bool isOnDisk) {
+            [this](const RegistryMoves &registries, bool isOnDisk) {
                 m_isOnDisk = isOnDisk;
                 Q_EMIT registriesFound(registries);
                 m_isOpen = true;

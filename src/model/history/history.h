@@ -57,7 +57,7 @@ Q_SIGNALS:
     void statusChanged();
     void eventsWritten();
     /// Those that had instances in an earlier session. They may have no keys now to be found by.
-    void registriesFound(const QList<EtcdRegistry::RegistryId> &registries);
+    void registriesFound(const EtcdRegistry::RegistryMoves &registries);
 
 private:
     class LiveSide;

@@ -4,6 +4,9 @@
 #include "etcd/gatewayjson.h"
 #include "layout/layouts.h"
 #include "layout/servicenames.h"
+#include "layout/succession.h"
+#include "model/history/feedsuccession.h"
+#include "model/history/feedwriter.h"
 #include "model/history/journaltable.h"
 #include "model/history/pastreader.h"
 #include "model/history/summaries.h"
@@ -12,6 +15,7 @@
 #include <QCoreApplication>
 
 #include <algorithm>
+#include <map>
 
 namespace EtcdRegistry {
 
@@ -82,6 +86,12 @@ QList<Instance> storedState(Database &database, const Feed &feed, qint64 revisio
     while (row.next()) {
         if (Entry entry = storedEntry(row); entry.key.startsWith(feed.source.prefix))
             entries.append(std::move(entry));
+    }
+    // The TTLs of v2 are not stored, but such a layout has only keys that expire.
+    if (const LayoutDescription *about = descriptionOf(feed.source.registry);
+        about && about->searchesAddress() && !about->mayBePermanent) {
+        for (Entry &entry : entries)
+            entry.hasTtl = true;
     }
     return layoutOf(feed.source.registry).decodeAll(entries, feed.source.registry.api(), {});
 }
@@ -188,8 +198,31 @@ HistoryReader::HistoryReader(Database &database, const QList<HistorySource> &sou
     : m_database(database)
     , m_sources(sources)
 {
+    QList<RegistryId> shown;
     for (const HistorySource &source : sources)
+        shown += source.registry;
+    QMap<RegistryId, QMap<RegistryId, QString>> formers; // with one of the keys that have moved
+    if (std::ranges::any_of(shown, [](RegistryId each) { return descriptionOf(each); })) {
+        for (const auto services = storedServices(database); const StoredService &each : services) {
+            const RegistryId current = currentRegistry(each.name.registry, each.sample, shown);
+            if (current == each.name.registry)
+                continue;
+            m_moved.insert(each.id,
+                           ServiceId::of(layoutOf(current).decode(each.sample, current.api(), {})));
+            formers[current].insert(each.name.registry, each.sample.key);
+        }
+    }
+    for (const HistorySource &source : sources) {
+        for (const auto &[registry, key] : formers[source.registry].asKeyValueRange()) {
+            for (auto feeds = Feed::all(database, {registry, key, source.viewer});
+                 Feed & feed : feeds) {
+                feed.former = std::exchange(feed.source, source);
+                feed.wasCurrent = std::exchange(feed.isCurrent, false);
+                m_feeds += feed;
+            }
+        }
         m_feeds += Feed::all(database, source);
+    }
 }
 
 QHash<qint64, ServiceId> HistoryReader::services(const Feed &feed,
@@ -200,8 +233,10 @@ QHash<qint64, ServiceId> HistoryReader::services(const Feed &feed,
     for (auto row = m_database.query("SELECT id, namespace, name, key FROM services WHERE feed = ?",
                                      {feed.id});
          row.next();) {
-        const ServiceId id{feed.source.registry, row.text(1), row.text(2)};
-        if (row.bytes(3).startsWith(prefix) && (!isWanted || isWanted(id)))
+        const ServiceId id = m_moved.value(
+            row.integer(0), {feed.former.value_or(feed.source).registry, row.text(1), row.text(2)});
+        if (id.registry == feed.source.registry && row.bytes(3).startsWith(prefix)
+            && (!isWanted || isWanted(id)))
             services.insert(row.integer(0), id);
     }
     return services;
@@ -235,16 +270,43 @@ QList<HistoryEvent> HistoryReader::events(const Feed &feed, qint64 from, qint64 
     return events;
 }
 
+/// An event may be in both, with a time in one. A key that only changed its registry has not gone.
+void HistoryReader::addInherited(QList<HistoryEvent> &events,
+                                 const QList<HistoryEvent> &inherited) const
+{
+    const auto identityOf = [](const HistoryEvent &event) {
+        return std::tuple(event.era, event.revision, event.instance->key, isGone(event.kind));
+    };
+    std::map<std::tuple<qint64, qint64, QString, bool>, qsizetype> places;
+    for (qsizetype i = 0; i < events.size() && !inherited.isEmpty(); ++i)
+        places.emplace(identityOf(events.at(i)), i);
+    for (const HistoryEvent &event : inherited) {
+        const Instance &instance = *event.instance;
+        const auto source =
+            std::ranges::find(m_sources, instance.registry, &HistorySource::registry);
+        if (const auto own = event.isRevisionExact
+                                 ? std::nullopt
+                                 : FeedWriter(m_database, *source).lastVersion(instance.key);
+            own && (instance.api == Api::V2 || own->createRevision == instance.createRevision))
+            continue;
+        if (const auto [place, isNew] = places.emplace(identityOf(event), events.size()); isNew)
+            events += event;
+        else if (!events.at(place->second).when.isExact())
+            events[place->second] = event;
+    }
+}
+
 HistorySpan HistoryReader::span(const HistoryQuery &query) const
 {
     HistorySpan span;
+    QList<HistoryEvent> inherited;
     for (const Feed &feed : m_feeds) {
         const qint64 from = query.from.isNull() ? 0 : feed.boundsAt(m_database, query.from).low;
         const qint64 last = feed.lastRevision();
         const qint64 to =
             query.to.isNull() ? last : std::min(last, feed.boundsAt(m_database, query.to).high);
         // Below the first span there is only what a listing showed.
-        span.events +=
+        (feed.former ? inherited : span.events) +=
             events(feed, std::max({from, feed.floor, feed.spans.first().first}), to, query);
         for (const RevisionGap &gap : joinedGaps(feed)) {
             TimeBounds when = feed.timeOf(gap.to);
@@ -254,6 +316,7 @@ HistorySpan HistoryReader::span(const HistoryQuery &query) const
                 addGap(span.gaps, {{feed.source.registry}, feed.era, gap, when});
         }
     }
+    addInherited(span.events, inherited);
     span.events = inHistoryOrder(std::move(span.events));
     OwnChanges own(query.editLog);
     own.reload();
@@ -380,15 +443,20 @@ const QList<HistoryReader::VersionRange> &HistoryReader::versionsOf(qint64 servi
 QList<Instance> HistoryReader::serviceAfter(const HistoryEvent &event) const
 {
     const Instance &instance = *event.instance;
-    const auto feed = std::ranges::find_if(m_feeds, [&](const Feed &each) {
-        return each.era == event.era && each.source.registry == instance.registry;
-    });
+    const Feed *feed = nullptr;
+    for (const Feed &each : m_feeds) { // inherited ones come first
+        if (each.era == event.era && each.source.registry == instance.registry
+            && (!feed || each.spans.first().first < event.revision))
+            feed = &each;
+    }
     QList<Instance> instances;
-    if (feed == m_feeds.end())
+    if (!feed)
         return instances;
     const QList<VersionRange> &versions = versionsOf(
-        m_database.integer("SELECT id FROM services WHERE feed = ? AND namespace = ? AND name = ?",
-                           {feed->id, notNull(instance.nameSpace), notNull(instance.service)}));
+        feed->former ? services(*feed).key(ServiceId::of(instance))
+                     : m_database.integer(
+                         "SELECT id FROM services WHERE feed = ? AND namespace = ? AND name = ?",
+                         {feed->id, notNull(instance.nameSpace), notNull(instance.service)}));
     qsizetype i = std::ranges::upper_bound(versions, event.revision, {}, &VersionRange::revision)
                   - versions.begin() - 1;
     while (i >= 0) {

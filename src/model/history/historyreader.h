@@ -51,6 +51,7 @@ private:
 
     /// SQLite would scan all earlier versions of the service for each revision that is queried.
     const QList<VersionRange> &versionsOf(qint64 service) const;
+    void addInherited(QList<HistoryEvent> &events, const QList<HistoryEvent> &inherited) const;
     QList<Instance> clusterAfter(const QList<HistoryEvent> &events) const;
     QList<HistoryEvent> events(const Feed &feed, qint64 from, qint64 to,
                                const HistoryQuery &query) const;
@@ -61,6 +62,7 @@ private:
     Database &m_database;
     const QList<HistorySource> m_sources;
     QList<Feed> m_feeds;
+    QHash<qint64, ServiceId> m_moved; ///< the services that another source has now, by row ID
     mutable QHash<qint64, QList<VersionRange>> m_versions;
 };
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "model/history/historystore.h"
 
+#include "layout/layouts.h"
+#include "model/history/feedsuccession.h"
 #include "model/history/historyfile.h"
 #include "model/history/pastreader.h"
 #include "model/history/retention.h"
@@ -72,15 +74,8 @@ void HistoryStore::connectDatabase()
         importJournals();
     loadEntries();
     append({});
-    QList<RegistryId> registries;
-    std::ignore = inSnapshot([&] {
-        auto row = m_database->query(
-            "SELECT registry FROM feeds WHERE era IN (SELECT max(id) FROM eras GROUP BY api)"
-            " AND EXISTS (SELECT 1 FROM versions WHERE feed = feeds.id)");
-        while (row.next())
-            registries.append(RegistryId::fromString(row.text(0)));
-    });
-    registries.removeAll(RegistryId());
+    RegistryMoves registries;
+    std::ignore = inSnapshot([&] { registries = recordedRegistries(*m_database); });
     Q_EMIT opened(registries, isOnDisk);
 }
 
@@ -215,6 +210,13 @@ void HistoryStore::append(const QList<JournalEntry> &entries)
         m_unwritten.clear();
     else if (m_unwritten.size() > maxUnwritten)
         m_unwritten.remove(0, m_unwritten.size() - maxUnwritten);
+}
+
+Result<HistoryProbe> HistoryStore::probe(const HistorySource &source)
+{
+    if (const LayoutDescription *about = descriptionOf(source.registry); about && !about->isBuiltIn)
+        transact([&] { adoptFeed(*m_database, source); });
+    return read([&](Database &database) { return FeedWriter(database, source).probe(); });
 }
 
 HistoryStore::Outcome HistoryStore::write(const HistorySource &source,

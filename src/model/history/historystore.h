@@ -66,6 +66,8 @@ public:
     void open(const HistoryOptions &options, const HistoryOwner &owner);
     void append(const QList<EtcdRegistry::JournalEntry> &entries); ///< they wait for open()
 
+    /// What a recorder compares with etcd before it begins. The source may inherit a feed first.
+    Result<HistoryProbe> probe(const HistorySource &source);
     /// `time` is 0 for a past revision. `restoredEra`: the era whose probe etcd contradicted.
     Outcome write(const HistorySource &source, const Baseline &baseline, qint64 time, GapReason gap,
                   qint64 restoredEra = 0);
@@ -86,7 +88,7 @@ public:
 
 Q_SIGNALS:
     /// Another database is in use. `registries` had instances at some time.
-    void opened(const QList<EtcdRegistry::RegistryId> &registries, bool isOnDisk);
+    void opened(const EtcdRegistry::RegistryMoves &registries, bool isOnDisk);
     void entriesLoaded(const QList<EtcdRegistry::JournalEntry> &entries); ///< the last ones, once
     void warned(const QString &warning);                                  ///< before opened()
     /// In the user's language; empty: it works again.

@@ -147,6 +147,25 @@ static RegistryPast readRegistryPast(Database &database, const Feed &feed,
     return past;
 }
 
+/// The keys with which an inherited feed ends may have gone before its successor began. The review
+/// drops those that have not.
+static void addLastKeys(RegistryPast &past, Database &database, const Feed &feed,
+                        const QHash<qint64, ServiceId> &services, EpochMs now)
+{
+    for (auto row = database.query("SELECT id, service FROM versions INDEXED BY versions_by_end "
+                                   "WHERE feed = ? AND until = ? LIMIT ?",
+                                   {feed.id, openEnd, maxPastKeys});
+         row.next();) {
+        if (!services.contains(row.integer(1)))
+            continue;
+        Lifetime last = storedDeparture(database, feed, {}, row.integer(0));
+        last.lastSeen = feed.lastRevision();
+        last.ended = {last.lastSeen + 1, feed.lastTime(), now};
+        if (last.instance)
+            past.services[services[row.integer(1)]].departures += last;
+    }
+}
+
 RecentPast readRecentPast(Database &database, const QList<HistorySource> &sources, EpochMs now)
 {
     const EpochMs since = now - inMs(HealthRules::memory);
@@ -156,6 +175,13 @@ RecentPast readRecentPast(Database &database, const QList<HistorySource> &source
         if (feed.isCurrent) // only as far as its own events are confirmed
             past.registries += readRegistryPast(database, Feed::current(database, feed.source),
                                                 reader.services(feed), since);
+        if (!feed.former || !feed.wasCurrent || feed.lastTime() <= since)
+            continue;
+        Feed stored = Feed::current(database, *feed.former);
+        stored.source = feed.source;
+        const QHash<qint64, ServiceId> services = reader.services(feed);
+        past.registries += readRegistryPast(database, stored, services, since);
+        addLastKeys(past.registries.last(), database, stored, services, now);
     }
     EpochMs silentSince = 0;
     for (const auto notes = JournalTable::notes(database, since, openEnd, maxPastKeysPerService);

@@ -86,9 +86,7 @@ void Recorder::takeBaseline()
 
 void Recorder::probe()
 {
-    const auto readProbe = [source = m_source](HistoryStore &store) {
-        return store.read([&](Database &database) { return FeedWriter(database, source).probe(); });
-    };
+    const auto readProbe = [source = m_source](HistoryStore &store) { return store.probe(source); };
     const auto compare = [this](const Result<HistoryProbe> &stored) {
         return stored ? restoredEra(*stored) : ready(Result<qint64>(stored.error()));
     };

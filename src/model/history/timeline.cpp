@@ -166,6 +166,7 @@ struct EventPlace
     qsizetype column = 0;
     qsizetype replacement = 0;
     qsizetype recovery = 0;
+    bool isSet = false;
 };
 using EventPlaces = std::vector<EventPlace>;
 
@@ -197,12 +198,17 @@ void addCounts(Timeline &timeline, Database &database, const Feed &feed,
     const auto columnOf = [&](qint64 revision) {
         return std::ranges::lower_bound(revisions, revision) - revisions.begin();
     };
+    const auto observed =
+        std::ranges::find_if(feed.spans, [](const CoveredSpan &each) { return each.began != 0; });
     for (qsizetype i = 0; i < timeline.span.events.size(); ++i) {
         const HistoryEvent &event = timeline.span.events.at(i);
-        if (event.era == feed.era && event.instance->registry == feed.source.registry)
+        // An inherited feed, which comes first, knows better when earlier events happened.
+        if (event.era == feed.era && event.instance->registry == feed.source.registry
+            && (!places[i].isSet
+                || (observed != feed.spans.end() && event.revision > observed->first)))
             places[i] = {std::min<qsizetype>(columnOf(event.revision), size - 1),
                          event.replacedAt == 0 ? size : columnOf(event.replacedAt),
-                         event.recoveredAt == 0 ? size : columnOf(event.recoveredAt)};
+                         event.recoveredAt == 0 ? size : columnOf(event.recoveredAt), true};
     }
     for (const RevisionGap &gap : feed.gaps()) {
         if (gap.to < start

@@ -2,8 +2,10 @@
 #include "model/keys/keysample.h"
 
 #include "base/plaintext.h"
+#include "cluster/candidates.h"
 #include "layout/addresssearch.h"
 #include "layout/claims.h"
+#include "layout/inference.h"
 #include "layout/layouts.h"
 #include "layout/lockkeys.h"
 
@@ -24,9 +26,12 @@ QFuture<Result<KeySample>> readSample(Keyspace &store, QList<KeyItem> items, QOb
     const auto isPermanent = [](const KeyItem &each) { return !hasExpiry(each.entry); };
     if (items.size() > maxSamples && !std::ranges::all_of(items, isPermanent))
         items.removeIf(isPermanent);
+    QList<Entry> listed;
+    for (const KeyItem &each : std::as_const(items))
+        listed += each.entry;
     QList<QFuture<Result<std::optional<Entry>>>> reads;
-    for (qsizetype i = 0, count = std::min(items.size(), maxSamples); i < count; ++i)
-        reads += store.get(items.at(i * items.size() / count).entry.key);
+    for (const auto &[rank, entry] : rankedSamples(listed, 2 * maxSamples))
+        reads += store.get(entry.key);
     const auto collect = [api = store.api()](const QList<Result<std::optional<Entry>>> &all) {
         KeySample sample{api, {}};
         for (const Result<std::optional<Entry>> &each : all) {
@@ -35,11 +40,17 @@ QFuture<Result<KeySample>> readSample(Keyspace &store, QList<KeyItem> items, QOb
             if (each->has_value())
                 sample.entries += **each;
         }
-        std::ranges::stable_sort(sample.entries, {}, [api](const Entry &each) {
+        QString typical;
+        if (const auto inferred = inferRegistries(sample.entries, api); !inferred.isEmpty()) {
+            sample.inferred = registryOf(inferred.first().claim, api);
+            typical = inferred.first().entries.first().key;
+        }
+        std::ranges::stable_sort(sample.entries, {}, [&](const Entry &each) {
             const std::optional<Claim> claim = detectedClaim(each, api);
             return std::tuple(isCoordinationKey(each.key),
                               findAddress(each.key, each.value).text.isEmpty(),
-                              claim && (!claim->about || claim->about->isBuiltIn), !claim);
+                              claim && (!claim->about || claim->about->isBuiltIn), !claim,
+                              each.key != typical, each.key);
         });
         return Result<KeySample>(sample);
     };
@@ -47,6 +58,14 @@ QFuture<Result<KeySample>> readSample(Keyspace &store, QList<KeyItem> items, QOb
 }
 
 } // namespace
+
+Error noSampleError(const QString &prefix)
+{
+    return {.code = Error::Code::InvalidArgument,
+            .detail = KeySampleText::tr(
+                          "No key that could be a service starts with \"%1\". Check the prefix.")
+                          .arg(plainLine(prefix))};
+}
 
 QFuture<Result<KeySample>> sampleKeys(const QList<Keyspace *> &stores, const QString &prefix,
                                       QObject *context)
@@ -61,12 +80,7 @@ QFuture<Result<KeySample>> sampleKeys(const QList<Keyspace *> &stores, const QSt
     };
     const auto orNextStore = [=](Result<KeySample> sample) {
         if (sample && sample->entries.isEmpty())
-            sample = Error{
-                .code = Error::Code::InvalidArgument,
-                .detail =
-                    KeySampleText::tr(
-                        "No key that could be a service starts with \"%1\". Check the prefix.")
-                        .arg(plainLine(prefix))};
+            sample = noSampleError(prefix);
         if (sample || stores.size() == 1)
             return ready(sample);
         return sampleKeys(stores.sliced(1), prefix, context)

@@ -6,6 +6,7 @@
 #include "layout/inference.h"
 #include "layout/layouts.h"
 #include "layout/lockkeys.h"
+#include "layout/ownids.h"
 #include "model/base/savefile.h"
 
 #include <QCoreApplication>
@@ -61,7 +62,7 @@ public:
         const QByteArray value = m_sample.isText
                                      ? Json::quoted(QString::fromUtf8(m_sample.document))
                                      : m_sample.document.trimmed();
-        Json::Fields all{{u"write"_s, templateOf(value, {})}};
+        Json::Fields all{{u"write"_s, withOwnIds(templateOf(value, {}))}};
         if (!m_numbers.isEmpty())
             all.append({u"fields"_s, Json::object(m_numbers)});
         if (!m_parts.isEmpty())
@@ -121,7 +122,15 @@ private:
             if (!m_sample.port.isEmpty())
                 text.replace(m_sample.host, u"{address}"_s)
                     .replace("port="_L1 + m_sample.port, u"port={port}"_s);
-            return text.replace(m_sample.hostname, u"{host}"_s);
+            text.replace(m_sample.hostname, u"{host}"_s);
+            for (const QChar separator : {u'-', u'_'}) { // as in the ID orders-10.0.0.1-8080
+                if (!m_sample.port.isEmpty())
+                    text.replace(u"{host}"_s + separator + m_sample.port,
+                                 u"{host}%1{port}"_s.arg(separator));
+                if (text.startsWith(m_sample.service + separator))
+                    text.replace(0, m_sample.service.size(), u"{service}"_s);
+            }
+            return text;
         }
         if (!m_usualHost.isEmpty() && text.contains(m_usualHost))
             return text.replace(m_usualHost, u"{host}"_s);
@@ -165,11 +174,12 @@ private:
 };
 
 QByteArray draftFile(const LayoutDraft &draft, const QString &pattern,
-                     const Json::Fields &more = {})
+                     const Json::Fields &more = {}, bool mayFilter = true)
 {
     const bool isAutomatic = draft.addressField.isEmpty();
     const bool hasPort = !isAutomatic && !draft.portField.isEmpty();
-    Json::Fields fields{{u"name"_s, Json::quoted(draft.name)},
+    Json::Fields fields{{u"version"_s, QByteArray::number(LayoutDescription::formatVersion)},
+                        {u"name"_s, Json::quoted(draft.name)},
                         {u"api"_s, draft.api == Api::V2 ? R"("v2")" : R"("v3")"},
                         {u"root"_s, Json::quoted(draft.roles.root())},
                         {u"fixedRoot"_s, "true"},
@@ -182,6 +192,11 @@ QByteArray draftFile(const LayoutDraft &draft, const QString &pattern,
         fields.append({u"port"_s, Json::quoted(draft.portField)});
     if (!isAutomatic)
         fields.append({u"marker"_s, Json::quoted(draft.addressField)});
+    // Saved unchanged, it has the same keys as before.
+    if (const LayoutDescription *inferred = inferredLayout(inferredNameOf(draft.roles));
+        mayFilter && isAutomatic && inferred
+        && isInferredInstance(draft.sample, draft.api, *inferred, draft.roles.root()))
+        fields.append({u"savedFrom"_s, Json::quoted(inferred->name)});
     if (!hasExpiry(draft.sample))
         fields.append({u"permanent"_s, "true"});
     return Json::indented(
@@ -235,7 +250,7 @@ std::optional<Claim> customClaim(const Entry &entry, Api api)
 
 } // namespace
 
-LayoutDraft LayoutDraft::guess(const Entry &sample, Api api)
+LayoutDraft LayoutDraft::guess(const Entry &sample, Api api, RegistryId inferred)
 {
     const QString key = rootedKey(sample.key, api);
     LayoutDraft draft{.api = api,
@@ -244,6 +259,12 @@ LayoutDraft LayoutDraft::guess(const Entry &sample, Api api)
                           KeyRoles::guess(key, sample.value, findAddress(key, sample.value).host)};
     if (const std::optional<Claim> claim = customClaim(sample, api))
         restoreChoices(draft, key, *claim);
+    else if (const LayoutDescription *about = descriptionOf(inferred);
+             about
+             && (inferredNameOf(draft.roles) != about->name
+                 || draft.roles.root() != inferred.root())
+             && isInferredInstance(sample, api, *about, inferred.root()))
+        restoreChoices(draft, key, {about, inferred.root()});
     draft.name = draft.suggestedName();
     return draft;
 }
@@ -279,7 +300,8 @@ Result<QByteArray> LayoutDraft::file() const
     if (!isWritable)
         return readOnly;
     WriteForm form(*this, read->first());
-    const QByteArray writable = draftFile(*this, form.pattern(), form.fields());
+    const Json::Fields written = form.fields();
+    const QByteArray writable = draftFile(*this, form.pattern(), written);
     const Result<LayoutDescription> about = LayoutDescription::parse(writable);
     if (!about)
         return about.error();
@@ -292,7 +314,10 @@ Result<QByteArray> LayoutDraft::file() const
         return draftError(
             LayoutDraftText::tr("The form of new instances cannot be derived from the sample key. "
                                 "Save the layout without writes, and add \"write\" to its file."));
-    return writable;
+    // What it writes must be among its instances.
+    return layout.owns({.key = trial->key, .value = trial->value, .hasTtl = true})
+               ? writable
+               : draftFile(*this, form.pattern(), written, false);
 }
 
 QList<Instance> LayoutDraft::preview(const QList<Entry> &entries) const

@@ -18,7 +18,8 @@ struct LayoutDraft
     QString portField;    ///< used only with `addressField`; may be empty
     bool isWritable = false;
 
-    static LayoutDraft guess(const Entry &sample, Api api);
+    /// `inferred`: the registry that the sample's siblings suggest; may be null.
+    static LayoutDraft guess(const Entry &sample, Api api, RegistryId inferred = {});
     QString suggestedName() const; ///< that of the sample's custom layout, or else from the root
 
     /// Fails, with the next step, if the layout could not read the sample or write one like it.

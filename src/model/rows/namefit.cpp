@@ -4,6 +4,7 @@
 #include "base/typedtext.h"
 #include "layout/layouts.h"
 #include "layout/servicenames.h"
+#include "layout/succession.h"
 #include "model/rows/registrytitles.h"
 
 #include <algorithm>
@@ -30,7 +31,17 @@ static NameFit registryFit(const QString &typed, RegistryId id)
             || details == compact(u"(%1,%2)"_s.arg(root, api)))
             return NameFit::Full;
     }
-    return NameFit::None;
+    // The same keys may have had another layout.
+    const QString title = compact(typed).section(u'(', 0, 0);
+    const QString typedRoot =
+        compact(typed).section(u'(', 1).section(u')', 0, 0).section(u',', 0, 0);
+    if (!about || about->isBuiltIn || title.isEmpty())
+        return NameFit::None;
+    const bool isAtRoot = typedRoot == compact(about->isInferred ? root : about->root);
+    if (wasSavedFrom(id, title.left(1).toLower() + title.sliced(1)))
+        return isAtRoot ? NameFit::Full : typedRoot.isEmpty() ? NameFit::AnyRoot : NameFit::None;
+    return isAtRoot && !typedRoot.isEmpty() && layoutNamed(title) ? NameFit::AnyRoot
+                                                                  : NameFit::None;
 }
 
 /// For the part of a path before the name.

@@ -3,6 +3,8 @@
 
 #include "layout/packedinstance.h"
 
+#include <QSet>
+
 namespace EtcdRegistry {
 
 struct Registration;
@@ -27,6 +29,9 @@ struct ServiceId
         return qHashMulti(seed, id.registry, id.nameSpace, id.name);
     }
 };
+
+/// Registries as they were stored, each with one that has its keys today, which is usually itself.
+using RegistryMoves = QSet<std::pair<RegistryId, RegistryId>>;
 
 /// The order of a cluster's rows: by registry, then by instanceLess().
 bool clusterLess(const AnyInstance auto &a, const AnyInstance auto &b)

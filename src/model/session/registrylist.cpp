@@ -2,6 +2,7 @@
 #include "model/session/registrylist.h"
 
 #include "layout/layouts.h"
+#include "layout/succession.h"
 #include "live/livecluster.h"
 #include "model/facts/detectionnotes.h"
 #include "model/rows/registrytitles.h"
@@ -54,6 +55,11 @@ RegistryList::RegistryList(const ConnectionString &connection, LiveCluster &live
         Q_EMIT changed();
     });
     connect(&live, &LiveCluster::opened, this, &RegistryList::opened);
+    connect(&m_layoutsTimer, &QTimer::timeout, this, [this] {
+        reloadChangedLayouts();
+        if (m_layouts != &describedLayouts())
+            followLayouts();
+    });
     connect(&live, &LiveCluster::statusChanged, this,
             [this](RegistryId registry, const LiveStatus &status) {
                 if (!isShown(registry))
@@ -75,12 +81,6 @@ RegistryList::RegistryList(const ConnectionString &connection, LiveCluster &live
         m_found = found;
         m_notes = detectionNotes(found);
         m_gaps = detectionNotes({.isPartial = found.isPartial, .hasMore = found.hasMore});
-        const QList<RegistryId> all = shown();
-        for (const RegistryId each : all) {
-            if (each != m_own && isSuperseded(each)
-                && std::ranges::count(found.registries, each, &FoundRegistry::id) == 0)
-                unfollow(each);
-        }
         searched(found.registries);
     });
     connect(&live, &LiveCluster::detectionFailed, this, [this](const Error &error) {
@@ -104,6 +104,10 @@ void RegistryList::start(const Choices &choices)
 void RegistryList::opened(RegistryId own)
 {
     m_own = own;
+    if (m_isAutomatic) {
+        m_layouts = &describedLayouts();
+        m_layoutsTimer.start(std::chrono::seconds(1));
+    }
     if (m_choices.value(own, true) || m_search == Search::Done)
         follow(own);
     else
@@ -145,40 +149,103 @@ void RegistryList::offer(RegistryId registry)
     const bool isOwnElsewhere = m_coversBothStores && registry.layout() == m_own.layout()
                                 && registry.root() == m_own.root();
     if ((m_isAutomatic || isOwnElsewhere) && m_choices.value(registry, true)
-        && m_onlyStore.value_or(registry.api()) == registry.api())
+        && m_onlyStore.value_or(registry.api()) == registry.api() && !isRedundant(registry))
         follow(registry);
 }
 
-void RegistryList::recall(RegistryId registry)
+void RegistryList::recall(const RegistryMoves &registries)
 {
-    if (!isSuperseded(registry))
-        offer(registry);
+    for (const auto &[stored, current] : registries) {
+        if (stored != current)
+            m_moves.insert({stored, current});
+        offer(current);
+    }
+    dropRedundant();
+}
+
+/// Whether the keys of an inferred registry are shown in another one, which more siblings suggest
+/// or once did.
+bool RegistryList::isRedundant(RegistryId registry) const
+{
+    if (registry == m_own || !isInferred(registry))
+        return false;
+    const QList<FoundRegistry> &found = m_found.registries;
+    const auto own = std::ranges::find(found, registry, &FoundRegistry::id);
+    if (own == found.end())
+        return std::ranges::any_of(
+            found, [&](const FoundRegistry &each) { return each.replaced.contains(registry); });
+    return own->isUncertain
+           && std::any_of(m_statuses.keyBegin(), m_statuses.keyEnd(), [&](RegistryId each) {
+                  return each != registry && each.api() == registry.api() && isInferred(each)
+                         && !own->replaced.contains(each) && layoutOf(each).has(own->sample.key)
+                         && layoutOf(each).owns(own->sample);
+              });
+}
+
+void RegistryList::dropRedundant()
+{
+    for (const QList<RegistryId> all = shown(); const RegistryId each : all) {
+        if (m_statuses.size() > 1 && isRedundant(each))
+            unfollow(each);
+    }
+}
+
+/// Lists those registries again that a custom layout may have changed.
+void RegistryList::followLayouts()
+{
+    m_layouts = &describedLayouts();
+    for (const QList<RegistryId> all = shown(); const RegistryId each : all) {
+        const LayoutDescription *about = descriptionOf(each);
+        const QString prefix = layoutOf(each).prefix({});
+        const auto overlaps = [&](const LayoutDescription &custom) {
+            const QString other = layoutOf(RegistryId(each.api(), custom.name)).prefix({});
+            return !custom.isBuiltIn && (prefix.startsWith(other) || other.startsWith(prefix));
+        };
+        const bool wasRemoved = !about && !isNative(each);
+        if (!wasRemoved && std::ranges::none_of(*m_layouts, overlaps))
+            continue;
+        RegistryId current = successorOf(each);
+        if (const auto found = std::ranges::find(m_found.registries, each, &FoundRegistry::id);
+            wasRemoved && found != m_found.registries.end())
+            current = detectedRegistry(each, found->sample);
+        m_moves.insert({each, current});
+        unfollow(each);
+        if (!current.isNull())
+            follow(current);
+    }
+    if (m_statuses.isEmpty())
+        follow(RegistryId(m_own.api(), u"native"_s));
+    QMetaObject::invokeMethod(&m_live, &LiveCluster::detect);
+    summarize();
 }
 
 void RegistryList::adopt(RegistryId registry)
 {
-    const QString prefix = layoutOf(registry).prefix({});
-    const QList<RegistryId> all = shown();
-    for (const RegistryId each : all) {
-        const QString other = layoutOf(each).prefix({});
-        if (each.api() != registry.api()
-            || (!prefix.startsWith(other) && !other.startsWith(prefix)))
-            continue;
-        unfollow(each);
-        if (!isSuperseded(each))
-            follow(each);
-    }
+    followLayouts();
     follow(registry);
-    QMetaObject::invokeMethod(&m_live, &LiveCluster::detect);
     summarize();
 }
 
 bool RegistryList::isAdvisory(RegistryId registry) const
 {
-    return registry != m_own && isInferred(registry)
-           && std::any_of(m_statuses.keyBegin(), m_statuses.keyEnd(), [this](RegistryId each) {
-                  return !isInferred(each) && (each != m_own || m_isOwnFound);
-              });
+    if (!m_hasKnownInstances || registry == m_own || m_monitored.contains(registry)
+        || !isInferred(registry))
+        return false;
+    return std::ranges::none_of(m_moves, [&](const std::pair<RegistryId, RegistryId> &move) {
+        return move.second == registry
+               && (!isInferred(move.first) || m_monitored.contains(move.first));
+    });
+}
+
+QSet<RegistryId> RegistryList::newlyMonitored() const
+{
+    QSet<RegistryId> added;
+    for (auto each = m_statuses.keyBegin(); each != m_statuses.keyEnd(); ++each) {
+        if (m_isAutomatic && !m_monitored.contains(*each) && isInferred(*each)
+            && !isAdvisory(*each))
+            added += *each;
+    }
+    return added;
 }
 
 void RegistryList::search()
@@ -194,6 +261,7 @@ void RegistryList::searched(const QList<FoundRegistry> &found)
     m_search = Search::Done;
     for (const FoundRegistry &each : found)
         offer(each.id());
+    dropRedundant();
     if (m_statuses.isEmpty()) // without a registry the session would have no status
         follow(m_own);
     else if (m_statuses.size() > 1 && !m_isOwnFound && isUnreadable(m_statuses.value(m_own)))

@@ -3,11 +3,14 @@
 
 #include "base/connectionstring.h"
 #include "cluster/detection.h"
+#include "layout/layoutdescription.h"
 #include "live/livestatus.h"
 #include "live/loadprogress.h"
+#include "model/rows/serviceid.h"
 
 #include <QMap>
 #include <QObject>
+#include <QTimer>
 
 namespace EtcdRegistry {
 
@@ -44,14 +47,18 @@ public:
     void setShown(RegistryId registry, bool shown);
     /// Shows a registry as if it had been detected.
     void offer(RegistryId registry);
-    /// The same for one that was seen earlier, unless a custom layout has taken over its keys.
-    void recall(RegistryId registry);
-    /// Shows the registry of a layout that was just saved, and lists those again that overlap it.
+    /// The same for those that were seen earlier.
+    void recall(const RegistryMoves &registries);
+    /// Shows the registry of a layout that was just saved.
     void adopt(RegistryId registry);
     const Detection::Found &found() const { return m_found; } ///< by the last search
-    /// Whether the registry is only inferred, and the cluster has a known one too. It is shown, but
-    /// affects no exit status, target or alert.
+    /// Whether the registry is only inferred, has never counted, and a known one has instances. It
+    /// is shown, but affects no exit status, target or alert.
     bool isAdvisory(RegistryId registry) const;
+    void setHasKnownInstances(bool hasAny) { m_hasKnownInstances = hasAny; }
+    /// The inferred registries that count now, but would not beside a known one.
+    QSet<RegistryId> newlyMonitored() const;
+    void keepMonitoring(const QSet<RegistryId> &registries) { m_monitored += registries; }
 
     /// That of the freshest registry.
     const LiveStatus &status() const { return m_status; }
@@ -79,6 +86,9 @@ private:
     void opened(RegistryId own);
     void follow(RegistryId registry);
     void unfollow(RegistryId registry);
+    bool isRedundant(RegistryId registry) const;
+    void dropRedundant();
+    void followLayouts();
     void search();
     void searched(const QList<FoundRegistry> &found);
     void summarize();
@@ -90,6 +100,11 @@ private:
     RegistryId m_own;
     bool m_isOwnFound = false;
     Detection::Found m_found;
+    bool m_hasKnownInstances = false;
+    QSet<RegistryId> m_monitored;
+    RegistryMoves m_moves;
+    const QList<LayoutDescription> *m_layouts = nullptr; ///< with which the registries were listed
+    QTimer m_layoutsTimer;
     Choices m_choices;
     QMap<RegistryId, LiveStatus> m_statuses;
     LiveStatus m_status;

@@ -65,8 +65,8 @@ QByteArray storedServicesJson(const StoredServices &stored)
     QJsonArray services;
     for (const auto &[id, fields] : stored.services) {
         QJsonObject entry = fields;
-        const std::array contents{"down"_L1, "missing"_L1, "minimum"_L1, "optional"_L1,
-                                  "dismissed"_L1};
+        const std::array contents{"down"_L1,     "missing"_L1,   "minimum"_L1,
+                                  "optional"_L1, "dismissed"_L1, "monitored"_L1};
         if (std::ranges::none_of(contents,
                                  [&](QLatin1StringView name) { return entry.contains(name); }))
             continue;
@@ -236,6 +236,8 @@ ServiceRecords ServiceFile::load(bool withShortages)
         return {};
     ServiceRecords records;
     for (const auto &[id, entry] : stored->services) {
+        if (entry["monitored"_L1].toBool() && !m_loaded.monitored.contains(id.registry))
+            records.monitored += *m_loaded.monitored.insert(id.registry);
         const QJsonObject missing = entry["missing"_L1].toObject(entry["down"_L1].toObject());
         if (withShortages && !missing.isEmpty())
             records.shortages[id] = shortageFromJson(id, missing);
@@ -254,7 +256,8 @@ ServiceRecords ServiceFile::load(bool withShortages)
     else if (*exits != m_loaded.ownExits.value_or(OwnExits()))
         records.ownExits = m_loaded.ownExits = *exits;
     return {records.shortages, replaceEntries(m_loaded.expectations, records.expectations),
-            replaceEntries(m_loaded.dismissals, records.dismissals), records.ownExits};
+            replaceEntries(m_loaded.dismissals, records.dismissals), records.ownExits,
+            records.monitored};
 }
 
 void ServiceFile::store(const ServiceRecords &changes)
@@ -267,6 +270,7 @@ void ServiceFile::store(const ServiceRecords &changes)
         m_unsaved.expectations[id] = expectation;
     for (const auto &[id, dismissal] : changes.dismissals)
         m_unsaved.dismissals[id] = dismissal;
+    m_unsaved.monitored += changes.monitored;
     if (!m_timer.isActive())
         m_timer.start(500ms);
 }
@@ -299,6 +303,8 @@ void ServiceFile::flush()
                 {u"keys"_s, QJsonArray::fromStringList(dismissal.fingerprints.values())}};
             stored.services[id].insert("dismissed"_L1, valueIf(dismissal.revision > 0, json));
         }
+        for (const RegistryId registry : std::as_const(m_unsaved.monitored))
+            stored.services[{registry, {}, {}}].insert("monitored"_L1, true);
         return saveFile(path, storedServicesJson(stored));
     }));
     if (m_error.isEmpty())

@@ -99,6 +99,8 @@ void Session::startLiveThread()
     connect(m_live, &LiveCluster::observed, m_keeper, &RowKeeper::observe);
     connect(&m_registries, &RegistryList::changed, this, &Session::updateStatus);
     connect(&m_registries, &RegistryList::choicesChanged, this, [this] { setPaused(false); });
+    connect(m_keeper, &RowKeeper::updated, this, &Session::noteKnownInstances);
+    connect(m_keeper, &RowKeeper::assessed, this, &Session::noteKnownInstances);
     connect(m_keeper, &RowKeeper::updated, this, &Session::apply);
     connect(m_keeper, &RowKeeper::assessed, this, &Session::servicesAssessed);
     connect(m_keeper, &RowKeeper::waiting, this, &Session::setWaiting);
@@ -160,12 +162,10 @@ void Session::connectHistory()
             });
             m_journalModel.prepend(entries);
         });
-    connect(m_history.get(), &History::registriesFound, this,
-            [this](const QList<RegistryId> &found) {
-                for (const RegistryId registry : found)
-                    m_registries.recall(registry);
-                updateStatus();
-            });
+    connect(m_history.get(), &History::registriesFound, this, [this](const RegistryMoves &found) {
+        m_registries.recall(found);
+        updateStatus();
+    });
     connect(m_history.get(), &History::statusChanged, this, &Session::loadPast);
     connect(this, &Session::freshnessChanged, this, &Session::loadPast);
     connect(this, &Session::servicesAssessed, this,
@@ -389,6 +389,7 @@ void Session::updateStatus()
         && (m_serviceFile || m_history->isEnabled()))
         identifyCluster();
     m_history->setRegistries(m_registries.readable());
+    keepMonitoring();
     if (!m_expectations.path.isEmpty())
         applyExpectations();
     const bool showsAll = m_registries.isAutomatic() && !connection().api;

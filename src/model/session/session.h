@@ -180,6 +180,8 @@ private:
     void startLiveThread();
     void connectHistory();
     void loadPast();
+    void noteKnownInstances(const RowsUpdatePtr &update);
+    void keepMonitoring();
     void rereadExpectations();
     void applyExpectations();
     void tick();

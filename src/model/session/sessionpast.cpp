@@ -2,6 +2,8 @@
 #include "model/session/session.h"
 
 #include "etcd/etcderror.h"
+#include "layout/layouts.h"
+#include "layout/succession.h"
 #include "model/health/rowkeeper.h"
 #include "model/history/history.h"
 #include "model/history/pastdetection.h"
@@ -24,16 +26,58 @@ void Session::restore(ServiceRecords records)
     std::erase_if(records.shortages, isOutside);
     std::erase_if(records.expectations, isOutside);
     // A registry whose services are all down has no keys by which it could be detected.
-    for (const auto &entry : records.shortages)
-        m_registries.recall(entry.first.registry);
+    RegistryMoves registries;
+    for (const auto &[id, shortage] : records.shortages) {
+        const RegistryId current =
+            shortage.departures.isEmpty()
+                ? RegistryId()
+                : detectedRegistry(id.registry, entryOf(*shortage.departures.constLast().instance));
+        registries.insert({id.registry, current.isNull() ? successorOf(id.registry) : current});
+    }
     for (const auto &entry : records.expectations)
-        m_registries.recall(entry.first.registry);
+        registries.insert({entry.first.registry, successorOf(entry.first.registry)});
+    m_registries.keepMonitoring(records.monitored);
+    m_registries.recall(registries);
     QMetaObject::invokeMethod(m_keeper, [this, records] {
         m_keeper->restore(records);
         QMetaObject::invokeMethod(this, [this] { // after the update that has them
             m_stored = Stored::Loaded;
             Q_EMIT freshnessChanged();
         });
+    });
+}
+
+void Session::noteKnownInstances(const RowsUpdatePtr &update)
+{
+    const Rows &rows = update->registered;
+    bool hasAny = false;
+    for (auto row = rows.cbegin(); row != rows.cend() && !hasAny;) {
+        const RegistryId registry = row->instance->registry;
+        const auto end = std::partition_point(row, rows.cend(), [registry](const Row &each) {
+            return each.instance->registry == registry;
+        });
+        hasAny = !isInferred(registry)
+                 && std::any_of(row, end, [](const Row &each) { return !each.ours; });
+        row = end;
+    }
+    m_registries.setHasKnownInstances(hasAny);
+    keepMonitoring();
+}
+
+/// A registry that counts keeps counting, whatever appears beside it later.
+void Session::keepMonitoring()
+{
+    if (m_paused || m_registries.newlyMonitored().isEmpty() || !m_registries.isCurrent())
+        return;
+    flush() | then(this, [this] { // the rows of the last listing may be on their way
+        const QSet<RegistryId> added = m_registries.newlyMonitored();
+        if (added.isEmpty() || !m_registries.isCurrent())
+            return;
+        m_registries.keepMonitoring(added);
+        if (m_serviceFile)
+            QMetaObject::invokeMethod(m_serviceFile, [file = m_serviceFile, added] {
+                file->store({.monitored = added});
+            });
     });
 }
 

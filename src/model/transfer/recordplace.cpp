@@ -4,6 +4,7 @@
 #include "base/jsonpath.h"
 #include "layout/claims.h"
 #include "layout/layouts.h"
+#include "layout/succession.h"
 
 #include <QCoreApplication>
 
@@ -37,6 +38,25 @@ ConnectionString sourceOf(const ImportRecord &record, const ConnectionString &co
     if (!record.key.isEmpty()) // only keys of v3 may begin with a slash, as most roots do
         from.api = record.key.startsWith(u'/') ? Api::V3 : Api::V2;
     return from;
+}
+
+void followRegistry(ImportRecord &record, bool mayBeReadOnly)
+{
+    if (record.layout.isEmpty() || record.key.isEmpty() || isDump(record))
+        return;
+    const bool isV2 = record.root.startsWith(u'/') && !record.key.startsWith(u'/');
+    const RegistryId stored(isV2 ? Api::V2 : Api::V3, record.layout, record.root);
+    const RegistryId current =
+        detectedRegistry(stored, {.key = record.key,
+                                  .value = Json::text(record.document).toUtf8(),
+                                  .hasTtl = !record.neverExpires});
+    const LayoutDescription *about = descriptionOf(current);
+    const bool isWritable = about && !about->written.isEmpty();
+    if (!about || about->isBuiltIn || current == stored
+        || (!mayBeReadOnly && !isWritable && !isInferred(stored)))
+        return;
+    record.layout = current.layout();
+    record.root = current.root();
 }
 
 bool locate(ImportRecord &record, const ConnectionString &connection)

@@ -11,6 +11,10 @@ namespace EtcdRegistry {
 
 bool isDump(const ImportRecord &record);
 
+/// Moves an exported record to the saved or inferred layout that has its key today. Unless
+/// `mayBeReadOnly`, it stays where that would prevent an import.
+void followRegistry(ImportRecord &record, bool mayBeReadOnly);
+
 /// The registry that the record came from.
 ConnectionString sourceOf(const ImportRecord &record, const ConnectionString &connection);
 

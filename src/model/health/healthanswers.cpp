@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: MIT
+#include "model/health/healthmonitor.h"
+
+#include "model/rows/servicestate.h"
+
+namespace EtcdRegistry {
+
+// How the monitor takes the user's answers and expectations.
+
+constexpr qsizetype maxFingerprints = 5000;
+
+ServiceRecords HealthMonitor::recordsOf(const QList<ServiceId> &services)
+{
+    ServiceRecords records;
+    for (const ServiceId &id : services) {
+        const Tracked &service = touch(id);
+        records.shortages[id] = service.stored;
+        records.expectations[id] = service.expectation;
+        records.dismissals[id] = service.dismissal;
+    }
+    return records;
+}
+
+void HealthMonitor::undo(const ServiceRecords &before)
+{
+    for (const auto &[id, dismissal] : before.dismissals) {
+        if (Tracked &service = touch(id); service.expectation == Expectation())
+            service.expectation.minimum = service.dismissal.removedMinimum;
+    }
+    restore(before);
+    for (const auto &[id, dismissal] : before.dismissals) {
+        m_changes.shortages[id] = m_services[id].stored;
+        m_changes.expectations[id] = m_services[id].expectation;
+        m_changes.dismissals[id] = dismissal;
+    }
+}
+
+void HealthMonitor::setDevelopment(std::optional<bool> isDevelopment)
+{
+    m_isDevelopment = isDevelopment;
+    m_isDirty = true;
+}
+
+void HealthMonitor::dismiss(const ServiceId &id, const QList<Lifetime> &only, bool keepsMinimum)
+{
+    Tracked &service = touch(id);
+    Dismissal &dismissal = service.dismissal;
+    const bool isAbsent = rowsOfService(m_rows, id).empty();
+    if (only.isEmpty() && dismissal.fingerprints.size() > maxFingerprints)
+        dismissal = {};
+    for (const Lifetime &each :
+         only.isEmpty() || isAbsent ? std::as_const(service.past.departures) : only) {
+        if (each.exit != Exit::Running && ServiceId::of(*each.instance) == id) {
+            dismissal.fingerprints.insert(each.fingerprint());
+            dismissal.revision = std::max(dismissal.revision, each.instance->modRevision + 1);
+        }
+    }
+    if (isAbsent && only.isEmpty() && !keepsMinimum && service.expectation.minimum > 0) {
+        dismissal.removedMinimum = service.expectation.minimum;
+        dismissal.revision = std::max<qint64>(dismissal.revision, 1);
+        expect(id, {});
+    }
+    m_changes.dismissals[id] = dismissal;
+    m_explainedAt = 0;
+}
+
+void HealthMonitor::expect(const ServiceId &id, const Expectation &expectation)
+{
+    m_changes.expectations[id] = touch(id).expectation = expectation;
+}
+
+void HealthMonitor::setExpected(const ExpectedServices &entries)
+{
+    m_expected = entries;
+    m_isDirty = m_hasNewServices = true;
+}
+
+ResolvedExpectations HealthMonitor::trackExpected(const QList<ServiceCounts> &registered)
+{
+    ExpectedServices entries = m_expected;
+    for (const auto &[id, service] : m_services) {
+        if (service.expectation.isPattern)
+            entries += {.name = id.name,
+                        .layout = id.registry.layout(),
+                        .root = id.registry.root(),
+                        .expectation = {.isOptional = true},
+                        .scope = id.nameSpace,
+                        .isPattern = true};
+    }
+    if (entries.isEmpty())
+        return {};
+    QList<ServiceId> departed;
+    for (const auto &[id, service] : m_services) {
+        const bool isKnown =
+            !service.past.departures.isEmpty() || service.expectation != Expectation();
+        if (isKnown && !service.expectation.isPattern && m_listed.contains(id.registry)
+            && !findService(registered, id))
+            departed += id;
+    }
+    ResolvedExpectations resolved = resolveExpectations(entries, registered, departed);
+    std::erase_if(resolved.services, [this](const auto &each) { // a name wins over a pattern
+        const auto own = m_services.find(each.first);
+        return !each.second.isFromFile && own != m_services.end()
+               && own->second.expectation.minimum > 0;
+    });
+    for (const auto &entry : resolved.services)
+        m_services.try_emplace(entry.first);
+    return resolved;
+}
+
+} // namespace EtcdRegistry
