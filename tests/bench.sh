@@ -46,6 +46,7 @@
 #                  100. Only if named: leases-election, leases-follower, leases-restricted and
 #                  leases-100k; see docs/internals/leases.md
 #   status-follower  status on 4,000 leases through one follower, and with every member named
+#   first-verdict  status on 20,000 and 100,000 instances, against etcdctl's read and BASELINE_COMMAND
 #   no-quorum      `status` and `list --layout all` with two of three members killed or frozen,
 #                  through the survivor and with every member named, against 5 s
 #   undrain-1k     the CPU time of undrain for 1,000 instances, against 12 times that for 100
@@ -73,7 +74,7 @@ names=("$@")
     list list-100k list-kratos watch-burst watch-behind beats-10k idle start filter-100k expand-100k
     compare-20k undrain-1k recorder-20k lookup-miss
     select-100k palette-100k hold-10k-v3 hold-5k-v2 failover-list failover-write leases-10k
-    status-follower no-quorum
+    status-follower first-verdict no-quorum
     ten-clusters overview-5k idle-guest keys-1m history-1m history-start history-backfill list-1m
     shared-store history-growth
 )
@@ -116,9 +117,9 @@ for name in "${names[@]}"; do
         build bench_compare
         build/ci/bin/bench_compare
         ;;
-    status-follower)
+    status-follower | first-verdict)
         build bench_status
-        build/ci/bin/bench_status
+        build/ci/bin/bench_status "$name"
         ;;
     no-quorum)
         build bench_noquorum

@@ -98,6 +98,25 @@ void Database::abort(const QString &message)
         m_error = message;
 }
 
+/// Qt makes up a name for a value each time that it is bound by position, which is slow.
+static QString placeholder(qsizetype position)
+{
+    static const QStringList names = [] {
+        QStringList all;
+        for (char letter = 'a'; letter <= 'z'; ++letter)
+            all += u":"_s + QLatin1Char(letter);
+        return all;
+    }();
+    return names.at(position);
+}
+
+static QString withPlaceholders(QString sql)
+{
+    for (qsizetype position = 0, at = sql.indexOf(u'?'); at >= 0; at = sql.indexOf(u'?', at))
+        sql.replace(at, 1, placeholder(position++));
+    return sql;
+}
+
 QSqlQuery *Database::execute(const char *sql, Values values)
 {
     if (hasFailed())
@@ -106,7 +125,7 @@ QSqlQuery *Database::execute(const char *sql, Values values)
     QSqlQuery &query = statement->second;
     if (isNew) {
         query.setForwardOnly(true);
-        if (!query.prepare(QLatin1StringView(sql))) {
+        if (!query.prepare(withPlaceholders(QLatin1StringView(sql)))) {
             fail(query.lastError());
             m_statements.erase(statement);
             return nullptr;
@@ -114,7 +133,7 @@ QSqlQuery *Database::execute(const char *sql, Values values)
     }
     int position = 0;
     for (const QVariant &value : values)
-        query.bindValue(position++, value);
+        query.bindValue(placeholder(position++), value);
     if (query.exec())
         return &query;
     fail(query.lastError());
@@ -130,6 +149,12 @@ qint64 Database::integer(const char *sql, Values values)
 {
     Cursor row = query(sql, values);
     return row.next() ? row.integer(0) : 0;
+}
+
+qint64 Database::update(const char *sql, Values values)
+{
+    const QSqlQuery *query = execute(sql, values);
+    return query ? query->numRowsAffected() : 0;
 }
 
 qint64 Database::insert(const char *sql, Values values)

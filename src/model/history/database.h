@@ -61,6 +61,7 @@ public:
     void run(const char *sql, Values values = {}) { execute(sql, values); }
     qint64 integer(const char *sql, Values values = {}); ///< of the first row; 0: none
     qint64 insert(const char *sql, Values values);       ///< returns the row ID
+    qint64 update(const char *sql, Values values);       ///< returns the number of changed rows
     void setPragma(const char *name, qint64 value);
 
     /// Commits all that `work` does, or nothing. Errors name the file and what to do.

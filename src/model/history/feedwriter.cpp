@@ -221,7 +221,15 @@ void FeedWriter::put(const Instance &instance, Beginning beginning, qint64 time,
     const QByteArray key = bytesOf(instance.key);
     const qint64 revision = instance.modRevision;
     const bool isEvent = beginning == Beginning::Joined;
-    Version before = latest(key, revision);
+    // Most of a replay only shows that listed keys were created as they are.
+    if (isEvent && time == 0 && !isV2() && instance.createRevision == revision
+        && m_database.update(
+               "UPDATE versions INDEXED BY versions_by_key SET beginning = 1 WHERE hash "
+               "= ? AND revision = ? AND feed = ? AND key = ? AND beginning = 0 AND until > ?",
+               {storedKeyHash(m_feed.id, key), revision, m_feed.id, key, aliveAt})
+               > 0)
+        return;
+    Version before = m_isEmpty ? Version() : latest(key, revision);
     const Version same = before.revision == revision ? before : Version();
     if (same.id != 0) {
         // A renewal without a time may be a listing's view of a change that was reverted.
@@ -283,6 +291,9 @@ void FeedWriter::write(const Baseline &baseline, qint64 time, GapReason gap)
         if (const QByteArray key = row.bytes(0); key.startsWith(prefix))
             stored.insert(key, row.integer(1));
     }
+    m_isEmpty =
+        m_database.integer("SELECT EXISTS (SELECT 1 FROM versions WHERE feed = ?)", {m_feed.id})
+        == 0;
     // In this order the indexes are appended to.
     PackedInstances instances = baseline.instances;
     std::ranges::sort(instances, {},
@@ -291,6 +302,7 @@ void FeedWriter::write(const Baseline &baseline, qint64 time, GapReason gap)
         if (stored.take(bytesOf(instance->key())) != instance->modRevision)
             put(*instance, hasPast ? Beginning::JoinedUnseen : Beginning::Listed, 0, revision);
     }
+    m_isEmpty = false;
     for (auto each = stored.cbegin(); each != stored.cend(); ++each)
         end(latest(each.key(), revision), revision, hasPast ? Ending::Vanished : Ending::Unknown,
             0);

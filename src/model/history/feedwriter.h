@@ -96,6 +96,7 @@ private:
 
     Database &m_database;
     Feed m_feed;
+    bool m_isEmpty = false; ///< the first baseline is being written, so no key has a version
     QHash<ServiceId, qint64> m_services;
     std::optional<SpanStarts> m_narrowerSpans;
 };
