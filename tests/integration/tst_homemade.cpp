@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "base/connectionstring.h"
 #include "cli.h"
 #include "etcdcluster.h"
 #include "files.h"
@@ -184,6 +185,22 @@ private Q_SLOTS:
         QVERIFY(stop(u"pay"_s, 2) && RawKeys::compact(*m_etcd));
         QCOMPARE(run(u"detect --save acme"_s), 0);
         QCOMPARE(states(), u"cart healthy,pay down"_s);
+    }
+
+    /// Inference takes these keys for locks, so no other registry has them meanwhile.
+    void aTypoInTheLayoutEndsNoOutage()
+    {
+        const QByteArray value = R"({"owner":"team","ip":"127.7.0.1","port":80})";
+        QVERIFY(put(u"/myco/cart/n1"_s, value) && put(u"/myco/pay/n1"_s, value));
+        QVERIFY2(run(u"detect /myco/ --save myco"_s) == 0, m_text);
+        QCOMPARE(run(u"status --record"_s), 0);
+        QVERIFY(m_etcd->remove(m_api, u"/myco/pay/n1"_s));
+        QCOMPARE(run(u"status --record"_s), 1);
+        QFile layout(dataPath(u"layouts/myco.json"_s));
+        const QByteArray mistyped = bytesInFile(layout.fileName()).replace("/myco", "/typo");
+        QVERIFY(layout.open(QIODevice::WriteOnly) && layout.write(mistyped) > 0);
+        layout.close();
+        QCOMPARE(states(), u"pay down"_s);
     }
 
     void namesAndExportsFollow()

@@ -61,15 +61,17 @@ void HealthMonitor::followDepartures()
         const Shortage stored = service.stored;
         for (const QList<Lifetime> all = std::exchange(departures, {}); Lifetime each : all) {
             const std::optional<Instance> current = currentReading(*each.instance, listed);
-            if (current ? ServiceId::of(*current) == id : each.ended.isExact()) {
+            const bool isStored =
+                std::ranges::count(stored.departures, each.instance, &Lifetime::instance) > 0;
+            // A loss that was observed or judged stands, even if a layout no longer lists its key.
+            if (current ? ServiceId::of(*current) == id : each.ended.isExact() || isStored) {
                 departures += each;
                 continue;
             }
-            const bool isStored = service.stored.departures.removeIf([&](const Lifetime &other) {
-                return other.instance == each.instance;
-            }) > 0;
-            if (!current) // a corrected layout no longer lists it
+            if (!current)
                 continue;
+            service.stored.expected -= int(service.stored.departures.removeIf(
+                [&](const Lifetime &other) { return other.instance == each.instance; }));
             each.instance = PackedInstancePtr(*current);
             ServiceRecord &record = moved[ServiceId::of(*current)];
             record.past.departures += each;
@@ -77,7 +79,7 @@ void HealthMonitor::followDepartures()
                 record.stored.departures += each;
         }
         if (service.stored != stored)
-            m_changes.shortages[id] = touch(id).stored = {};
+            m_changes.shortages[id] = service.stored;
         for (auto &[to, record] : moved) {
             Tracked &current = touch(to);
             record.past.starts = service.past.starts;
