@@ -62,7 +62,9 @@ void PrometheusFiles::writeIfDue()
         m_silenceLimit.setRemainingTime(metricsRefresh);
     const bool isCertain = isUp || m_session.status().error || m_silenceLimit.hasExpired();
     // A registry that is being listed, as after a change of its layout, would seem to be empty.
-    if (isUp && m_hasVerdict && !m_session.registries().isComplete())
+    // A listing that takes too long must not leave old states in the file.
+    if (isUp && m_hasVerdict && !m_session.registries().isComplete()
+        && !(m_refresh + inMs(firstVerdictPatience)).hasExpired())
         return;
     if (isCertain && m_metricsPause.hasExpired() && (m_hasNews || m_refresh.hasExpired()))
         writeMetrics();
