@@ -2,6 +2,7 @@
 #include "layout/succession.h"
 
 #include "layout/claims.h"
+#include "layout/editrules.h"
 #include "layout/layouts.h"
 
 #include <algorithm>
@@ -107,12 +108,9 @@ std::optional<Instance> formerReading(const Instance &instance, const QString &l
 
 Entry entryOf(const Instance &instance)
 {
-    return {.key = instance.key,
-            .value = instance.document,
-            .createRevision = instance.createRevision,
-            .modRevision = instance.modRevision,
-            .lease = instance.lease,
-            .hasTtl = instance.hasTtl || instance.api == Api::V2};
+    Entry entry = seenEntry(instance);
+    entry.hasTtl |= instance.api == Api::V2;
+    return entry;
 }
 
 } // namespace EtcdRegistry
