@@ -323,8 +323,8 @@ void TestJournal::livesInAThread()
     QMetaObject::invokeMethod(journal, [=] { journal->recordChanges(changes); });
     QVERIFY(recorded.wait(hangLimit));
     QMetaObject::invokeMethod(journal, [=] { journal->recordChanges(changes); });
-    QMetaObject::invokeMethod(journal, &Journal::flush);
-    QMetaObject::invokeMethod(journal, [&thread] { thread.quit(); }); // after that
+    QMetaObject::invokeMethod(journal, &Journal::flush, Qt::BlockingQueuedConnection);
+    thread.quit();
     QVERIFY(thread.wait(hangLimit));
     QCOMPARE(recorded.size(), 2);
 }

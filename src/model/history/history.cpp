@@ -135,12 +135,10 @@ History::History(ConnectionString connection, LiveCluster &live, HistoryStore &s
             });
 }
 
-void History::close(const std::function<void()> &done)
+void History::close()
 {
-    QMetaObject::invokeMethod(m_liveSide, [side = m_liveSide, done] {
-        side->close();
-        done();
-    });
+    QMetaObject::invokeMethod(
+        m_liveSide, [side = m_liveSide] { side->close(); }, Qt::BlockingQueuedConnection);
 }
 
 void History::record()

@@ -19,8 +19,8 @@ public:
     /// `live` and `store` are in other threads, and must exist whenever a function is called.
     History(ConnectionString connection, LiveCluster &live, HistoryStore &store);
 
-    /// Calls `done` in the live thread, after the waiting changes were handed to the store.
-    void close(const std::function<void()> &done);
+    /// Blocks until the live thread has handed the waiting changes to the store.
+    void close();
 
     void setOptions(const HistoryOptions &options);
     void setOwner(const HistoryOwner &owner);

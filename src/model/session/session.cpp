@@ -176,13 +176,14 @@ void Session::connectHistory()
 
 Session::~Session()
 {
-    m_history->close([this] { m_thread.quit(); }); // after a last dismiss()
+    // Never quit a thread from a posted call. It could end, and delete its event dispatcher, while
+    // postEvent() is still about to wake that.
+    m_history->close(); // after a last dismiss()
+    m_thread.quit();
     m_thread.wait();
     // This is queued: the journal first records what the live registry has told.
-    QMetaObject::invokeMethod(m_journal, [this] {
-        m_journal->flush();
-        m_journalThread.quit();
-    });
+    QMetaObject::invokeMethod(m_journal, &Journal::flush, Qt::BlockingQueuedConnection);
+    m_journalThread.quit();
     m_journalThread.wait();
 }
 
