@@ -30,20 +30,6 @@ class TestPlatform : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void renamesOverAnExistingFile()
-    {
-        const QString from = m_folder.filePath(u"新 a"_s), to = m_folder.filePath(u"旧 b"_s);
-        QCOMPARE(saveFile(from, "new\n"), QString());
-        QCOMPARE(saveFile(to, "old\n"), QString());
-        QCOMPARE(Platform::renameOver(from, to), QString());
-        QCOMPARE(contentOf(to), "new\n");
-        QVERIFY(!QFile::exists(from));
-
-        QCOMPARE(Platform::renameOver(from, to), QString()); // a missing source
-        QCOMPARE(contentOf(to), "new\n");
-        QVERIFY(!Platform::renameOver(to, m_folder.path()).isEmpty());
-    }
-
     void ownerKeepsAccess()
     {
         const QString folder = m_folder.filePath(u"private"_s), file = folder + u"/file"_s;

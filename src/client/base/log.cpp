@@ -2,5 +2,4 @@
 #include "base/log.h"
 
 Q_LOGGING_CATEGORY(logTransport, "etcdregistry.transport", QtWarningMsg)
-Q_LOGGING_CATEGORY(logStore, "etcdregistry.store", QtWarningMsg)
 Q_LOGGING_CATEGORY(logRegistry, "etcdregistry.registry", QtWarningMsg)

@@ -172,11 +172,6 @@ QString KeyPattern::textOf(qsizetype part, QStringView inKey) const
     }
 }
 
-bool KeyPattern::isTranslated(qsizetype part) const
-{
-    return m_parts[part].kind == Kind::Encoded || m_parts[part].kind == Kind::Domain;
-}
-
 QString KeyPattern::make(const Values &values) const
 {
     QString key;

@@ -43,9 +43,8 @@ public:
     QString shape() const;                             ///< the pattern with * for each part
     /// Splits a key; false if it has another shape.
     bool match(QStringView key, Parts &parts) const;
-    /// A part of a key as people write it; whether that differs from how it stands there.
+    /// A part of a key as people write it.
     QString textOf(qsizetype part, QStringView inKey) const;
-    bool isTranslated(qsizetype part) const;
 
     using Values = QHash<QString, QString>; ///< by the names of the parts
     /// The key with these values, up to the first part that has none.

@@ -19,10 +19,6 @@ void preparePermissions(QSaveFile &file);
 /// Waits until the flushed content is on the disk. Returns an empty text, or the system's error.
 [[nodiscard]] QString syncToDisk(QFileDevice &file);
 
-/// Renames a file, atomically replacing the target. A missing source is no error. Returns an empty
-/// text, or the system's error.
-[[nodiscard]] QString renameOver(const QString &from, const QString &to);
-
 /// Whether an existing file or folder is on a file system that other hosts may use too.
 bool isOnNetwork(const QString &path);
 

@@ -7,7 +7,6 @@
 #include <QStorageInfo>
 
 #include <cerrno>
-#include <cstdio>
 #include <unistd.h>
 
 namespace EtcdRegistry::Platform {
@@ -28,14 +27,6 @@ QString syncToDisk(QFileDevice &file)
 {
     // EINVAL: the file system has no sync
     return ::fsync(file.handle()) == 0 || errno == EINVAL ? QString() : errnoText(errno);
-}
-
-QString renameOver(const QString &from, const QString &to)
-{
-    const QByteArray source = QFile::encodeName(from), target = QFile::encodeName(to);
-    return std::rename(source.constData(), target.constData()) == 0 || errno == ENOENT
-               ? QString()
-               : errnoText(errno);
 }
 
 bool isOnNetwork(const QString &path)

@@ -99,15 +99,6 @@ QString syncToDisk(QFileDevice &file)
     return FlushFileBuffers(handleOf(file)) ? QString() : qt_error_string();
 }
 
-QString renameOver(const QString &from, const QString &to)
-{
-    const std::wstring source = nativePath(from), target = nativePath(to);
-    return MoveFileExW(source.c_str(), target.c_str(), MOVEFILE_REPLACE_EXISTING)
-                   || GetLastError() == ERROR_FILE_NOT_FOUND
-               ? QString()
-               : qt_error_string();
-}
-
 bool isOnNetwork(const QString &path)
 {
     std::wstring root(32768, L'\0');
