@@ -8686,6 +8686,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Or install the package, which may also start etcd as a system service: %1</source>
         <translation>也可以安装软件包，这可能同时将 etcd 作为系统服务启动：%1</translation>
     </message>
+    <message>
+        <source>%1 is too old: etcd 3.4 or later is needed. Set ETCD_BINARY to a newer one.</source>
+        <translation>%1 版本过旧：需要 etcd 3.4 或更高版本。请把 ETCD_BINARY 设为较新的 etcd。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Main</name>

@@ -2,11 +2,26 @@
 #include "process/etcdpackage.h"
 
 #include <QCoreApplication>
+#include <QDir>
 #include <QSettings>
+#include <QStandardPaths>
 
 namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
+
+QString findEtcd(const QString &name)
+{
+    const QString chosen = name.isEmpty() ? qEnvironmentVariable("ETCD_BINARY") : name;
+    if (!chosen.isEmpty())
+        return QStandardPaths::findExecutable(chosen);
+    if (QString installed = QStandardPaths::findExecutable(u"etcd"_s); !installed.isEmpty())
+        return installed;
+    const QString cache = qEnvironmentVariable("XDG_CACHE_HOME"); // see installer/environment.sh
+    return QStandardPaths::findExecutable(
+        u"etcd"_s, {(cache.isEmpty() ? QDir::homePath() + "/.cache"_L1 : cache)
+                    + "/etcd-registry-browser/bin"_L1});
+}
 
 QString commandToInstallEtcd(const QString &osRelease)
 {

@@ -10,7 +10,6 @@
 #include <QJsonObject>
 #include <QNetworkProxy>
 #include <QNetworkReply>
-#include <QStandardPaths>
 #include <QUuid>
 
 namespace EtcdRegistry {
@@ -76,13 +75,7 @@ void LocalEtcd::probe()
         m_isMissing = true;
         fail(tr("etcd is not installed, or can't be run. %1").arg(howToInstallEtcd()));
     };
-    for (const QString &name :
-         {m_options.program, qEnvironmentVariable("ETCD_BINARY"), u"etcd"_s}) {
-        if (!name.isEmpty()) {
-            m_program = QStandardPaths::findExecutable(name);
-            break;
-        }
-    }
+    m_program = findEtcd(m_options.program);
     if (m_program.isEmpty()) {
         QMetaObject::invokeMethod(this, missing, Qt::QueuedConnection);
         return;
@@ -235,6 +228,10 @@ void LocalEtcd::processEnded()
         return;
     }
     Q_EMIT ended();
+    if (m_help.contains("--listen-client-urls") && !m_help.contains("--log-level"))
+        return fail(
+            tr("%1 is too old: etcd 3.4 or later is needed. Set ETCD_BINARY to a newer one.")
+                .arg(QDir::toNativeSeparators(m_program)));
     fail(tr("The local etcd exited during startup. %1").arg(reason).trimmed());
 }
 

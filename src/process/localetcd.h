@@ -38,9 +38,8 @@ struct LocalEtcdOptions
 /// with its data in a temporary folder. The process and the folder end with this object, also
 /// when our program is killed: see EtcdGuard.
 ///
-/// The etcd found in PATH is used, unless the options or else the environment variable ETCD_BINARY
-/// name another. Lives in its thread's event loop; only the destructor blocks, for the few
-/// milliseconds that the guard takes.
+/// It runs the program that findEtcd() chooses. Lives in its thread's event loop; only the
+/// destructor blocks, for the few milliseconds that the guard takes.
 class LocalEtcd : public QObject
 {
     Q_OBJECT

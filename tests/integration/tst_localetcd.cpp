@@ -1,15 +1,19 @@
 // SPDX-License-Identifier: MIT
 #include "etcdcluster.h"
 #include "isolatedtest.h"
+#include "model/base/savefile.h"
 #include "paths.h"
+#include "process/etcdpackage.h"
 #include "testmain.h"
 #include "waiting.h"
 
 #include <QDir>
 #include <QFile>
 #include <QProcess>
+#include <QScopeGuard>
 #include <QSignalSpy>
 #include <QTcpServer>
+#include <QTemporaryDir>
 #include <QTest>
 
 #include <csignal>
@@ -150,6 +154,41 @@ private Q_SLOTS:
         QVERIFY(failed.wait(hangLimit));
         const QString message = failed[0][0].toString();
         QVERIFY2(message.contains(u"etcd-server"_s), qPrintable(message));
+    }
+
+    void findsTheEtcdOfTheSetUp()
+    {
+        const QTemporaryDir cache;
+        const QString unpacked = cache.filePath(u"etcd-registry-browser/bin/etcd"_s);
+        QVERIFY(QDir().mkpath(QFileInfo(unpacked).path()));
+        QVERIFY(QFile::link(findEtcd(), unpacked));
+        const auto restore = qScopeGuard([before = QProcessEnvironment::systemEnvironment()] {
+            for (const char *name : {"PATH", "XDG_CACHE_HOME", "ETCD_BINARY"}) {
+                const QString value = before.value(QLatin1StringView(name));
+                value.isEmpty() ? qunsetenv(name) : qputenv(name, value.toLocal8Bit());
+            }
+        });
+        qputenv("PATH", "/nowhere");
+        qputenv("XDG_CACHE_HOME", QFile::encodeName(cache.path()));
+        qunsetenv("ETCD_BINARY");
+        QCOMPARE(findEtcd(), unpacked);
+        QCOMPARE(findEtcd(u"/nowhere/etcd"_s), QString());
+    }
+
+    void saysThatEtcdIsTooOld()
+    {
+        const QTemporaryDir folder;
+        const QString program = folder.filePath(u"etcd"_s); // which prints its usage, as 3.3 does
+        QCOMPARE(saveFile(program, "#!/bin/sh\necho --listen-client-urls\nexit 2\n"), QString());
+        QVERIFY(QFile::setPermissions(program, QFile::ReadOwner | QFile::ExeOwner));
+        LocalEtcd::Options options;
+        options.program = program;
+        LocalEtcd etcd(options);
+        QSignalSpy failed(&etcd, &LocalEtcd::failed);
+        etcd.start();
+        QVERIFY(failed.wait(hangLimit));
+        const QString message = failed[0][0].toString();
+        QVERIFY2(message.contains(u"3.4 or later"_s), qPrintable(message));
     }
 
     void servesV2OnlyWhereAsked_data()
