@@ -49,6 +49,7 @@
 #   first-verdict  status on 20,000 and 100,000 instances, against etcdctl's read and BASELINE_COMMAND
 #   no-quorum      `status` and `list --layout all` with two of three members killed or frozen,
 #                  through the survivor and with every member named, against 5 s
+#   doctor-hung    `doctor` on a frozen node, which must end within two deadlines
 #   undrain-1k     the CPU time of undrain for 1,000 instances, against 12 times that for 100
 #   recorder-20k   `watch --record --metrics --targets` for a minute, with 20,000 instances and one
 #                  replacement a second: etcd_registry_up is always 1, a new target appears in 5 s,
@@ -74,7 +75,7 @@ names=("$@")
     list list-100k list-kratos watch-burst watch-behind beats-10k idle start filter-100k expand-100k
     compare-20k undrain-1k recorder-20k lookup-miss
     select-100k palette-100k hold-10k-v3 hold-5k-v2 failover-list failover-write leases-10k
-    status-follower first-verdict no-quorum
+    status-follower first-verdict no-quorum doctor-hung
     ten-clusters overview-5k idle-guest keys-1m history-1m history-start history-backfill list-1m
     shared-store history-growth
 )
@@ -82,6 +83,7 @@ names=("$@")
 build() { cmake --build --preset ci --target "$@" >/dev/null; }
 
 installer/setup.sh --tests
+. installer/environment.sh
 if [[ " ${names[*]} " == *" hold-5k-v2 "* && ! -d tests/interop/node_modules ]]; then
     npm ci --prefix tests/interop --no-audit --no-fund >/dev/null
 fi
@@ -124,6 +126,10 @@ for name in "${names[@]}"; do
     no-quorum)
         build bench_noquorum
         build/ci/bin/bench_noquorum
+        ;;
+    doctor-hung)
+        build bench_doctor
+        build/ci/bin/bench_doctor
         ;;
     undrain-1k)
         build bench_undrain

@@ -23,6 +23,10 @@ add_executable(bench_noquorum bench_noquorum.cpp)
 target_link_libraries(bench_noquorum PRIVATE measure testsupport)
 add_dependencies(bench_noquorum etcd-registry)
 
+add_executable(bench_doctor bench_doctor.cpp)
+target_link_libraries(bench_doctor PRIVATE measure testsupport)
+add_dependencies(bench_doctor etcd-registry)
+
 add_executable(bench_undrain bench_undrain.cpp)
 target_link_libraries(bench_undrain PRIVATE measure testsupport)
 add_dependencies(bench_undrain etcd-registry)

@@ -35,7 +35,7 @@ void preferMemoryToDisk()
 
 bool isGood(const ChaosResult &result, std::chrono::milliseconds back)
 {
-    return result.lost == 0 && result.backAfter <= back && result.leftBehind == 0
+    return result.lost == 0 && (back == 0ms || result.backAfter <= back) && result.leftBehind == 0
            && result.strayed == 0 && result.longestBlind < tooBlind;
 }
 
@@ -76,7 +76,8 @@ int main(int argc, char *argv[])
         {u"network"_s, u"combined network faults on the reference cluster instead"_s},
         {u"seconds"_s, u"how long things go wrong"_s, u"seconds"_s, u"90"_s},
         {u"registrations"_s, u"how many are held"_s, u"number"_s, u"1000"_s},
-        {u"back"_s, u"after a lost majority all have to be"_s, u"seconds"_s, u"1"_s},
+        {u"back"_s, u"time limit for recovery after quorum returns; 0: none"_s, u"seconds"_s,
+         u"1"_s},
         {u"seed"_s, u"of the schedule"_s, u"seed"_s, u"1"_s},
     });
     parser.process(application);
