@@ -5,7 +5,10 @@
 # Without a display it runs off screen, writes demo.png and prints the table of services.
 #   --tour FOLDER   walks the guided tour by itself, off screen, and writes its pictures there
 set -euo pipefail
-[ "${1-}" != --tour ] || tour=$(realpath -m -- "${2:?--tour needs a folder}")
+if [ "${1-}" = --tour ]; then
+    tour=${2:?--tour needs a folder}
+    [[ $tour == /* ]] || tour=$PWD/$tour
+fi
 cd "$(dirname "$0")/.."
 
 installer/setup.sh
@@ -16,10 +19,15 @@ cmake "${options[@]}"
 cmake --build --preset dev --target etcd-registry-browser etcd-registry
 
 browser=build/dev/bin/etcd-registry-browser
+display=${DISPLAY-}${WAYLAND_DISPLAY-}
+if [ "$(uname -s)" = Darwin ]; then
+    browser+=.app/Contents/MacOS/etcd-registry-browser
+    display=always
+fi
 if [ -n "${tour-}" ]; then
     QT_QPA_PLATFORM=offscreen exec "$browser" --demo --tour "$tour"
 fi
-if [ -n "${DISPLAY-}${WAYLAND_DISPLAY-}" ]; then
+if [ -n "$display" ]; then
     exec "$browser" --demo
 fi
 echo "No display found. Running the demo off screen and writing demo.png."

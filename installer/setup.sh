@@ -1,6 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: MIT
-# Installs the Debian packages that the build and the demo need, and those of each option:
+# Provides what the build and the demo need, and what each option needs:
 #   --tests       tests/run.sh
 #   --sanitizers  the asan preset and the fuzzers
 #   --lint        tests/format.sh and tests/lint.sh
@@ -10,6 +10,8 @@
 #   --windows     installer/windows/build.sh
 #   --wine        --windows, and Wine for tests/windows.sh
 #   --peers       --tests, and Go, dig, Patroni and PostgreSQL for tests/peers.sh (1 GB)
+# It uses Debian's packages if it can, then tools that are already installed, then conda-forge's.
+# Options other than --tests need Debian's packages.
 # It never enables or starts a service: servers are only unpacked, by installer/unpack.sh.
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -24,17 +26,23 @@ if [ "$(uname -s)" = Darwin ]; then
     exec brew install cmake etcd libnghttp2 ninja qt qtkeychain
 fi
 
-# ccache and lld change the build commands: installing them later would rebuild everything.
-packages=(
-    cmake dpkg-dev file fonts-dejavu-core g++ libjemalloc-dev libnghttp2-dev libsecret-1-0
-    libqt6sql6-sqlite ninja-build qt6-base-dev qt6-qpa-plugins qt6-svg-dev qtkeychain-qt6-dev
-    qt6-l10n-tools qt6-translations-l10n ccache lld
+. installer/linux/environment.sh
+. installer/apt.sh
+
+required=(
+    cmake fonts-dejavu-core g++ libjemalloc-dev libnghttp2-dev libqt6sql6-sqlite ninja-build
+    openssl qt6-base-dev qt6-l10n-tools qt6-qpa-plugins qt6-svg-dev qtkeychain-qt6-dev
 )
-declare -A servers=([etcd]=etcd-server) # the package of each program
+# ccache and lld change the build commands: installing them later would rebuild everything.
+packages=(ccache dpkg-dev file libsecret-1-0 lld qt6-translations-l10n)
+declare -A servers=() # the package of each program
+for_tests=false needs_debian=false
 for option in "$@"; do
+    [ "$option" = --tests ] || needs_debian=true
     case $option in
     --tests | --peers)
-        packages+=(curl dbus-daemon etcd-client fish libnss-wrapper openssh-client openssl zsh)
+        for_tests=true
+        packages+=(curl dbus-daemon etcd-client fish libnss-wrapper openssh-client zsh)
         servers+=([gnome-keyring-daemon]=gnome-keyring [nginx]=nginx [sshd]=openssh-server)
         servers+=([prometheus]=prometheus [promtool]=prometheus)
         command -v npm >/dev/null || packages+=(nodejs npm)
@@ -64,72 +72,92 @@ for option in "$@"; do
     esac
 done
 
-if ! command -v apt-get >/dev/null || ! command -v dpkg-query >/dev/null; then
-    cat <<END
-This system has no apt, so nothing was installed. Install the equivalents of these Debian packages:
-    ${packages[*]} ${servers[*]}
-Qt must be 6.4 or later, with Core, DBus, Network, Svg, Widgets and, for the tests, Test.
-The translations need Qt Linguist's lrelease.
-END
+stop() {
+    printf '%s\n' "$@" >&2
+    exit 1
+}
+
+# Whether the project can be configured with tools from any source. Sets configure_error.
+can_configure() {
+    [ ! -e build/dev/build.ninja ] || return 0
+    command -v cmake >/dev/null || return 1
+    local folder status=0
+    folder=$(mktemp -d)
+    configure_error=$(cmake -S . -B "$folder" -G Ninja -DBUILD_TESTING=OFF 2>&1 >/dev/null) || status=1
+    rm -rf "$folder"
+    return $status
+}
+
+has_etcd() { # 3.4 or later
+    [[ $("${ETCD_BINARY:-etcd}" --help 2>&1) == *--log-level* ]]
+}
+
+use_system_tools() {
+    if has_apt && apt_has_qt; then
+        uses_apt=true
+        install_missing "${required[@]}" "${packages[@]}" || install_missing "${required[@]}" || return 1
+        has_etcd || unpack_server etcd etcd-server
+        ! $for_tests || command -v etcdctl >/dev/null || unpack_server etcdctl etcd-client
+    else
+        can_configure || return 1
+    fi
+    has_etcd && { ! $for_tests || hash etcdctl openssl 2>/dev/null; }
+}
+
+print_apt_command() {
+    local missing
+    missing=$(missing_packages "$@")
+    echo "    apt-get update && apt-get install --no-install-recommends ${missing//$'\n'/ }"
+}
+
+stop_with_advice() {
+    local conda_advice="put micromamba, mamba or conda in PATH (https://mamba.readthedocs.io)"
+    local other_way="Or, without root, $conda_advice, and try again."
+    [ -z "${configure_error-}" ] || echo "$configure_error" >&2
+    if $uses_apt && [ -z "$(missing_packages "${required[@]}")" ]; then
+        stop "etcd 3.4 or later was not found, and apt could not download it. Check your connection," \
+            "or put etcd and etcdctl in PATH (https://etcd.io/docs/latest/install/), and try again."
+    elif $uses_apt; then
+        stop "Packages are missing, and you cannot use sudo. Run this as root, then try again:" \
+            "$(print_apt_command "${required[@]}" "${packages[@]}")" "$other_way"
+    elif command -v dnf >/dev/null; then
+        stop "Something that the build needs is missing. Run this, then try again:" \
+            "    sudo dnf install ccache cmake dejavu-sans-fonts etcd gcc-c++ jemalloc-devel libnghttp2-devel ninja-build openssl qt6-linguist qt6-qtbase-devel qt6-qtsvg-devel qt6-qttranslations qtkeychain-qt6-devel" \
+            "$other_way"
+    elif command -v pacman >/dev/null; then
+        stop "Something that the build needs is missing. Run this, then try again:" \
+            "    sudo pacman -S --needed ccache cmake etcd gcc jemalloc libnghttp2 ninja openssl qt6-base qt6-svg qt6-tools qt6-translations qtkeychain-qt6 ttf-dejavu" \
+            "$other_way"
+    fi
+    stop "The build needs Qt 6.4, a C++20 compiler and etcd 3.4, which set-up cannot get from this system's packages." \
+        "To use conda-forge's, $conda_advice, and try again." \
+        "To use your own, see docs/start/installation.md."
+}
+
+if [ -n "${ETCD_BINARY-}" ] && ! has_etcd; then
+    stop "ETCD_BINARY ($ETCD_BINARY) is not etcd 3.4 or later. Correct or unset it, and try again."
+fi
+uses_apt=false
+if [ -d "$linux_cache/tools" ] || ! use_system_tools; then
+    [ -d "$linux_cache/tools" ] || find_conda >/dev/null || stop_with_advice
+    ! $needs_debian || stop "The options $* need Debian 12 or 13 with its own packages, and root or sudo."
+    use_conda_tools
+    exit 0
+elif ! $uses_apt; then
+    ! $needs_debian || stop "The options $* need Debian 12 or 13."
     exit 0
 fi
 
-readonly lock_timeout=600 # s, for another apt that is running
-
-as_root() {
-    if [ "$(id -u)" -eq 0 ]; then
-        "$@"
-    elif command -v sudo >/dev/null; then
-        sudo "$@"
-    else
-        echo "sudo is not installed. Run this as root, then try again: $*" >&2
-        return 1
-    fi
-}
-
-update_lists() {
-    [ -z "${updated-}" ] || return 0
-    until errors=$(as_root env LC_ALL=C apt-get update 2>&1 >&3); do
-        if [[ "$errors" != *"Could not get lock"* ]] || [ "$SECONDS" -gt "$lock_timeout" ]; then
-            echo "$errors" >&2
-            exit 1
-        fi
-        sleep 2
-    done 3>&1
-    updated=yes
-}
-
-install_missing() {
-    local package missing=()
-    for package in "$@"; do
-        [[ $'\n'$(dpkg-query -W -f='${db:Status-Status}\n' "$package" 2>/dev/null) == *$'\n'installed* ]] ||
-            missing+=("$package")
-    done
-    [ ${#missing[@]} -gt 0 ] || return 0
-    echo "Installing: ${missing[*]}"
-    update_lists
-    as_root env DEBIAN_FRONTEND=noninteractive apt-get -o DPkg::Lock::Timeout=$lock_timeout \
-        install --yes --no-install-recommends "${missing[@]}"
-}
-
-install_missing "${packages[@]}"
-
-. installer/environment.sh
+# The tests skip what is still missing, and tests/run.sh names it.
+if ! install_missing "${packages[@]}"; then
+    ! $needs_debian || stop "Packages are missing. Run this as root, then try again:" \
+        "$(print_apt_command "${packages[@]}")"
+    printf '%s\n' "Continuing without optional packages. To add them, run this as root:" \
+        "$(print_apt_command "${packages[@]}")" >&2
+fi
 for program in "${!servers[@]}"; do
-    command -v "$program" >/dev/null && continue
-    update_lists
-    further=()
-    if [ "$program" = promtool ] && [ -n "$(apt-cache pkgnames promtool)" ]; then
-        servers[promtool]=promtool # a package of its own from Debian 13 on
-    fi
-    if [ "$program" = patroni ]; then
-        version=$(LC_ALL=C apt-cache depends postgresql | sed -n 's/.*Depends: postgresql-\([0-9]*\)$/\1/p')
-        further=("postgresql-$version" "postgresql-client-$version")
-    fi
-    # The last of several alternatives has no mark of its own
-    mapfile -t libraries < <(LC_ALL=C apt-cache depends "${servers[$program]}" "${further[@]}" |
-        awk '$1 == "Depends:" && ($2 ~ /^z?lib/ || ($2 ~ /^python3-/ && last != "|Depends:")) { print $2 }
-             { last = $1 }')
-    install_missing "${libraries[@]}"
-    installer/unpack.sh "${servers[$program]}" "$program" "${further[@]}"
+    command -v "$program" >/dev/null || unpack_server "$program" "${servers[$program]}" || {
+        ! $needs_debian || stop "$program could not be unpacked. Check your connection, and run this as root."
+        echo "Continuing without $program." >&2
+    }
 done

@@ -39,6 +39,7 @@ while [ $# -gt 0 ]; do
 done
 
 installer/setup.sh --tests
+. installer/environment.sh
 if [[ " ${options[*]} " =~ " --peer "(npm|both)" " && ! -d tests/interop/node_modules ]]; then
     npm ci --prefix tests/interop --no-audit --no-fund
 fi

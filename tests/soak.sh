@@ -25,14 +25,15 @@ if [ "${1-}" = hold ]; then
     shift
 fi
 installer/setup.sh --tests
+. installer/environment.sh
 cmake --preset ci >/dev/null
 case $mode in
 view)
-    cmake --build --preset ci --target integration_tests >/dev/null
+    cmake --build --preset ci --target integration_long_tests >/dev/null
     export SOAK_MINUTES=${1-10}
     # Qt Test ends a test function after five minutes otherwise
     export QTEST_FUNCTION_TIMEOUT=$(((SOAK_MINUTES + 5) * 60000))
-    build/ci/bin/integration_tests tst_livesoak "staysEqual${2:+:$2}"
+    build/ci/bin/integration_long_tests tst_livesoak "staysEqual${2:+:$2}"
     ;;
 hold)
     cmake --build --preset ci --target soak >/dev/null

@@ -2,8 +2,7 @@
 # SPDX-License-Identifier: MIT
 # Builds in build/conda with conda-forge's newest Qt and GCC, against an old glibc:
 #   installer/linux/build.sh TARGET...
-# Requires micromamba. The dependencies are kept in ~/.cache/etcd-registry-browser/linux. To get
-# newer ones, delete that folder.
+# Requires micromamba, mamba or conda, and apt for the source of QtKeychain.
 set -euo pipefail
 [ $# -gt 0 ] || {
     echo "usage: installer/linux/build.sh TARGET..." >&2
@@ -11,21 +10,7 @@ set -euo pipefail
 }
 cd "$(dirname "$0")/../.."
 . installer/linux/environment.sh
-toolchain=(-DCMAKE_CXX_COMPILER="$conda/bin/$triplet-g++" -DCMAKE_PREFIX_PATH="$keychain;$conda")
-
-install_packages() {
-    command -v micromamba >/dev/null || {
-        echo "This build needs micromamba, which is not in PATH. See https://mamba.readthedocs.io." >&2
-        exit 1
-    }
-    local platform
-    platform=linux-$(uname -m | sed s/x86_//)
-    # The package cache is private, because the archive takes the licences from it.
-    CONDA_OVERRIDE_GLIBC=$glibc CONDA_PKGS_DIRS=$linux_cache/packages \
-        micromamba create --yes --quiet --prefix "$conda" --override-channels --channel conda-forge \
-        "gxx_$platform" "sysroot_$platform=$glibc" glib jemalloc libnghttp2 libsecret pkg-config \
-        qt6-main zlib
-}
+toolchain=(--toolchain "$linux_cache/toolchain.cmake" -DCMAKE_PREFIX_PATH="$keychain")
 
 # conda-forge has QtKeychain only for Qt 5. This takes its unpatched source from Debian 13, with
 # private lists, so that the system's apt stays as it is.
@@ -48,13 +33,13 @@ build_keychain() {
     cmake --build "$keychain-build" --target install
 }
 
-if [ ! -e "$linux_cache/done" ]; then
-    rm -rf "$conda" "$keychain"{,-source,-build} build/conda
-    install_packages
+install_conda_packages
+if [ ! -e "$keychain/done" ]; then
+    rm -rf "$keychain"{,-source,-build} build/conda
     download_keychain
     build_keychain
-    touch "$linux_cache/done"
+    touch "$keychain/done"
 fi
 cmake --preset release -B build/conda "${toolchain[@]}" -DBUILD_TESTING=ON \
-    -DCMAKE_EXE_LINKER_FLAGS="-Wl,-rpath-link,$conda/lib" >/dev/null
+    -DETCD_REGISTRY_KEYCHAIN=ON >/dev/null
 cmake --build build/conda --target "$@"

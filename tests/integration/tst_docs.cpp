@@ -12,6 +12,7 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QSet>
+#include <QStandardPaths>
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
@@ -371,6 +372,9 @@ void TestDocs::commandsRun()
     if (command.contains("etcd-registry-browser"_L1)
         && !QFile::exists(programPath("etcd-registry-browser")))
         QSKIP("This build has no window");
+    if (command.startsWith("promtool"_L1)
+        && QStandardPaths::findExecutable(u"promtool"_s).isEmpty())
+        QSKIP("Prometheus is not installed");
     if (!m_commands) {
         if (const QString error = m_commands.emplace().start(); !error.isEmpty()) {
             m_commands.reset();

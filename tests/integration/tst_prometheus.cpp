@@ -64,8 +64,8 @@ static bool serve(QTcpServer &server, const QString &path)
 
 void TestPrometheus::initTestCase()
 {
-    QVERIFY2(!QStandardPaths::findExecutable(u"promtool"_s).isEmpty(),
-             "Run installer/setup.sh --tests");
+    if (QStandardPaths::findExecutable(u"promtool"_s).isEmpty())
+        QSKIP("Prometheus is not installed");
 }
 
 void TestPrometheus::rulesFire()

@@ -1,0 +1,83 @@
+#!/bin/bash
+# SPDX-License-Identifier: MIT
+# Runs installer/setup.sh on imitated systems that lack the build's tools. Nothing is installed.
+set -euo pipefail
+cd "$(dirname "$0")/.."
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+mkdir "$work/source"
+cp -r installer "$work/source"
+sed -i 's|:/usr/sbin||' "$work/source/installer/environment.sh" # on some systems, that is /usr/bin
+
+program() { # NAME BODY
+    printf '#!/bin/bash\n%s\n' "$2" >"$system/bin/$1"
+    chmod +x "$system/bin/$1"
+}
+
+new_system() { # NAME
+    system=$work/$1
+    mkdir -p "$system/bin"
+    for name in awk cat dirname env grep ln mkdir mktemp realpath rm sed uname; do
+        ln -s "$(type -P $name)" "$system/bin"
+    done
+    program id 'echo 1000'
+}
+
+add_apt() { # QT_VERSION
+    program apt-get 'exit 100'
+    program dpkg-query 'exit 1'
+    program dpkg '[[ $2 == 6.[4-9]* ]]'
+    program apt-cache "echo '  Candidate: $1'"
+}
+
+add_conda() { # NAME
+    program "$1" 'echo "$0 $*"; while [ "$1" != --prefix ]; do shift; done; mkdir -p "$2/bin"'
+}
+
+expect() { # STATUS PATTERN [OPTION...]
+    local output status=0
+    output=$(env -i HOME="$system" PATH="$system/bin" "$work/source/installer/setup.sh" "${@:3}" 2>&1) ||
+        status=$?
+    if [ $status -ne "$1" ] || [[ $output != $2 ]]; then
+        echo "FAILED on ${system##*/}: expected status $1 and '$2', got $status and: $output" >&2
+        exit 1
+    fi
+}
+
+new_system no-sudo
+add_apt 6.4.2
+expect 1 '*as root*apt-get update && apt-get install*g++*openssl*qt6-base-dev*micromamba*'
+program sudo 'exit 1'
+expect 1 '*as root*apt-get install*qt6-base-dev*'
+add_conda micromamba
+expect 1 '*need Debian*' --lint
+expect 0 '*micromamba create*--override-channels --channel conda-forge*qt6-main*'
+expect 0 '' --tests # it is not installed again
+[[ $(env -i HOME="$system" bash -c '. installer/environment.sh; cat "$CMAKE_TOOLCHAIN_FILE"') == *conda-linux-gnu-g++* ]]
+
+new_system old-qt
+add_apt 6.2.4
+expect 1 '*needs Qt 6.4*micromamba*'
+program mamba 'exit 1'
+expect 1 '*mamba failed*'
+add_conda mamba
+expect 0 '*mamba create*'
+
+new_system fedora
+program dnf ''
+expect 1 '*sudo dnf install*gcc-c++*qt6-qtbase-devel*'
+program cmake 'echo "Qt6 was not found" >&2; exit 1'
+expect 1 'Qt6 was not found*sudo dnf install*'
+program cmake ''
+program etcd 'echo --listen-client-urls' # 3.3
+expect 1 '*sudo dnf install*etcd*'
+program etcd 'echo --log-level'
+expect 0 ''
+expect 1 '*sudo dnf install*openssl*' --tests
+
+new_system arch
+program pacman ''
+expect 1 '*sudo pacman -S*qt6-base*'
+add_conda conda
+expect 0 '*conda create*'
+echo "Set-up has no dead end on these systems."
