@@ -17,7 +17,8 @@ function(etcd_registry_library name)
     # An optimised library is compiled as one unit, so a file-static name must be unique in its
     # library. The dev preset splits it, last of all, to include sources added under a condition.
     set_target_properties(${name} PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
-    if(CMAKE_BUILD_TYPE STREQUAL Debug AND NOT ETCD_REGISTRY_SANITIZE AND PROJECT_IS_TOP_LEVEL)
+    if(CMAKE_UNITY_BUILD AND CMAKE_BUILD_TYPE STREQUAL Debug AND NOT ETCD_REGISTRY_SANITIZE
+            AND PROJECT_IS_TOP_LEVEL)
         cmake_language(EVAL CODE
             "cmake_language(DEFER CALL etcd_registry_split ${name} ${ARG_SPLIT_AT})")
     endif()
