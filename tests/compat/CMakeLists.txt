@@ -12,3 +12,8 @@ if(ETCD_REGISTRY_GUI)
     add_dependencies(compat_tests etcd-registry-browser)
     target_compile_definitions(compat_tests PRIVATE WITH_WINDOW)
 endif()
+
+add_executable(compare-release EXCLUDE_FROM_ALL # see tests/comparerelease.sh
+    comparerelease.cpp comparisonclusters.cpp comparisonclusters.h comparisoncommands.h)
+target_link_libraries(compare-release PRIVATE testoptions testsupport)
+target_precompile_headers(compare-release REUSE_FROM pch-tests)
