@@ -17,13 +17,15 @@ etcd_registry_precompile(tests HEADERS ${core_headers} <QProcess> <QSignalSpy> <
 
 include(tiers.cmake)
 
+add_custom_target(first_tier) # what tests/run.sh builds
+
 # The ctest entries of a class: tst_NAME, and tst_NAME_long if tiers.cmake splits it.
 function(etcd_registry_add_class program test label)
-    cmake_parse_arguments(ARG "WHOLE" "" "MOVED;KEPT;SCALED" ${long_${test}})
+    cmake_parse_arguments(ARG "WHOLE" "" "MOVED;KEPT;SCALED;FIRST" ${long_${test}})
     if(test IN_LIST computing_tests AND NOT WIN32)
         set(program nice $<TARGET_FILE:${program}>)
     endif()
-    add_test(NAME ${test} COMMAND ${program} ${test} ${ARG_KEPT})
+    add_test(NAME ${test} COMMAND ${program} ${test} ${ARG_KEPT} ${ARG_FIRST})
     if(ARG_WHOLE)
         list(APPEND label long)
     endif()
@@ -33,6 +35,11 @@ function(etcd_registry_add_class program test label)
         set_property(TEST ${test} APPEND PROPERTY
             ENVIRONMENT TEST_REDUCED_VOLUME=1 TEST_EXCEPT=${except})
         add_test(NAME ${test}_long COMMAND ${program} ${test} ${ARG_MOVED} ${ARG_SCALED})
+        etcd_registry_schedule(${test}_long ${label} long)
+    elseif(ARG_FIRST)
+        list(JOIN ARG_FIRST , except) # only a whole function is left out, so no row is lost
+        add_test(NAME ${test}_long COMMAND ${program} ${test})
+        set_property(TEST ${test}_long APPEND PROPERTY ENVIRONMENT TEST_EXCEPT=${except})
         etcd_registry_schedule(${test}_long ${label} long)
     endif()
 endfunction()
@@ -58,21 +65,46 @@ function(etcd_registry_schedule test)
     endif()
 endfunction()
 
-# etcd_registry_tests(LABEL PRECOMPILED name CLASSES names [SOURCES files] [LIBRARIES libraries]):
+# etcd_registry_tests(LABEL PRECOMPILED name CLASSES names [SOURCES files] [LONG_SOURCES files]
+#                     [LIBRARIES libraries] [DEPENDS targets]):
 # the program LABEL_tests with the test class of each tst_NAME.cpp, and a ctest entry tst_NAME for
-# each. Files are compiled in batches, so each test file has a namespace of its own.
+# each. Classes that are wholly in the second tier form LABEL_long_tests, with LONG_SOURCES, and the
+# target LABEL_programs builds both. Files are compiled in batches, so each has its own namespace.
 function(etcd_registry_tests label)
-    cmake_parse_arguments(ARG "" "PRECOMPILED" "CLASSES;SOURCES;LIBRARIES" ${ARGN})
-    set(program ${label}_tests)
+    cmake_parse_arguments(ARG "" "PRECOMPILED" "CLASSES;SOURCES;LONG_SOURCES;LIBRARIES;DEPENDS" ${ARGN})
+    set(long_program ${label}_long_tests)
+    if(WIN32) # tests/windows.sh runs all classes of one program
+        set(long_program ${label}_tests)
+    endif()
     list(TRANSFORM ARG_CLASSES PREPEND tst_ OUTPUT_VARIABLE tests)
-    list(TRANSFORM tests APPEND .cpp OUTPUT_VARIABLE sources)
-    add_executable(${program} ${sources} ${ARG_SOURCES})
-    target_link_libraries(${program} PRIVATE testmain testoptions testsupport ${ARG_LIBRARIES})
-    target_precompile_headers(${program} REUSE_FROM pch-${ARG_PRECOMPILED})
-    set_target_properties(${program} PROPERTIES UNITY_BUILD_BATCH_SIZE 15)
     foreach(test IN LISTS tests)
+        set(program ${label}_tests)
+        if(long_${test} STREQUAL WHOLE)
+            set(program ${long_program})
+        endif()
+        list(APPEND ${program}_sources ${test}.cpp)
         etcd_registry_add_class(${program} ${test} ${label})
     endforeach()
+    list(APPEND ${label}_tests_sources ${ARG_SOURCES})
+    list(APPEND ${long_program}_sources ${ARG_LONG_SOURCES})
+
+    add_custom_target(${label}_programs)
+    foreach(program ${label}_tests ${label}_long_tests)
+        if(NOT ${program}_sources)
+            continue()
+        endif()
+        add_executable(${program} ${${program}_sources})
+        target_link_libraries(${program} PRIVATE testmain testoptions testsupport ${ARG_LIBRARIES})
+        target_precompile_headers(${program} REUSE_FROM pch-${ARG_PRECOMPILED})
+        set_target_properties(${program} PROPERTIES UNITY_BUILD_BATCH_SIZE 15)
+        add_dependencies(${label}_programs ${program})
+        if(ARG_DEPENDS)
+            add_dependencies(${program} ${ARG_DEPENDS})
+        endif()
+    endforeach()
+    if(NOT label STREQUAL peers)
+        add_dependencies(first_tier ${label}_tests)
+    endif()
 endfunction()
 
 # etcd_registry_label(LABEL names...): a further label for the tests tst_NAME that exist

@@ -16,6 +16,6 @@ cd "$(dirname "$0")/.."
 installer/setup.sh --tests --pictures
 . installer/environment.sh
 cmake --preset "$preset" >/dev/null
-cmake --build --preset "$preset" --target pictures gui_tests
+cmake --build --preset "$preset" --target pictures gui_long_tests
 "build/$preset/bin/pictures" "$folder" --chinese
-EVERY_WINDOW_CHINESE=1 "build/$preset/bin/gui_tests" tst_everywindow hasRoom
+EVERY_WINDOW_CHINESE=1 "build/$preset/bin/gui_long_tests" tst_everywindow hasRoom

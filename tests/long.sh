@@ -10,12 +10,12 @@ export SEED=${SEED-$RANDOM} # other runs use a fixed seed
 export SOAK_SEED=$SEED
 echo "SEED=$SEED"
 
-steps=(sanitizers fuzz stress etcds chaos packages windows tools chinese minimal trixie qt)
+steps=(release sanitizers fuzz stress etcds chaos packages windows tools quick chinese minimal trixie qt)
 
+step_release() { tests/comparerelease.sh; }
 step_sanitizers() {
     tests/peers.sh
-    DEMO_PAUSE_MS=4000 tests/run.sh asan -L .
-    tests/skipped.sh asan
+    CI=true DEMO_PAUSE_MS=4000 tests/run.sh asan -L .
 }
 step_fuzz() { tests/fuzz.sh; }
 step_stress() { tests/stress.sh; }
@@ -30,11 +30,12 @@ step_chaos() {
 step_packages() { tests/package.sh; }
 step_windows() { tests/windows.sh; }
 step_tools() { build dev tests/bench/all pictures soak; }
+step_quick() { build quick all; } # finds the includes that unity builds hide
 step_chinese() { tests/chinese.sh build/pictures; }
 step_minimal() {
     cmake --preset dev -B build/minimal \
         -DETCD_REGISTRY_GUI=OFF -DETCD_REGISTRY_GRPC=OFF -DETCD_REGISTRY_KEYCHAIN=OFF >/dev/null
-    cmake --build build/minimal --target unit_tests fuzz integration_tests
+    cmake --build build/minimal --target unit_programs fuzz integration_tests
     ctest --test-dir build/minimal --output-on-failure -j8 -L unit
     ctest --test-dir build/minimal --output-on-failure -R 'tst_registry$'
     libraries=$(ldd build/minimal/bin/etcd-registry)

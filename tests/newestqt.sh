@@ -1,13 +1,13 @@
 #!/bin/bash
 # SPDX-License-Identifier: MIT
 # Builds, installs and tests with conda-forge's newest Qt and GCC; see installer/linux/build.sh.
-#   tests/newestqt.sh [options for ctest, the unit and window tests of the first tier]
+#   tests/newestqt.sh [options for ctest, the unit and window tests]
 set -euo pipefail
 cd "$(dirname "$0")/.."
 . installer/linux/environment.sh
-[ $# -gt 0 ] || set -- -L 'unit|gui' -LE long
+[ $# -gt 0 ] || set -- -L 'unit|gui'
 
-installer/linux/build.sh etcd-registry-browser documentation unit_tests gui_tests fuzz
+installer/linux/build.sh etcd-registry-browser documentation unit_programs gui_programs fuzz
 echo "Qt $("$conda/bin/qmake6" -query QT_VERSION), GCC $("$conda/bin/$triplet-g++" -dumpversion)"
 
 # Installed programs must find libraries that are outside the system's folders.

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 # Installs what is missing, builds a preset (dev unless another is named) and runs its tests:
 #   tests/run.sh [preset] [options for ctest...]
+# Without options for ctest, it builds and runs only the first tier.
 # The environment variable ETCD_BINARY names another etcd than that in PATH, as tests/etcds.sh has.
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -14,18 +15,21 @@ first_tier=$(($# == 0))
 installer/setup.sh --tests
 [ "$preset" != asan ] || installer/setup.sh --sanitizers
 . installer/environment.sh
-tests/etcds.sh sid >/dev/null ||
+tests/etcds.sh sid &>/dev/null ||
     echo "The newest etcd could not be fetched: the reference cluster uses the one in PATH." >&2
 # The npm client that we share registries with; those tests are skipped where node is not present
 if command -v npm >/dev/null; then
     stamp=tests/interop/node_modules/.package-lock.json
     if [ ! "$stamp" -nt tests/interop/package-lock.json ]; then
-        npm ci --prefix tests/interop --no-audit --no-fund
+        npm ci --prefix tests/interop --no-audit --no-fund ||
+            echo "The npm client could not be fetched: its tests will be skipped." >&2
     fi
 fi
 
 cmake --preset "$preset"
-cmake --build --preset "$preset"
+target=all
+((!first_tier)) || target=first_tier
+cmake --build --preset "$preset" --target $target
 
 etcd=${ETCD_BINARY:-etcd}
 echo "Tests with $(command -v "$etcd" || echo "no etcd: $etcd"), $("$etcd" --version | head -n 1)"
@@ -33,6 +37,7 @@ echo "Tests with $(command -v "$etcd" || echo "no etcd: $etcd"), $("$etcd" --ver
 export MALLOC_PERTURB_=165 GLIBC_TUNABLES=glibc.malloc.tcache_count=0 MALLOC_CONF=junk:true
 status=0
 ctest --preset "$preset" "$@" || status=$?
+tests/skipped.sh "$preset" || status=1
 ((!first_tier)) ||
     echo "The slow tests of the second tier were left out. To run them: tests/run.sh $preset -L long"
 exit $status

@@ -15,11 +15,11 @@ installer/setup.sh --tests --valgrind
 cmake --preset ci >/dev/null
 cmake --build --preset ci --target etcd-registry etcd-registry-browser
 cmake --preset dev >/dev/null
-cmake --build --preset dev --target integration_tests
+cmake --build --preset dev --target integration_long_tests
 
 export STRESS_PROGRAMS=$PWD/build/ci/bin QTEST_FUNCTION_TIMEOUT=3600000
-STRESS_RUNS=$runs STRESS_STARTS=$starts build/dev/bin/integration_tests tst_stress
+STRESS_RUNS=$runs STRESS_STARTS=$starts build/dev/bin/integration_long_tests tst_stress
 # valgrind cannot follow the code that PCRE2 generates
 export QT_ENABLE_REGEXP_JIT=0
 export STRESS_WRAPPER="valgrind --quiet --error-exitcode=99 \"--suppressions=$PWD/tests/valgrind.supp\""
-STRESS_RUNS=$checked_runs build/dev/bin/integration_tests tst_stress command
+STRESS_RUNS=$checked_runs build/dev/bin/integration_long_tests tst_stress command

@@ -25,14 +25,10 @@ target_link_libraries(soak PRIVATE testsupport)
 add_dependencies(soak soakpeer)
 
 etcd_registry_tests(chaos PRECOMPILED tests CLASSES chaostools deployment network
-    LIBRARIES chaostools)
-add_dependencies(chaos_tests etcd-registry)
-# Nodes are killed, hang, ... and a majority hangs: in v3 its leader may wake up, take all leases for
-# expired and revoke them. On a quiet machine all are back within 1 s, which tests/chaos.sh holds
-# it to.
-add_test(NAME tst_chaos COMMAND chaos --seed 8 --back 3)
-set_tests_properties(tst_chaos PROPERTIES LABELS "chaos;long" TIMEOUT 400
-    RUN_SERIAL ON) # it judges how soon registrations are back
+    LIBRARIES chaostools DEPENDS etcd-registry)
+# No registration may be lost. tests/chaos.sh also limits the time for recovery.
+add_test(NAME tst_chaos COMMAND chaos --seed 8 --back 0)
+set_tests_properties(tst_chaos PROPERTIES LABELS "chaos;long" TIMEOUT 400 RUN_SERIAL ON)
 
 add_test(NAME tst_networkchaos COMMAND chaos --network --seed 1 --seconds 90)
 set_tests_properties(tst_networkchaos PROPERTIES LABELS "chaos;long" TIMEOUT 400 RUN_SERIAL ON)

@@ -1,13 +1,13 @@
 etcd_registry_precompile(guitests
     HEADERS ${core_headers} ${widget_headers} <QProcess> <QSignalSpy> <QTest>
     LIBRARIES testoptions Qt6::Widgets)
+include_directories(../unit)
 etcd_registry_tests(gui
     PRECOMPILED guitests
     LIBRARIES EtcdRegistry::Gui
-    SOURCES
-        ../unit/hostiletexts.cpp ../unit/hostiletexts.h
-        demowindow.cpp demowindow.h
-        everywindow.cpp everywindow.h
+    DEPENDS etcd-registry etcd-registry-browser
+    SOURCES ../unit/hostiletexts.cpp ../unit/hostiletexts.h demowindow.cpp demowindow.h
+    LONG_SOURCES ../unit/hostiletexts.cpp demowindow.cpp everywindow.cpp everywindow.h
         pseudolanguage.cpp pseudolanguage.h
     CLASSES
         browser
@@ -59,8 +59,6 @@ etcd_registry_tests(gui
         loading
         layoutdialog
 )
-target_include_directories(gui_tests PRIVATE ../unit)
-add_dependencies(gui_tests etcd-registry etcd-registry-browser)
 
 etcd_registry_label(debian start)
 

@@ -4,14 +4,18 @@ endif()
 if(ETCD_REGISTRY_KEYCHAIN)
     list(APPEND optional keychain)
 endif()
-if(NOT ETCD_REGISTRY_SANITIZE) # the example would have to link the sanitizers too
+if(ETCD_REGISTRY_SANITIZE)
+    add_compile_definitions(ETCD_REGISTRY_SANITIZED)
+else() # the example would have to link the sanitizers too
     list(APPEND optional installed)
 endif()
 etcd_registry_tests(integration
     PRECOMPILED tests
     LIBRARIES EtcdRegistry::Doctor EtcdRegistry::Model
-    SOURCES churn.cpp churn.h doccommands.cpp doccommands.h docpage.cpp docpage.h holdingfixture.h
-        commandfixture.h keysfixture.h
+    DEPENDS documentation etcd-registry localetcdholder
+    SOURCES commandfixture.h doccommands.cpp doccommands.h docpage.cpp docpage.h holdingfixture.h
+        keysfixture.h
+    LONG_SOURCES churn.cpp churn.h
     CLASSES
         apply
         change
@@ -92,10 +96,6 @@ etcd_registry_tests(integration
         shortapi
         scopes
 )
-if(ETCD_REGISTRY_SANITIZE)
-    target_compile_definitions(integration_tests PRIVATE ETCD_REGISTRY_SANITIZED)
-endif()
-add_dependencies(integration_tests documentation etcd-registry localetcdholder)
 
 etcd_registry_label(peers gopeer) # it needs what tests/peers.sh installs
 etcd_registry_label(debian installed)

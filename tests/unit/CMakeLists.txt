@@ -8,8 +8,8 @@ endif()
 etcd_registry_tests(unit
     PRECOMPILED tests
     LIBRARIES EtcdRegistry::CommandLine
-    SOURCES hostile.h hostileanswers.cpp hostileoperations.cpp hostiletexts.cpp hostiletexts.h
-        healthstory.cpp healthstory.h
+    SOURCES healthstory.cpp healthstory.h hostiletexts.cpp hostiletexts.h
+    LONG_SOURCES healthstory.cpp hostile.h hostileanswers.cpp hostileoperations.cpp hostiletexts.cpp
         simulatedfleet.cpp simulatedfleet.h
     CLASSES
         captures
@@ -101,6 +101,9 @@ add_test(NAME layers_wrong COMMAND
 set_tests_properties(layers_wrong PROPERTIES PASS_REGULAR_EXPRESSION
     "wrong.h:4: #include \"etcd/store.h\" is not for http.*wrong.h:6: #  include \"etcd/store.h\"")
 set_tests_properties(layers layers_wrong PROPERTIES LABELS unit)
+
+add_test(NAME setup COMMAND ${PROJECT_SOURCE_DIR}/tests/setup.sh)
+set_tests_properties(setup PROPERTIES LABELS unit)
 
 add_test(NAME translations COMMAND ${PROJECT_SOURCE_DIR}/tests/translations.sh)
 cmake_path(GET ETCD_REGISTRY_LRELEASE PARENT_PATH linguist)
