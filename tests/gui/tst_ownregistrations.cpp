@@ -6,6 +6,7 @@
 #include "gui/browser/joindialog.h"
 #include "gui/browser/panels.h"
 #include "gui/edit/confirmdialog.h"
+#include "gui/widgets/tableview.h"
 #include "model/base/savefile.h"
 #include "model/join/joinlike.h"
 #include "model/rows/registrytitles.h"

@@ -12,6 +12,7 @@
 #include "gui/edit/instancelist.h"
 #include "gui/overview/summaryview.h"
 #include "gui/widgets/elidedlabel.h"
+#include "isolatedtest.h"
 #include "layout/layouts.h"
 #include "model/session/sessionedits.h"
 #include "rawkeys.h"

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "base/connectionstring.h"
 #include "cli.h"
 #include "docpage.h"
 #include "etcdcluster.h"

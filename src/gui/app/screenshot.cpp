@@ -18,6 +18,8 @@
 
 namespace EtcdRegistry {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 constexpr int noPicture = 3; ///< exit code

@@ -4,6 +4,7 @@
 #include "etcd/etcderror.h"
 #include "layout/layouts.h"
 #include "layout/succession.h"
+#include "layout/titledlayout.h"
 #include "model/health/rowkeeper.h"
 #include "model/history/history.h"
 #include "model/history/pastdetection.h"
