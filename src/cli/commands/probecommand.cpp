@@ -61,23 +61,24 @@ void ProbeCommand::report()
     for (const ProbeResult &result : std::as_const(m_results)) {
         const Instance &instance = *result.instance;
         const InEnglish english;
-        table.add(
-            instance.service,
-            {instance.service, addressText(instance), result.verdict(), result.detail}, [&] {
-                const bool isKnown = result.reach != Reach::Unknown;
-                return Json::object(
-                    identityFields(instance)
-                    + Json::Fields{{u"reachable"_s, !isKnown                           ? "null"
-                                                    : result.reach == Reach::Reachable ? "true"
-                                                                                       : "false"},
-                                   {u"status"_s, result.httpStatus > 0
-                                                     ? QByteArray::number(result.httpStatus)
-                                                     : "null"},
-                                   {u"ms"_s, QByteArray::number(qint64(result.duration.count()))},
-                                   {u"message"_s, Json::quoted(result.detail)}}
-                    + (m_options.probesGrpc ? Json::Fields{{u"grpc"_s, jsonOfHealth(result.grpc)}}
-                                            : Json::Fields()));
-            });
+        table.add(instance.service,
+                  {instance.service, addressText(instance), result.verdict(), result.detail}, [&] {
+                      const bool isKnown = result.reach != Reach::Unknown;
+                      Json::Fields fields =
+                          identityFields(instance)
+                          + Json::Fields{
+                              {u"reachable"_s, !isKnown                           ? "null"
+                                               : result.reach == Reach::Reachable ? "true"
+                                                                                  : "false"},
+                              {u"status"_s, result.httpStatus > 0
+                                                ? QByteArray::number(result.httpStatus)
+                                                : "null"},
+                              {u"ms"_s, QByteArray::number(qint64(result.duration.count()))},
+                              {u"message"_s, Json::quoted(result.detail)}};
+                      if (m_options.probesGrpc)
+                          fields += Json::Fields{{u"grpc"_s, jsonOfHealth(result.grpc)}};
+                      return Json::object(fields);
+                  });
     }
     if (!print(table.text()))
         return finish(Failed);
