@@ -111,7 +111,7 @@ print_apt_command() {
 }
 
 stop_with_advice() {
-    local conda_advice="put micromamba, mamba or conda in PATH (https://mamba.readthedocs.io)"
+    local conda_advice="put micromamba, mamba or conda in PATH ($micromamba_url)"
     local other_way="Or, without root, $conda_advice, and try again."
     [ -z "${configure_error-}" ] || echo "$configure_error" >&2
     if $uses_apt && [ -z "$(missing_packages "${required[@]}")" ]; then
@@ -129,8 +129,8 @@ stop_with_advice() {
             "    sudo pacman -S --needed ccache cmake etcd gcc jemalloc libnghttp2 ninja openssl qt6-base qt6-svg qt6-tools qt6-translations qtkeychain-qt6 ttf-dejavu" \
             "$other_way"
     fi
-    stop "The build needs Qt 6.4, a C++20 compiler and etcd 3.4, which set-up cannot get from this system's packages." \
-        "To use conda-forge's, $conda_advice, and try again." \
+    stop "The build needs a C++20 compiler, Qt 6.4 or later and etcd 3.4 or later, which set-up cannot get from this system's packages." \
+        "To use conda-forge's (2.5 GB), $conda_advice, and try again." \
         "To use your own, see docs/start/installation.md."
 }
 
@@ -142,6 +142,7 @@ if [ -d "$linux_cache/tools" ] || ! use_system_tools; then
     [ -d "$linux_cache/tools" ] || find_conda >/dev/null || stop_with_advice
     ! $needs_debian || stop "The options $* need Debian 12 or 13 with its own packages, and root or sudo."
     use_conda_tools
+    echo "Using conda-forge's compiler, Qt and etcd from $linux_cache."
     exit 0
 elif ! $uses_apt; then
     ! $needs_debian || stop "The options $* need Debian 12 or 13."

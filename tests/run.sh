@@ -16,7 +16,7 @@ installer/setup.sh --tests
 [ "$preset" != asan ] || installer/setup.sh --sanitizers
 . installer/environment.sh
 tests/etcds.sh sid &>/dev/null ||
-    echo "The newest etcd could not be fetched: the reference cluster uses the one in PATH." >&2
+    echo "Note: the newest etcd is not available here (tests/etcds.sh says why). All tests use the one in PATH." >&2
 # The npm client that we share registries with; those tests are skipped where node is not present
 if command -v npm >/dev/null; then
     stamp=tests/interop/node_modules/.package-lock.json
@@ -40,4 +40,5 @@ ctest --preset "$preset" "$@" || status=$?
 tests/skipped.sh "$preset" || status=1
 ((!first_tier)) ||
     echo "The slow tests of the second tier were left out. To run them: tests/run.sh $preset -L long"
+((status == 0)) || echo "FAILED: see the output of ctest above." >&2
 exit $status

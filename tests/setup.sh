@@ -52,12 +52,12 @@ expect 1 '*as root*apt-get install*qt6-base-dev*'
 add_conda micromamba
 expect 1 '*need Debian*' --lint
 expect 0 '*micromamba create*--override-channels --channel conda-forge*qt6-main*'
-expect 0 '' --tests # it is not installed again
+expect 0 'Using conda-forge*' --tests # it is not installed again
 [[ $(env -i HOME="$system" bash -c '. installer/environment.sh; cat "$CMAKE_TOOLCHAIN_FILE"') == *conda-linux-gnu-g++* ]]
 
 new_system old-qt
 add_apt 6.2.4
-expect 1 '*needs Qt 6.4*micromamba*'
+expect 1 '*Qt 6.4 or later*micromamba*'
 program mamba 'exit 1'
 expect 1 '*mamba failed*'
 add_conda mamba

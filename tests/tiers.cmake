@@ -85,6 +85,8 @@ set(long_test_slots 2)
 set(test_slots
     tst_apply_long=4 tst_holding=2 # hundreds of heartbeats a second
     tst_clistatus=4 tst_clistatus_long=4 # each command logs in to three nodes
+    tst_clidiff=3 tst_clilanguage=3 tst_referencecli=3 # these too, with default timeouts
+    tst_editwindow=2 tst_keysview=2 tst_problems=2 # windows on the reference cluster
     tst_demobuttons=4 # three nodes with an election timeout of 0.5 s
     tst_hostilemodels=1 tst_hostiletexts_long=1 tst_simulation=1) # at a low priority
 # These count failed calls and late heartbeats, to which other tests' load would add.

@@ -9,6 +9,7 @@ linux_cache=$(realpath -m "$cache/linux")
 conda=$linux_cache/conda
 keychain=$linux_cache/keychain
 triplet=$(uname -m)-conda-linux-gnu
+micromamba_url=https://mamba.readthedocs.io/en/latest/installation/micromamba-installation.html
 
 # Prints the path of a program that can install from conda-forge, or fails.
 find_conda() {
@@ -22,7 +23,7 @@ install_conda_packages() {
         jemalloc libnghttp2 libsecret ninja openssl pkg-config 'qt6-main>=6.4' zlib)
     [ "$(cat "$conda/packages.txt" 2>/dev/null)" != "${packages[*]}" ] || return 0
     program=$(find_conda) || {
-        echo "This needs micromamba, mamba or conda in PATH. See https://mamba.readthedocs.io." >&2
+        echo "This needs micromamba, mamba or conda in PATH. See $micromamba_url" >&2
         exit 1
     }
     echo "Installing conda-forge's compiler, Qt and etcd into $linux_cache (about 2.5 GB)."

@@ -6,6 +6,7 @@
 #include "waiting.h"
 
 #include <QFile>
+#include <QStandardPaths>
 #include <QTcpServer>
 #include <QTemporaryDir>
 
@@ -91,6 +92,8 @@ private Q_SLOTS:
 
     void limitsWaitForSilentBastion()
     {
+        if (QStandardPaths::findExecutable(u"ssh"_s).isEmpty())
+            QSKIP("ssh is not installed");
         QTcpServer bastion;
         QVERIFY(bastion.listen(QHostAddress::LocalHost));
         const QString options = u"?deadline=1000&tunnel=127.0.0.1:%1"_s.arg(bastion.serverPort());

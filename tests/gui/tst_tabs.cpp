@@ -23,6 +23,7 @@
 #include <QDBusConnection>
 #include <QProcess>
 #include <QSignalSpy>
+#include <QStandardPaths>
 #include <QTest>
 #include <QTreeWidget>
 
@@ -105,6 +106,8 @@ private:
 
 void TestTabs::initTestCase()
 {
+    if (QStandardPaths::findExecutable(u"dbus-daemon"_s).isEmpty())
+        QSKIP("dbus-daemon is not installed");
     QVERIFY(m_first.start() && m_second.start());
     m_bus.start(u"dbus-daemon"_s, {u"--session"_s, u"--nofork"_s, u"--print-address"_s});
     QVERIFY(m_bus.waitForReadyRead(hangLimit));
@@ -121,7 +124,7 @@ void TestTabs::initTestCase()
 void TestTabs::cleanupTestCase()
 {
     m_bus.terminate();
-    QVERIFY(m_bus.waitForFinished());
+    QVERIFY(m_bus.state() == QProcess::NotRunning || m_bus.waitForFinished());
 }
 
 void TestTabs::actsOnTheVisibleClusterOnly()

@@ -55,7 +55,7 @@ void TestCliDiff::initTestCase()
     qputenv("XDG_CONFIG_HOME", m_home.filePath(u"config"_s).toUtf8());
     QVERIFY2(m_cluster.start(), qPrintable(m_cluster.error()));
     QVERIFY2(m_plain.start(), qPrintable(m_plain.error()));
-    QCOMPARE(run(u"-e REFERENCE export --layout all"_s), 0);
+    QVERIFY2(run(u"-e REFERENCE export --layout all"_s) == 0, m_error);
     m_export = m_output;
     QCOMPARE(saveFile(m_home.filePath(u"all.jsonl"_s), m_export), QString());
 }
