@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "demowindow.h"
+#include "gui/browser/servicetree.h"
 #include "gui/compare/comparewindow.h"
 #include "gui/compare/sourcepicker.h"
 #include "gui/keys/keytree.h"
@@ -46,9 +47,16 @@ int main(int argc, char *argv[])
     demo.press(u"kill-host"_s);
     child<QAbstractButton>(window, u"closeDemoPanel"_s)->click();
     QTest::qWait(20'000);
+    if (!isChinese)
+        save(window, u"overview"_s);
+    auto *tree = window.findChild<ServiceTree *>();
+    const QModelIndex top = tree->model()->index(0, 0);
+    tree->setCurrentIndex(
+        tree->model()->match(top, Qt::DisplayRole, u"catalog"_s, 1, Qt::MatchRecursive).value(0));
     save(window, isChinese ? u"window.zh-CN"_s : u"window"_s);
     if (isChinese)
         return 0;
+    tree->setCurrentIndex(tree->model()->index(0, 0));
     trigger(u"showProblems"_s);
     save(window, u"problems"_s);
     trigger(u"showHistory"_s);
