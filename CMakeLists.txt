@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.21)
-project(etcd-registry-browser VERSION 1.2.0 LANGUAGES CXX
+project(etcd-registry-browser VERSION 1.3.0 LANGUAGES CXX
     DESCRIPTION "See every service registered in an etcd cluster")
 
 option(ETCD_REGISTRY_GUI "Build the etcd-registry-browser window" ON)
@@ -22,6 +22,7 @@ if(NOT PROJECT_IS_TOP_LEVEL)
 endif()
 
 include(EtcdRegistryBuildSpeed)
+include(EtcdRegistryJobs)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
 

@@ -6,6 +6,7 @@
 #include "testmain.h"
 
 #include <QProcess>
+#include <QTemporaryDir>
 #include <QTest>
 
 #include <clocale>
@@ -51,8 +52,8 @@ private Q_SLOTS:
             QTest::addRow("%s", qPrintable(arguments.join(u' ')))
                 << arguments << code << QByteArray(says);
         };
-        row({u"--version"_s}, 0, "etcd-registry-browser 1.2.0\n");
-        row({u"-v"_s}, 0, "etcd-registry-browser 1.2.0\n");
+        row({u"--version"_s}, 0, "etcd-registry-browser 1.3.0\n");
+        row({u"-v"_s}, 0, "etcd-registry-browser 1.3.0\n");
         row({u"--help"_s}, 0, "--screenshot");
         row({u"--help-all"_s}, 0, "--screenshot");
         row({u"--demo"_s, u"--help"_s}, 0, "--screenshot");
@@ -120,9 +121,11 @@ private Q_SLOTS:
         QCOMPARE(ended.code, 0);
 
         // With a window, which fails at once
-        ended = run(programPath("etcd-registry-browser"),
-                    {u"ü:x"_s, u"--screenshot"_s, u"/nowhere/x.png"_s},
-                    variables + QStringList{u"QT_QPA_PLATFORM=offscreen"_s, u"HOME=/nowhere"_s});
+        const QTemporaryDir home;
+        ended =
+            run(programPath("etcd-registry-browser"),
+                {u"ü:x"_s, u"--screenshot"_s, u"/nowhere/x.png"_s},
+                variables + QStringList{u"QT_QPA_PLATFORM=offscreen"_s, "HOME="_L1 + home.path()});
         QVERIFY(ended.code > 0);
         QCOMPARE(ended.errors.count('\n'), 1);
         QVERIFY2(ended.errors.contains("ü"), ended.errors);
