@@ -454,11 +454,12 @@ void TestMainWindow::showsWhatIsOurs()
     QVERIFY(waitForRows(2));
     choose(u"ours"_s, u"web"_s);
     join(u"ours"_s, u"mine"_s, 8080, u"60"_s);
+    // The instance of web stays selected until the new one is seen.
+    QTRY_COMPARE(the<ServiceTree>()->scope(),
+                 (Scope{u"ours"_s, u"mine"_s, m_window->session()->registries().own()}));
     QTRY_COMPARE(the<InstancePanel>()->selectedRows().size(), 1);
     const Row mine = the<InstancePanel>()->selectedRows().first();
     QCOMPARE(mine.instance->service, u"mine"_s);
-    QCOMPARE(the<ServiceTree>()->scope(),
-             (Scope{u"ours"_s, u"mine"_s, m_window->session()->registries().own()}));
 
     QTRY_VERIFY(action("beatAction")->isEnabled());
     action("beatAction")->trigger();
