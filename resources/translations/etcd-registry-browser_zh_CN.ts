@@ -445,14 +445,6 @@ With fewer in traffic, it raises an alarm. 0 removes the minimum.</source>
         <source>History</source>
         <translation>历史</translation>
     </message>
-    <message>
-        <source>1 registry is hidden</source>
-        <translation>已隐藏 1 个注册中心</translation>
-    </message>
-    <message>
-        <source>%L1 registries are hidden</source>
-        <translation>已隐藏 %L1 个注册中心</translation>
-    </message>
 </context>
 <context>
     <name>EtcdRegistry::Captions</name>
@@ -11496,6 +11488,37 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
 </context>
 <context>
+    <name>EtcdRegistry::RegistryModel</name>
+    <message>
+        <source>1 registry is hidden</source>
+        <translation>已隐藏 1 个注册中心</translation>
+    </message>
+    <message>
+        <source>%L1 registries are hidden</source>
+        <translation>已隐藏 %L1 个注册中心</translation>
+    </message>
+    <message>
+        <source>Join replaced an existing registration.</source>
+        <translation>此次注册替换了已有的注册。</translation>
+    </message>
+    <message>
+        <source>The instance was registered without heartbeats. To remove it, select it and press Leave.</source>
+        <translation>该实例注册时未启用心跳。要移除它，请选中后点击“注销”。</translation>
+    </message>
+    <message>
+        <source>%1 could not leave. %2 Remaining registrations will expire after their TTL.</source>
+        <translation>无法注销 %1。%2 其余注册将在 TTL 到期后过期。</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>、</translation>
+    </message>
+    <message>
+        <source>The request timed out.</source>
+        <translation>请求超时。</translation>
+    </message>
+</context>
+<context>
     <name>EtcdRegistry::RegistryTitles</name>
     <message>
         <source>%1 (%2)</source>
@@ -12520,14 +12543,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         </translation>
     </message>
     <message>
-        <source>, </source>
-        <translation>、</translation>
-    </message>
-    <message>
-        <source>The request timed out.</source>
-        <translation>请求超时。</translation>
-    </message>
-    <message>
         <source>Earlier losses may be missing. %1</source>
         <translation>此前的实例丢失可能未被发现。%1</translation>
     </message>
@@ -12546,18 +12561,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Inferred services do not count for the result. To include them, save their layout with detect --save NAME.</source>
         <translation>推断的服务不计入结果。要计入它们，请用 detect --save NAME 保存其布局。</translation>
-    </message>
-    <message>
-        <source>Join replaced an existing registration.</source>
-        <translation>此次注册替换了已有的注册。</translation>
-    </message>
-    <message>
-        <source>The instance was registered without heartbeats. To remove it, select it and press Leave.</source>
-        <translation>该实例注册时未启用心跳。要移除它，请选中后点击“注销”。</translation>
-    </message>
-    <message>
-        <source>%1 could not leave. %2 Remaining registrations will expire after their TTL.</source>
-        <translation>无法注销 %1。%2 其余注册将在 TTL 到期后过期。</translation>
     </message>
 </context>
 <context>

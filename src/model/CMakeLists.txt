@@ -6,6 +6,7 @@ etcd_registry_library(model
     SPLIT_AT health join
     LIBRARIES EtcdRegistry::Client Qt6::Sql
     SOURCES
+        base/changequeue.cpp base/changequeue.h
         base/clusterfile.cpp base/clusterfile.h
         base/documentdifference.cpp base/documentdifference.h
         base/durationtext.cpp base/durationtext.h
@@ -111,9 +112,9 @@ etcd_registry_library(model
         keys/leasereader.cpp keys/leasereader.h
         keys/removal.cpp keys/removal.h
         keys/valuepages.cpp keys/valuepages.h
-        rows/arrangement.cpp rows/arrangement.h
         rows/comparerows.cpp rows/comparerows.h
         rows/countdown.h
+        rows/filteredrows.cpp rows/filteredrows.h
         rows/instancecolumn.h
         rows/instancefilter.cpp rows/instancefilter.h
         rows/instancestate.cpp rows/instancestate.h
@@ -121,7 +122,10 @@ etcd_registry_library(model
         rows/past.cpp rows/past.h
         rows/registrytitles.cpp rows/registrytitles.h
         rows/row.cpp rows/row.h
+        rows/rowjob.h
         rows/rowoverlay.cpp rows/rowoverlay.h
+        rows/rowsorter.cpp rows/rowsorter.h
+        rows/scope.cpp rows/scope.h
         rows/serviceid.cpp rows/serviceid.h
         rows/servicestate.cpp rows/servicestate.h
         rows/servicestats.cpp rows/servicestats.h
@@ -136,11 +140,13 @@ etcd_registry_library(model
         session/ownexits.cpp session/ownexits.h
         session/previousregistrations.cpp session/previousregistrations.h
         session/registrylist.cpp session/registrylist.h
+        session/registrymodel.cpp session/registrymodel.h
+        session/registrymodelregistrations.cpp
+        session/registrymodelwrites.cpp
         session/servicefile.cpp session/servicefile.h
         session/session.cpp session/session.h
         session/sessionedits.cpp session/sessionedits.h
         session/sessionpast.cpp
-        session/sessionwrites.cpp
         session/settings.cpp session/settings.h
         session/settingsfile.h
         session/settingsstore.cpp session/settingsstore.h

@@ -15,7 +15,7 @@ BeatWatch::BeatWatch(const Session &session, BeatRecord &record)
     , m_record(record)
     , m_seen(size_t(record.instances()))
 {
-    connect(&session, &Session::updated, this,
+    connect(&session.model(), &RegistryModel::updated, this,
             [this](const RowsUpdatePtr &update) { updated(*update); });
     m_timer.start(100, this);
 }

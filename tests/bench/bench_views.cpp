@@ -88,7 +88,7 @@ public:
     void show(const Rows &rows)
     {
         QWidget::show();
-        Q_EMIT m_session.updated(
+        m_session.model().apply(
             std::make_shared<const RowsUpdate>(updateOf(std::exchange(m_rows, rows), rows)));
     }
     using QWidget::show;

@@ -100,9 +100,10 @@ int measureTabs(const QStringList &connections, int instances)
     QJsonObject result{{u"warm_up"_s, double(since(began) / 1.0s)},
                        {u"warm_up_cpu"_s, 100.0 * cpuTime() / since(began)}};
     for (const auto sessions = window.sessions(); const Session *session : sessions) {
-        QObject::connect(session, &Session::updated, &window, [=](const RowsUpdatePtr &update) {
-            *unhealthy += int(update->counts[InstanceState::Alive] != instances);
-        });
+        QObject::connect(&session->model(), &RegistryModel::updated, &window,
+                         [=](const RowsUpdatePtr &update) {
+                             *unhealthy += int(update->counts[InstanceState::Alive] != instances);
+                         });
     }
     run(5s);
     constexpr auto idleTime = 30s;

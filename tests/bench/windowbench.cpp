@@ -103,7 +103,8 @@ std::optional<double> WindowBench::connect()
     };
     QObject::connect(&m_window, &MainWindow::connected, &loop, [&] {
         // After all that the window itself does about it
-        QObject::connect(&session(), &Session::updated, &loop, look, Qt::QueuedConnection);
+        QObject::connect(&session().model(), &RegistryModel::updated, &loop, look,
+                         Qt::QueuedConnection);
         look();
     });
     QObject::connect(&m_window, &MainWindow::connectingFailed, &loop, &QEventLoop::quit);
@@ -186,7 +187,7 @@ int WindowBench::burst(const QStringList &load)
     std::vector<std::pair<Clock::time_point, RowsUpdatePtr>> updates;
     bool loading = true;
     const auto listening = QObject::connect(
-        &session(), &Session::updated, &m_window, [&](const RowsUpdatePtr &update) {
+        &session().model(), &RegistryModel::updated, &m_window, [&](const RowsUpdatePtr &update) {
             if (loading) // none of these can be complete, unless it is the last
                 updates.clear();
             updates.emplace_back(Clock::now(), update);

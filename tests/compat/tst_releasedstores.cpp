@@ -335,7 +335,7 @@ void TestReleasedStores::opensTheOtherFilesOfRelease120()
     QTRY_VERIFY2(previous.names().contains(u"127.9.2.1:8080")
                      && previous.names().contains(u"127.9.2.2:2525"),
                  qPrintable(previous.text()));
-    QVERIFY(session.registrations().isEmpty());
+    QVERIFY(session.model().registrations().isEmpty());
 }
 
 void TestReleasedStores::importsExportsAndScenarios()

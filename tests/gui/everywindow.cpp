@@ -213,7 +213,9 @@ Step details(const char *name, InstanceState state)
 {
     return {name, [state](MainWindow &window) {
                 auto *panel = window.findChild<DetailsPanel *>();
-                window.session()->disconnect(panel); // or it would restore the real state
+                // Or it would restore the real state.
+                window.session()->disconnect(panel);
+                window.session()->model().disconnect(panel);
                 Row row = window.findChild<InstancePanel *>()->currentRow().value();
                 row.state = state;
                 row.reach = Reach::Unreachable; // the longest sentence
@@ -319,7 +321,7 @@ const QList<Step> &laterSteps()
         {"details",
          [](MainWindow &window) {
              window.findChild<InstancePanel *>()->select(
-                 *window.session()->ourInstances().cbegin());
+                 *window.session()->model().ourInstances().cbegin());
          }},
         {"key",
          [](MainWindow &window) {
@@ -549,11 +551,12 @@ void EveryWindow::visit(const Look &look, const Visit &visit)
                        .port = port,
                        .ttl = std::chrono::hours(2)};
     };
-    window.session()->join({join(u"orders"_s, 8080), join(u"orders"_s, 8081)}, {},
-                           Session::Upkeep::Heartbeats, Consent::Production);
+    window.session()->model().join({join(u"orders"_s, 8080), join(u"orders"_s, 8081)}, {},
+                                   RegistryModel::Upkeep::Heartbeats, Consent::Production);
     auto *table = window.findChild<InstancePanel *>()->table();
     const auto isThere = [&] {
-        return window.session()->isComplete() && window.session()->ourInstances().size() == 2
+        return window.session()->isComplete()
+               && window.session()->model().ourInstances().size() == 2
                && table->model()->rowCount() > 10
                && std::ranges::none_of(window.session()->rows(), &Row::isUnchecked);
     };

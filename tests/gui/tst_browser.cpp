@@ -119,6 +119,8 @@ private Q_SLOTS:
     void keepsEverythingInPlace();
     void startsWithTheFirst();
     void holdsStillUnderThePointer();
+    void opensServicesWhileSortedByTime();
+    void feedsTheTreeWithoutTheTable();
     void putsTheWorstFirst();
     void paintsOnlyWhatChanged();
     void flashes();
@@ -153,7 +155,7 @@ private Q_SLOTS:
 private:
     void show(const Rows &rows)
     {
-        Q_EMIT m_session->updated(
+        m_session->model().apply(
             std::make_shared<const RowsUpdate>(updateOf(std::exchange(m_rows, rows), rows)));
     }
     bool settles() const
@@ -325,6 +327,41 @@ void TestBrowser::holdsStillUnderThePointer()
     QCOMPARE(m_table->model()->rowCount(), 1);
 }
 
+/// Removing the selected row releases the held order, in the middle of the model's change.
+void TestBrowser::opensServicesWhileSortedByTime()
+{
+    Rows rows = makeRows(pathsOf(60));
+    const ModelWatch watch(*m_table->model());
+    show(rows);
+    m_table->sortByColumn(InstanceModel::LivesOn, Qt::AscendingOrder);
+    for (int round = 0; round < 12; ++round) {
+        const Scope scope{u"n%1"_s.arg(round % 3), u"s%1"_s.arg(round % 4)};
+        m_browser->setScope(scope);
+        QCOMPARE(m_table->model()->rowCount(), 5);
+        for (int row = 0; row < 5; ++row)
+            QVERIFY(keyAt(m_table->model()->index(row, 0))
+                        .startsWith(u"services/%1/%2/"_s.arg(*scope.nameSpace, scope.service)));
+        QCOMPARE(m_browser->instances()->selectedRows().size(), 1);
+        for (int i = round % 2; i < rows.size(); i += 2) // heartbeats make the order stale
+            edit(rows[i], [](Instance &instance) { *instance.expires += 7s; });
+        show(rows);
+    }
+}
+
+void TestBrowser::feedsTheTreeWithoutTheTable()
+{
+    m_browser.reset();
+    RegistryModel &model = m_session->model();
+    ServiceTree tree(model);
+    tree.populate();
+    QCOMPARE(tree.model(), &model);
+    show(makeRows(pathsOf(12)));
+    QCOMPARE(model.rowCount(), 4); // all services, and three namespaces
+    QVERIFY(tree.isExpanded(model.index(1, 0)));
+    model.filteredRows().setFilter(InstanceFilter::parse(u"namespace:n1"_s).value());
+    QCOMPARE(model.index(0, 0).data(RegistryModel::MatchingRole), 4);
+}
+
 void TestBrowser::putsTheWorstFirst()
 {
     Rows rows = makeRows(pathsOf(60));
@@ -477,7 +514,6 @@ void TestBrowser::remembersFieldColumns()
 
     m_browser = nullptr;
     m_browser = std::make_unique<Browser>(*m_session, *m_settings, u"127.0.0.1:1"_s);
-    m_rows.clear();
     show(makeRows(pathsOf(20)));
     m_browser->resize(1900, 700);
     m_browser->show();
@@ -520,6 +556,7 @@ void TestBrowser::hidesColumns()
     const std::vector<int> some{InstanceModel::State, InstanceModel::Service, host,
                                 InstanceModel::Store};
     m_browser.reset();
+    show({}); // or their namespaces would have a column
     m_browser = std::make_unique<Browser>(*m_session, *m_settings, u"127.0.0.1:1"_s);
     const TableView *table = m_browser->instances()->table();
     QCOMPARE(table->visibleColumns(), some);
@@ -548,14 +585,13 @@ void TestBrowser::hasTheColumnsOfALayout()
     const auto fieldsOf = [this](const QString &layout, const QStringList &chosen = {}) {
         Session session(ConnectionString::parse(u"http://127.0.0.1:1?layout="_s + layout).value());
         const Browser browser(session, *m_settings, session.connection().toString());
-        auto *model = static_cast<InstanceModel *>(browser.instances()->table()->model());
         Rows rows = makeRows({u"web/1"_s});
         edit(rows[0], [&](Instance &instance) {
             instance.registry = {Api::V3, layout};
             instance.document = R"({"version":"1","weight":5,"metadata":{"zone":"a"}})";
         });
-        model->apply(updateOf({}, rows), {});
-        const QStringList fields = model->fields();
+        session.model().apply(std::make_shared<const RowsUpdate>(updateOf({}, rows)));
+        const QStringList fields = browser.instances()->model().fields();
         if (!chosen.isEmpty())
             browser.instances()->columns()->setFields(chosen);
         return fields;
@@ -650,11 +686,11 @@ void TestBrowser::saysThatItIsFiltering()
             return label->isVisibleTo(panel) && label->text().contains(text, Qt::CaseInsensitive);
         });
     };
-    panel->setFilter(*InstanceFilter::parse(u"/absent/"_s));
+    m_browser->setFilter(*InstanceFilter::parse(u"/absent/"_s));
     QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest); // the heading widens
     QVERIFY(says("filtering"_L1));
     QVERIFY(settles() && !says("filtering"_L1));
-    panel->setFilter(*InstanceFilter::parse(u"/absent|s1/"_s));
+    m_browser->setFilter(*InstanceFilter::parse(u"/absent|s1/"_s));
     QVERIFY(says("to cancel"_L1)); // instead of the former filter's empty result
     QVERIFY(settles() && !says("filtering"_L1));
 }
@@ -675,9 +711,9 @@ void TestBrowser::narrowsTheTree()
     m_browser->setScope({u"n1"_s, {}}); // whatever is chosen
     QCOMPARE(matching(0), 8);
     m_browser->setFilter({});
-    m_browser->instances()->setStateFilter(InstanceState::Broken);
+    m_session->model().filteredRows().setStateFilter(InstanceState::Broken);
     QCOMPARE(matching(0), 0);
-    m_browser->instances()->setStateFilter(std::nullopt);
+    m_session->model().filteredRows().setStateFilter(std::nullopt);
     QVERIFY(!matching(0).isValid());
 }
 
@@ -764,7 +800,6 @@ void TestBrowser::hasPanelsWhereTheUserWants()
     m_browser = std::make_unique<Browser>(*m_session, *m_settings, u"127.0.0.1:1"_s);
     m_browser->resize(1200, 700);
     m_browser->show();
-    m_rows.clear();
     show(makeRows(pathsOf(12)));
     m_browser->instances()->enter();
     QVERIFY(!m_browser->findChild<ServiceTree *>()->isVisible());
@@ -800,7 +835,6 @@ void TestBrowser::fitsItsColumns()
     QCOMPARE(m_table->horizontalScrollBar()->maximum(), 0);
     m_browser.reset();
     m_browser = std::make_unique<Browser>(*m_session, *m_settings, u"127.0.0.1:1"_s);
-    m_rows.clear();
     show(makeRows(pathsOf(12)));
     QCOMPARE(resize(1500), wide);
 
@@ -824,7 +858,6 @@ void TestBrowser::widthsFollowTheZoom()
     m_settings->zoom.set(200);
     applyAppearance(*m_settings);
     m_browser = std::make_unique<Browser>(*m_session, *m_settings, u"127.0.0.1:1"_s);
-    m_rows.clear();
     show(makeRows(pathsOf(2)));
     m_browser->resize(3000, 700);
     m_browser->show();

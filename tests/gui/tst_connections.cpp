@@ -324,7 +324,7 @@ void TestConnections::showsOtherRegistries()
     QTest::mouseClick(button(*dialog, u"Join"_s), Qt::LeftButton);
     QTRY_COMPARE(page->session()->rows().size(), 2);
     QVERIFY(m_open.remove(Api::V3, mine));
-    page->session()->leaveAll();
+    page->session()->model().leaveAll();
     QTRY_COMPARE(page->session()->rows().size(), 0);
 }
 
@@ -374,7 +374,7 @@ void TestConnections::showsRegistriesSideBySide()
     QList<Instance> all;
     for (const Row &row : session->rows())
         all.append(*row.instance);
-    session->leave(all);
+    session->model().leave(all);
     QTRY_COMPARE(places(), QStringList());
     QVERIFY(!m_open.get(Api::V3, kratos) && !m_open.get(Api::V2, native));
     QCOMPARE(session->registry().registrations().size(), 0);
@@ -383,7 +383,7 @@ void TestConnections::showsRegistriesSideBySide()
     QTRY_COMPARE(places().size(), 1);
     the<Browser>()->setScope({u"Kratos"_s, {}});
     child<QAction>(*m_window, u"hideRegistryAction"_s)->trigger();
-    QTRY_VERIFY(the<ServiceTree>()->services().labels().contains(u"1 registry is hidden"));
+    QTRY_VERIFY(the<SessionPage>()->session()->model().labels().contains(u"1 registry is hidden"));
     QTRY_COMPARE(places(), QStringList());
     QCOMPARE(session->registries().shown(), QList{session->registries().own()});
     QVERIFY(m_open.remove(Api::V3, kratos));

@@ -45,7 +45,7 @@ private Q_SLOTS:
     {
         m_demo = std::make_unique<DemoWindow>();
         QVERIFY(m_demo->start({.api = Api::V3}));
-        m_demo->window().session()->join(
+        m_demo->window().session()->model().join(
             {{.name = u"held here"_s, .hostname = u"127.0.0.1"_s, .port = 80}});
         QTRY_VERIFY(m_demo->text(DemoWindow::Tree).contains(u"held here"_s));
         m_first = m_demo->registered();
@@ -127,7 +127,7 @@ private Q_SLOTS:
                     all, [](const Instance &each) { return drainRefusal(each.registry).isEmpty(); })
             > all.size());
         const Instance kratos = *std::ranges::find(all, u"checkout"_s, &Instance::service);
-        session.leave({kratos, *std::ranges::find(all, u"user.rpc"_s, &Instance::service)});
+        session.model().leave({kratos, *std::ranges::find(all, u"user.rpc"_s, &Instance::service)});
         QVERIFY(showsAll({{DemoWindow::Journal, u"user.rpc .*re-registered by its owner"_s}}));
         // This is planned only after a heartbeat that has not brought the key back.
         const EditRequest undo = session.edits().undoRequest(session.edits().lastEdit().value());

@@ -313,7 +313,7 @@ void TestEditWindow::duplicatesAndLeavesInPlace()
     child(*dialog, u"ttl"_s)->clear();
     button(*dialog, u"Join"_s)->click();
     QTRY_COMPARE(session().counts()[InstanceState::NoTtl], 1);
-    QVERIFY(session().registrations().isEmpty());
+    QVERIFY(session().model().registrations().isEmpty());
 }
 
 void TestEditWindow::readOnlyChangesNothing()

@@ -201,8 +201,10 @@ void TestHostileWindow::documentIsBounded()
 void TestHostileWindow::staysInItsCell()
 {
     QFETCH(QString, text);
-    InstanceModel model;
-    model.apply(updateOf({}, {rowOf(hostileInstance(text))}), Instance::Clock::now());
+    FilteredRows source;
+    source.apply(std::make_shared<const RowsUpdate>(updateOf({}, {rowOf(hostileInstance(text))})));
+    InstanceModel model(source);
+    model.setNow(Instance::Clock::now());
     const QTreeView view;
     InstanceDelegate delegate;
     QStyleOptionViewItem option;

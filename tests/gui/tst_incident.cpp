@@ -110,7 +110,7 @@ QStringList TestIncident::groups() const
     const RegistryTitles titles(session().services());
     QStringList names;
     for (const RegistryId registry : titles.registries()) {
-        const QModelIndex row = the<ServiceTree>().services().find({u""_s, {}, registry});
+        const QModelIndex row = the<SessionPage>().session()->model().find({u""_s, {}, registry});
         names += row.row() > 0 ? row.data().toString() : titles.registry(registry);
     }
     return names;
@@ -203,7 +203,7 @@ void TestIncident::showsBothStoresAndLaterRegistries()
     QVERIFY(open(etcd.connectionString()));
     QCOMPARE(groups(), native);
 
-    session().leave({*session().rows().last().instance});
+    session().model().leave({*session().rows().last().instance});
     QTRY_COMPARE(session().rows().size(), 1);
     QVERIFY(etcd.get(Api::V2, key) && !etcd.get(Api::V3, key));
 
@@ -242,7 +242,7 @@ void TestIncident::joinsTheRegistryInUse()
     QTRY_COMPARE(stateOfService(trial), u"healthy"_s);
     QVERIFY(etcd.get(Api::V3, written));
 
-    session().leave({*session().rows().last().instance});
+    session().model().leave({*session().rows().last().instance});
     QTRY_COMPARE(session().rows().size(), 1);
     QCOMPARE(stateOfService(trial), u"absent"_s);
 }

@@ -223,7 +223,7 @@ void TestKeyboard::walksTheWindow()
     press(Qt::Key_E, Qt::AltModifier);
     QTRY_VERIFY(QApplication::activePopupWidget());
     press(Qt::Key_B);
-    QTRY_VERIFY(m_window->session()->isAnyBeatPaused({chosen}));
+    QTRY_VERIFY(m_window->session()->model().isAnyBeatPaused({chosen}));
     QTRY_VERIFY(isBack());
     QTRY_COMPARE(rows(), u"cart mine mine orders search"_s);
 

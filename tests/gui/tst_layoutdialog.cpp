@@ -59,7 +59,7 @@ private Q_SLOTS:
         dialog->findChild<QCheckBox *>()->click();
         save->click();
         QTRY_COMPARE(servicesIn(window), u"myco web"_s);
-        QCOMPARE(window->session()->mainRegistry().layout(), u"myco"_s);
+        QCOMPARE(window->session()->model().mainRegistry().layout(), u"myco"_s);
 
         window.restart(); // the wrong guess must not return as a lost service
         QVERIFY(window.open(etcd.connectionString()));

@@ -71,7 +71,7 @@ private Q_SLOTS:
         QEventLoop next;
         QTimer::singleShot(0, &next, [&] {
             next.exit(7);
-            Q_EMIT session.leftAll();
+            Q_EMIT session.model().leftAll();
         });
         QCOMPARE(next.exec(), 7);
     }

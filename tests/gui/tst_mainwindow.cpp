@@ -1148,7 +1148,7 @@ void TestMainWindow::tellsOfTwoOwners()
                        .ttl = 2s,
                        .heartbeat = 500ms};
     const Layout::Record record = nativeLayout().encode(ours).value();
-    m_window->session()->join({ours});
+    m_window->session()->model().join({ours});
     QTRY_COMPARE(m_cluster.get(Api::V3, record.key), record.value);
     auto *notice = the<NoticeBar>(u"trouble"_s);
     for (int turn = 0; turn < 5 && !notice->isVisible(); ++turn) {

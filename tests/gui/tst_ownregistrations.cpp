@@ -36,7 +36,7 @@ class TestOwnRegistrations : public ApiTest
     std::unique_ptr<TestWindow> m_window;
 
     Session &session() const { return *m_window->page().session(); }
-    Registration last() const { return session().registrations().constLast(); }
+    Registration last() const { return session().model().registrations().constLast(); }
     PreviousRegistrations &previous() const
     {
         return *child<PreviousRegistrations>(m_window->page(), {});
@@ -57,7 +57,7 @@ class TestOwnRegistrations : public ApiTest
 
     bool join(const QString &registry, const QString &name)
     {
-        const qsizetype before = session().registrations().size();
+        const qsizetype before = session().model().registrations().size();
         m_window->trigger("join");
         const QPointer dialog = child<JoinDialog>(m_window->page(), {});
         auto *selector = child<QComboBox>(*dialog, u"registry"_s);
@@ -71,8 +71,8 @@ class TestOwnRegistrations : public ApiTest
         child(*dialog, u"heartbeat"_s)->setText(u"0.2"_s);
         button(*dialog, u"Join"_s)->click();
         return eventually([&] {
-            return !dialog && session().registrations().size() > before
-                   && session().row(session().instanceOf(last()));
+            return !dialog && session().model().registrations().size() > before
+                   && session().model().row(session().model().instanceOf(last()));
         });
     }
 
@@ -80,12 +80,12 @@ class TestOwnRegistrations : public ApiTest
     QString apply(Action action)
     {
         SessionEdits &edits = session().edits();
-        const auto plan = await(
-            edits.editor().plan(edits.completed({.action = action,
-                                                 .instances = {session().instanceOf(last())},
-                                                 .fields = {{u"version"_s, u"edited"_s}},
-                                                 .weight = 7,
-                                                 .editId = edits.lastEdit().value_or(Edit()).id})));
+        const auto plan = await(edits.editor().plan(
+            edits.completed({.action = action,
+                             .instances = {session().model().instanceOf(last())},
+                             .fields = {{u"version"_s, u"edited"_s}},
+                             .weight = 7,
+                             .editId = edits.lastEdit().value_or(Edit()).id})));
         if (!plan)
             return plan.error().message();
         const EditStep step = await(edits.editor().apply(*plan, Consent::Ordinary)).steps.at(0);
@@ -100,8 +100,8 @@ class TestOwnRegistrations : public ApiTest
 
     bool leaveWithSession()
     {
-        QSignalSpy left(&session(), &Session::leftAll);
-        session().leaveAll();
+        QSignalSpy left(&session().model(), &RegistryModel::leftAll);
+        session().model().leaveAll();
         return left.wait(hangLimit);
     }
 
@@ -140,11 +140,11 @@ private Q_SLOTS:
         QCOMPARE(stored(last()), changed);
 
         const qint64 lease = last().lease;
-        session().toggleBeats({idOf(last())});
+        session().model().toggleBeats({idOf(last())});
         QTRY_VERIFY(lease == 0 || last().lease != lease);
         QCOMPARE(stored(last()), changed);
         QCOMPARE(apply(Action::Undo), QString());
-        session().toggleBeats({idOf(last())});
+        session().model().toggleBeats({idOf(last())});
         QVERIFY(awaitHeartbeats());
         QCOMPARE(stored(last()), original);
         QCOMPARE(last().rejoins, 0);
@@ -164,7 +164,10 @@ private Q_SLOTS:
         QTRY_VERIFY(session().registries().isComplete());
         QVERIFY(join(u"go-micro"_s, u"first"_s));
         QVERIFY(join(u"rpcx"_s, u"second"_s));
-        QVERIFY(!session().row(session().instanceOf(last()))->older); // its join was observed
+        QVERIFY(!session()
+                     .model()
+                     .row(session().model().instanceOf(last()))
+                     ->older); // its join was observed
         SessionPage &page = m_window->page();
         page.activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(page.window()));
@@ -178,7 +181,7 @@ private Q_SLOTS:
                                                | QItemSelectionModel::Rows);
             QCOMPARE(page.selection().registered().size(), 1);
             QVERIFY(page.selection().registered().at(0).instance->id()
-                    == idOf(session().registrations().at(row)));
+                    == idOf(session().model().registrations().at(row)));
         }
         TableView *table = page.browser()->instances()->table();
         table->clearSelection();
@@ -207,14 +210,14 @@ private Q_SLOTS:
         for (const QString &registry : {u"etcd-registry"_s, u"Kratos"_s}) {
             QVERIFY(join(registry, u"web"_s));
             QCOMPARE(apply(Action::Edit), QString());
-            QVERIFY(withEditedFields(last(), session().instanceOf(last()))
+            QVERIFY(withEditedFields(last(), session().model().instanceOf(last()))
                         .service.document.contains("edited"));
         }
         QCOMPARE(apply(Action::Drain), QString());
-        const QList<Registration> kept = session().registrations();
+        const QList<Registration> kept = session().model().registrations();
         QVERIFY(join(u"Kratos"_s, u"unwanted"_s));
-        session().leave({session().instanceOf(last())});
-        QTRY_COMPARE(session().registrations().size(), 2);
+        session().model().leave({session().model().instanceOf(last())});
+        QTRY_COMPARE(session().model().registrations().size(), 2);
         QVERIFY(leaveWithSession());
 
         QVERIFY(reopen(u"?readonly=true"_s));
@@ -229,10 +232,11 @@ private Q_SLOTS:
         QCOMPARE(previous().names().count("web"_L1), 2);
         button(m_window->page(), u"Register again"_s)->click();
         drainEvents();
-        QVERIFY(session().registrations().isEmpty() && !stored(kept[0]) && !stored(kept[1]));
+        QVERIFY(session().model().registrations().isEmpty() && !stored(kept[0])
+                && !stored(kept[1]));
         button(*child<ConfirmDialog>(m_window->page(), {}), u"Register again"_s)->click();
         QTRY_COMPARE(session().rows().size(), 2);
-        QCOMPARE(session().registrations().size(), 2);
+        QCOMPARE(session().model().registrations().size(), 2);
         for (const Registration &each : kept)
             QCOMPARE(stored(each), each.document);
         QTRY_COMPARE(session().edits().undoStack().last()->joined.size(), 2);
@@ -244,7 +248,7 @@ private Q_SLOTS:
         const RegistryTitles titles(session().registries().joinable());
         for (const RegistryId each : titles.registries())
             QVERIFY2(join(titles.registry(each), each.layout()), qPrintable(each.layout()));
-        const QList<Registration> kept = session().registrations();
+        const QList<Registration> kept = session().model().registrations();
         QVERIFY(leaveWithSession());
         QVERIFY(reopen());
         QTRY_VERIFY(previous().isOffering());
@@ -277,7 +281,7 @@ private Q_SLOTS:
         QVERIFY(reopen(u"?api=v3"_s));         // without leaving
         QTRY_VERIFY(previous().isOffering() && session().rows().size() == 1);
         previous().restore(Consent::Ordinary);
-        QTRY_COMPARE(session().registrations().size(), 1);
+        QTRY_COMPARE(session().model().registrations().size(), 1);
         QVERIFY(awaitHeartbeats());
         QCOMPARE(last().takenLease, 0);
         QVERIFY(leaveWithSession());
@@ -290,7 +294,8 @@ private Q_SLOTS:
         previous().restore(Consent::Ordinary);
         QTRY_VERIFY2(previous().text().contains("taken was skipped"_L1),
                      qPrintable(previous().text()));
-        QVERIFY(session().registrations().isEmpty() && !session().edits().undoStack().last());
+        QVERIFY(session().model().registrations().isEmpty()
+                && !session().edits().undoStack().last());
         QVERIFY(reopen());
         QTRY_COMPARE(session().rows().size(), 1);
         QCOMPARE(session().rows().at(0).instance->lease, ownersLease);

@@ -71,8 +71,8 @@ private Q_SLOTS:
         QVERIFY(!action("saveDemoAction")->isEnabled());
         action("recordDemoAction")->trigger();
         QVERIFY(action("saveDemoAction")->isEnabled());
-        m_window->session()->join({{.name = u"mine"_s, .hostname = u"h"_s, .port = 80}});
-        QTRY_COMPARE(m_window->session()->ourInstances().size(), 1);
+        m_window->session()->model().join({{.name = u"mine"_s, .hostname = u"h"_s, .port = 80}});
+        QTRY_COMPARE(m_window->session()->model().ourInstances().size(), 1);
         choose("saveDemoAction", file);
         QVERIFY(!action("saveDemoAction")->isEnabled());
         QVERIFY(QFile::exists(file));

@@ -148,7 +148,7 @@ void TestScenarios::leavesAnotherOwnersKey()
     QTRY_VERIFY(progress().startsWith(u"Stopped."_s));
     QCOMPARE(await(owner.list(service.name))->instances.value(0).lease, theirs->lease);
 
-    m_window->session()->join({service}); // unlike a scenario, a join takes the key
+    m_window->session()->model().join({service}); // unlike a scenario, a join takes the key
     const auto warns = [](const QLabel *label) {
         return label->isVisible() && label->text().contains("taken from another client"_L1);
     };
@@ -178,7 +178,7 @@ void TestScenarios::savesWhatIsHeld()
     Service service{.name = u"web"_s, .nameSpace = u"base/eu"_s, .port = 80};
     service.ttl = registry().connection().ttl;
     service.heartbeat = registry().connection().heartbeat;
-    m_window->session()->join({service});
+    m_window->session()->model().join({service});
     QTRY_COMPARE(shown(), QStringList{u"web"_s});
     QVERIFY(action("saveHeldAction")->isEnabled());
     const QString path = m_folder.filePath(u"saved.json"_s);
@@ -190,7 +190,7 @@ void TestScenarios::savesWhatIsHeld()
     const QList<Scenario::Group> groups = std::get<Scenario>(parsed).groups;
     QCOMPARE(groups.size(), 1);
     QVERIFY(groups[0].services(registry().connection()) == QList{service});
-    m_window->session()->leaveAll();
+    m_window->session()->model().leaveAll();
     QTRY_COMPARE(shown(), QStringList());
 }
 

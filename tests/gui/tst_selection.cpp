@@ -91,7 +91,7 @@ class TestSelection : public IsolatedTest
     void openService(const QString &nameSpace, const QString &name) const
     {
         const RegistryId registry(Api::V3, nameSpace.isEmpty() ? u"kratos"_s : u"native"_s);
-        click(tree(), tree().services().find({nameSpace, name, registry}));
+        click(tree(), session().model().find({nameSpace, name, registry}));
     }
 
     QModelIndex anyTreeRow()
@@ -107,7 +107,7 @@ class TestSelection : public IsolatedTest
     {
         TableView &table = *panel().currentTable();
         const int rows = table.isVisible() ? table.model()->rowCount() : 0;
-        switch (pick(rows > 0 ? 6 : 2)) {
+        switch (pick(rows > 0 ? 7 : 2)) {
         case 0:
             return click(tree(), anyTreeRow());
         case 1:
@@ -119,6 +119,11 @@ class TestSelection : public IsolatedTest
         case 3:
         case 4:
             return click(table, table.model()->index(pick(rows), 0), Qt::ControlModifier);
+        case 5: // often by a time, whose order is held while a row is selected
+            return table.sortByColumn(&table == panel().table() && pick(2)
+                                          ? InstanceModel::LivesOn
+                                          : pick(table.model()->columnCount()),
+                                      pick(2) ? Qt::AscendingOrder : Qt::DescendingOrder);
         default:
             table.setFocus();
             QTest::keyClick(&table, pick(2) ? Qt::Key_Down : Qt::Key_Up,
@@ -349,7 +354,7 @@ private Q_SLOTS:
         QTRY_VERIFY(panel().currentRow() && panel().currentRow()->instance->port() == "8002"_L1);
         editOwn(u"http://127.0.0.9:8002"_s, u"http://127.0.0.8:8003"_s);
         QTRY_COMPARE(ourUrls(), QStringList{u"http://127.0.0.8:8003"_s});
-        QCOMPARE(session().instanceOf(session().registrations().constLast()).host,
+        QCOMPARE(session().model().instanceOf(session().model().registrations().constLast()).host,
                  u"127.0.0.8:8003"_s);
 
         activate();
@@ -374,12 +379,12 @@ private Q_SLOTS:
         QVERIFY(!action(u"leave"_s)->isEnabled());
 
         const Scope shop{u"shop"_s, {}, RegistryId(Api::V3, u"native"_s)};
-        tree().collapse(tree().services().find(shop));
+        tree().collapse(session().model().find(shop));
         m_window->restart();
         QVERIFY(m_window->open(m_etcd->connectionString()));
-        QTRY_VERIFY(tree().services().hasRegistryLevel());
-        QVERIFY(!tree().isExpanded(tree().services().find(shop)));
-        QVERIFY(tree().isExpanded(tree().services().find(shop.parent())));
+        QTRY_VERIFY(session().model().hasRegistryLevel());
+        QVERIFY(!tree().isExpanded(session().model().find(shop)));
+        QVERIFY(tree().isExpanded(session().model().find(shop.parent())));
     }
 
     void deletesNothingWhileItAsks()

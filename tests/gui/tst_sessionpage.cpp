@@ -62,7 +62,7 @@ class TestSessionPage : public IsolatedTest
 
     static void join(SessionPage *page, const QString &name)
     {
-        Batch *batch = page->session()->join({{.name = name, .port = 80}});
+        Batch *batch = page->session()->model().join({{.name = name, .port = 80}});
         QSignalSpy done(batch, &Batch::finished);
         QVERIFY(done.wait(hangLimit));
     }

@@ -69,6 +69,25 @@ private Q_SLOTS:
         }
     }
 
+    /// A removed row can close a panel, which moves the table from under the pointer.
+    void releasesTheOrderAfterAChange()
+    {
+        auto model = makeModel();
+        const QAbstractItemModelTester tester(&model);
+        model.sort(1, Qt::AscendingOrder);
+        model.setRows({{u"a"_s, 1}, {u"b"_s, 2}, {u"c"_s, 3}});
+        model.setHeld(true);
+        model.setRows({{u"a"_s, 9}, {u"b"_s, 2}, {u"c"_s, 3}});
+        QString during;
+        connect(&model, &QAbstractItemModel::rowsAboutToBeRemoved, this, [&] {
+            model.setHeld(false);
+            during = firstColumn(model);
+        });
+        model.setRows({{u"a"_s, 9}, {u"b"_s, 2}});
+        QCOMPARE(during, u"a b c"_s);
+        QCOMPARE(firstColumn(model), u"b a"_s);
+    }
+
     void sortsCopiesExportsAndFits()
     {
         auto model = makeModel();

@@ -305,7 +305,8 @@ void TestTabs::asksForEachTabBeforeQuitting()
     drainEvents();
     QCOMPARE(window->sessions().size(), 2);
     for (const auto sessions = window->sessions(); const Session *session : sessions)
-        QVERIFY(session->registrations().constFirst().state != Registration::State::Leaving);
+        QVERIFY(session->model().registrations().constFirst().state
+                != Registration::State::Leaving);
     QVERIFY(!window->close());
     for (int tab = 0; tab < 2; ++tab) {
         QCOMPARE(window->tabs()->bar()->currentIndex(), tab);
@@ -338,7 +339,7 @@ void TestTabs::checksAgainBeforeClosingAnyway()
     m_first.suspend(0);
     const auto resume = qScopeGuard([this] { m_first.resume(0); });
     window.trigger(verb == "Quit"_L1 ? "quit" : "disconnect");
-    QSignalSpy failed(&session, &Session::leavingFailed);
+    QSignalSpy failed(&session.model(), &RegistryModel::leavingFailed);
     button(window.page(), u"Leave and "_s + verb.toLower())->click();
     QVERIFY(failed.wait(hangLimit));
     drainEvents();

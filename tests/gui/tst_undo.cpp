@@ -124,7 +124,7 @@ QStringList TestUndo::storedKeys()
 QStringList TestUndo::snapshot()
 {
     QStringList facts = storedKeys();
-    for (const auto all = session().registrations(); const Registration &each : all)
+    for (const auto all = session().model().registrations(); const Registration &each : all)
         facts += (each.state == Registration::State::Paused ? u"paused "_s : u"ours "_s) + each.key;
     for (const ServiceCounts &each : session().services()) {
         if (each.expectation.minimum > 0)
@@ -177,15 +177,15 @@ void TestUndo::perform(Kind kind, const QList<Instance> &targets, int serial)
     const QString number = QString::number(serial);
     switch (kind) {
     case Join:
-        QVERIFY(QSignalSpy(session().join({{.name = u"web"_s,
-                                            .hostname = u"127.0.0.1"_s,
-                                            .port = 1000 + serial,
-                                            .ttl = 900s}}),
+        QVERIFY(QSignalSpy(session().model().join({{.name = u"web"_s,
+                                                    .hostname = u"127.0.0.1"_s,
+                                                    .port = 1000 + serial,
+                                                    .ttl = 900s}}),
                            &Batch::finished)
                     .wait(hangLimit));
         return;
     case Pause:
-        return session().toggleBeats(session().ourInstances().values());
+        return session().model().toggleBeats(session().model().ourInstances().values());
     case Rewrite:
         commands().edits()->run(Edit::Action::Edit, {first});
         save(first.document.chopped(1) + ",\"n" + number.toLatin1() + "\":1}");
@@ -261,7 +261,7 @@ void TestUndo::takesBackTheLastActionOrSaysWhy()
         QList<Instance> targets = instances();
         std::shuffle(targets.begin(), targets.end(), random);
         const bool lacksTarget =
-            kinds.at(i) == Pause ? session().registrations().isEmpty() : targets.isEmpty();
+            kinds.at(i) == Pause ? session().model().registrations().isEmpty() : targets.isEmpty();
         const Kind kind = lacksTarget ? Join : kinds.at(i);
         qInfo("action %d", int(kind));
         past.append({kind, snapshot()});

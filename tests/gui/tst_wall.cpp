@@ -292,11 +292,11 @@ void TestWall::tellsWhatHappens()
     };
     QVERIFY(says(u"127.0.0.1:2379 / shop"_s));
     QVERIFY(wall->hasFocus() || wall->focusWidget() == wall.get());
-    m_session->join({{.name = u"orders"_s,
-                      .nameSpace = m_nameSpace,
-                      .document = R"({"stage":"first"})",
-                      .hostname = u"10.0.0.7"_s,
-                      .port = 8080}});
+    m_session->model().join({{.name = u"orders"_s,
+                              .nameSpace = m_nameSpace,
+                              .document = R"({"stage":"first"})",
+                              .hostname = u"10.0.0.7"_s,
+                              .port = 8080}});
     QTRY_VERIFY(says(u"/orders: 10.0.0.7:8080 joined"_s));
     QTRY_VERIFY(says(u"joined just now"_s));
     const Registration held = m_session->registry().registrations().first();
@@ -309,7 +309,7 @@ void TestWall::tellsWhatHappens()
     QVERIFY(says(u"an instance's document changed"_s));
     for (const char *secret : {"second", "10.0.0.7", "127.0.0.1", "8080"})
         QVERIFY2(!says(QString::fromLatin1(secret)), secret);
-    m_session->leave({Instance{.key = held.key}});
+    m_session->model().leave({Instance{.key = held.key}});
     QTRY_VERIFY(says(u"an instance left"_s));
     QVERIFY(!says(u"10.0.0.7"_s));
 
@@ -325,7 +325,7 @@ void TestWall::staysPlain()
     for (const auto &[tag, text] : hostileTexts())
         services.append({.name = text.left(500), .nameSpace = m_nameSpace, .port = 80});
     const auto wall = this->wall(projector * 2);
-    m_session->join(services);
+    m_session->model().join(services);
     QTRY_VERIFY(m_session->services().size() > services.size() / 2);
     for (int page = 0; page < 10; ++page) {
         QTest::keyClick(wall.get(), Qt::Key_Right);

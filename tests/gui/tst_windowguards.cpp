@@ -253,15 +253,16 @@ void TestWindowGuards::applyToAnOpenSession()
     QVERIFY(open(member(0)));
     QTRY_VERIFY(session().rows().size() == 1);
     const Instance web = *session().rows().front().instance;
-    session().join({{.name = u"own"_s, .port = 80, .ttl = 2s, .heartbeat = 500ms}});
+    session().model().join({{.name = u"own"_s, .port = 80, .ttl = 2s, .heartbeat = 500ms}});
     QTRY_VERIFY(session().rows().size() == 2);
 
-    QSignalSpy refused(session().leave({web}), &Batch::failed); // requested, not yet sent
+    QSignalSpy refused(session().model().leave({web}), &Batch::failed); // requested, not yet sent
     QVERIFY(saveProduction(member(0) + u"?readonly=true"_s));
     QVERIFY(refused.wait(timeout));
     QVERIFY(isLocked() && !canJoin());
-    QVERIFY(QSignalSpy(session().join({{.name = u"late"_s}}), &Batch::failed).wait(timeout));
-    session().toggleBeats(session().ourInstances().values());
+    QVERIFY(
+        QSignalSpy(session().model().join({{.name = u"late"_s}}), &Batch::failed).wait(timeout));
+    session().model().toggleBeats(session().model().ourInstances().values());
     QTRY_VERIFY(session().rows().size() == 1); // ours has expired
     QVERIFY(m_cluster.get(Api::V3, m_key));
 }
@@ -281,7 +282,7 @@ void TestWindowGuards::productionJoinNeedsAPortAndAConfirmation()
     QVERIFY(child<QLabel>(*dialog, u"question"_s)->text().contains(":9000"_L1));
     QTest::keyClick(the<ConfirmDialog>(), Qt::Key_Escape);
     QTRY_VERIFY(!the<ConfirmDialog>());
-    QVERIFY(session().registrations().isEmpty());
+    QVERIFY(session().model().registrations().isEmpty());
     QTest::keyClick(dialog, Qt::Key_Return);
     button(*the<ConfirmDialog>(), u"Join"_s)->click();
     QTRY_VERIFY(session().rows().size() == 1);

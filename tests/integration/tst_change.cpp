@@ -249,15 +249,15 @@ void TestChange::pausesAsSoonAsJoined()
     Session session(m_registry->connection());
     QList<InstanceId> ids;
     connect(&session.registry(), &Registry::registrationsChanged, this, [&] {
-        const Registration registration = session.registrations().value(0);
+        const Registration registration = session.model().registrations().value(0);
         if (registration.state != State::Alive || !ids.isEmpty())
             return;
         ids = {idOf(registration)};
-        QVERIFY(session.ourInstances().contains(ids.first()));
-        session.toggleBeats(ids);
+        QVERIFY(session.model().ourInstances().contains(ids.first()));
+        session.model().toggleBeats(ids);
     });
     QVERIFY(await(session.registry().join(service(1h, 30min))));
-    QTRY_VERIFY(session.isAnyBeatPaused(ids));
+    QTRY_VERIFY(session.model().isAnyBeatPaused(ids));
     QVERIFY(await(session.registry().leaveAll()));
 }
 

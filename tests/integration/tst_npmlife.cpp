@@ -46,7 +46,7 @@ void TestNpmLife::beatsQuietlyThenCrashes()
     Session session(*ConnectionString::parse(m_etcd.connectionString(u"/life?api=v2"_s)));
     int added = 0, changed = 0;
     Clock::time_point lastBeatSeen, late, gone;
-    connect(&session, &Session::updated, this, [&](const RowsUpdatePtr &update) {
+    connect(&session.model(), &RegistryModel::updated, this, [&](const RowsUpdatePtr &update) {
         added += int(update->added.size());
         changed += int(update->changed.size());
         if (update->registered.isEmpty()) {
@@ -111,7 +111,7 @@ void TestNpmLife::deploys()
         return std::ranges::all_of(session.rows(), [](const Row &row) { return row.beats > 0; });
     };
     bool hasAlarmed = false;
-    connect(&session, &Session::updated, this, [&](const RowsUpdatePtr &update) {
+    connect(&session.model(), &RegistryModel::updated, this, [&](const RowsUpdatePtr &update) {
         hasAlarmed |=
             update->counts.downServices + update->counts.shortServices + update->counts.questions
             > 0;

@@ -55,13 +55,13 @@ bool TestWriteGuard::attempt(const QString &write, const Instance &target, Conse
     using Action = Edit::Action;
     if (write == "join"_L1 || write == "write once"_L1) {
         const auto upkeep =
-            write == "join"_L1 ? Session::Upkeep::Heartbeats : Session::Upkeep::None;
+            write == "join"_L1 ? RegistryModel::Upkeep::Heartbeats : RegistryModel::Upkeep::None;
         const Service service{
             .name = u"new"_s, .hostname = u"10.0.0.2"_s, .port = 80, .ttl = std::chrono::hours(1)};
-        return completes(m_session->join({service}, target.registry, upkeep, consent));
+        return completes(m_session->model().join({service}, target.registry, upkeep, consent));
     }
     if (write == "leave"_L1)
-        return completes(m_session->leave({target}, consent));
+        return completes(m_session->model().leave({target}, consent));
     const QHash<QString, Action> actions{{u"edit"_s, Action::Edit},
                                          {u"weight"_s, Action::Weight},
                                          {u"drain"_s, Action::Drain},

@@ -63,7 +63,7 @@ bool IdleSession::settle()
     QList<Service> services;
     for (int port = 1; port <= registrationCount; ++port)
         services.append({.name = u"idle"_s, .hostname = u"10.0.0.1"_s, .port = port});
-    join(services, registries().own());
+    model().join(services, registries().own());
     const auto isKnown = [](const Node &node) {
         return !node.name.isEmpty() && node.limits.serverCertificate.until.isValid();
     };

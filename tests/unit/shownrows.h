@@ -16,12 +16,14 @@ inline InstanceFilter filterOf(const QString &text)
 /// A model, and the rows that it was given.
 struct Shown
 {
-    InstanceModel model;
+    FilteredRows source;
+    InstanceModel model{source};
     Rows rows;
 
     void show(const Rows &next, Instance::Clock::time_point now = start)
     {
-        model.apply(updateOf(std::exchange(rows, next), next), now);
+        model.setNow(now);
+        source.apply(std::make_shared<const RowsUpdate>(updateOf(std::exchange(rows, next), next)));
     }
 };
 

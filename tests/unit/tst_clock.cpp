@@ -87,7 +87,7 @@ private Q_SLOTS:
         };
         Session session(connectionTo(node));
         QStringList states;
-        connect(&session, &Session::updated, &session, [&] {
+        connect(&session.model(), &RegistryModel::updated, &session, [&] {
             for (const Row &row : session.rows()) {
                 if (!states.endsWith(stateName(row.state)))
                     states += stateName(row.state);

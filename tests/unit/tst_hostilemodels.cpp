@@ -12,6 +12,7 @@
 #include "model/join/copyas.h"
 #include "model/journal/journalmodel.h"
 #include "model/rows/weburls.h"
+#include "servicerows.h"
 #include "system.h"
 #include "testmain.h"
 
@@ -101,16 +102,18 @@ void TestHostileModels::isShown()
 {
     QFETCH(QString, text);
     const Instance instance = hostileInstance(text);
-    InstanceModel instances;
+    FilteredRows source;
+    InstanceModel instances(source);
     instances.setFields({text, u"url"_s});
-    instances.apply(updateOf({}, {rowOf(instance)}), Instance::Clock::now());
+    instances.setNow(Instance::Clock::now());
+    source.apply(std::make_shared<const RowsUpdate>(updateOf({}, {rowOf(instance)})));
     QCOMPARE(instances.rowCount(), 1);
     QCOMPARE(harmInModel(instances), QString());
     for (int column = 0; column < instances.columnCount(); ++column)
         QCOMPARE(harmIn(instances.headerData(column, Qt::Horizontal, Qt::DisplayRole).toString()),
                  QString());
 
-    ServiceModel services;
+    ServiceRows services;
     services.setServices({{text, text, {}}});
     QVERIFY(services.find({text, text}).isValid());
     QCOMPARE(harmInModel(services), QString());

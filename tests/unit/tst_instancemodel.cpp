@@ -13,6 +13,8 @@ using namespace std::chrono_literals;
 
 namespace InstanceModelTests {
 
+using Request = std::function<void(Shown &)>;
+
 namespace {
 
 QString textAt(const InstanceModel &model, int row, int column)
@@ -33,6 +35,8 @@ private Q_SLOTS:
     void sorts_data();
     void sorts();
     void holdsStill();
+    void defersRequestsDuringAChange_data();
+    void defersRequestsDuringAChange();
     void keepsThePlacesOfThoseThatGo();
     void filters();
     void addsFields();
@@ -176,6 +180,61 @@ void TestInstanceModel::holdsStill()
     QCOMPARE(keysOf(model), (QStringList{u"a/x/2"_s, u"b/x/3"_s, u"a/x/1"_s}));
 }
 
+void TestInstanceModel::defersRequestsDuringAChange_data()
+{
+    QTest::addColumn<Request>("request");
+    QTest::addColumn<QString>("keys");
+    const auto add = [](const char *name, const Request &request, const QString &keys) {
+        QTest::newRow(name) << request << keys;
+    };
+    add(
+        "release", [](Shown &shown) { shown.model.setHeld(false); }, u"a/x/3 a/y/4 a/x/2"_s);
+    add(
+        "sort", [](Shown &shown) { shown.model.sort(InstanceModel::Host, Qt::DescendingOrder); },
+        u"a/y/4 a/x/3 a/x/2"_s);
+    add(
+        "scope",
+        [](Shown &shown) {
+            shown.model.setScope({u"a"_s, u"y"_s});
+        },
+        u"a/y/4"_s);
+    add(
+        "filter", [](Shown &shown) { shown.source.setFilter(filterOf(u"10.0.0.3"_s)); },
+        u"a/x/3"_s);
+    add("state", [](Shown &shown) { shown.source.setStateFilter(InstanceState::Late); }, {});
+    add(
+        "fields", [](Shown &shown) { shown.model.setFields({u"zone"_s}); }, u"a/x/2 a/x/3 a/y/4"_s);
+}
+
+void TestInstanceModel::defersRequestsDuringAChange()
+{
+    QFETCH(Request, request);
+    QFETCH(QString, keys);
+    Rows rows = makeRows({u"a/x/1"_s, u"a/x/2"_s, u"a/x/3"_s, u"a/y/4"_s}, start);
+    Shown shown;
+    InstanceModel &model = shown.model;
+    const ModelWatch watch(model);
+    model.sort(InstanceModel::LivesOn, Qt::AscendingOrder);
+    shown.show(rows);
+    model.setHeld(true);
+    edit(rows[1], [](Instance &i) { *i.expires += 5s; });
+    shown.show(rows);
+
+    const QStringList before = keysOf(model);
+    const int columns = model.columnCount();
+    bool hasWaited = false;
+    const auto ask = [&] {
+        request(shown);
+        hasWaited = keysOf(model) == before && model.columnCount() == columns;
+    };
+    connect(&model, &QAbstractItemModel::rowsAboutToBeRemoved, this, ask, Qt::SingleShotConnection);
+    const QSignalSpy arranged(&model, &InstanceModel::arranged);
+    shown.show(rows.mid(1));
+    QVERIFY(hasWaited);
+    QCOMPARE(keysOf(model).join(u' '), keys);
+    QCOMPARE(arranged.size(), 1);
+}
+
 /// No other row moves to where the user is pointing.
 void TestInstanceModel::keepsThePlacesOfThoseThatGo()
 {
@@ -200,7 +259,7 @@ void TestInstanceModel::keepsThePlacesOfThoseThatGo()
     model.setSteady(true);
     shown.show({rows[1]});
     QCOMPARE(model.rowCount(), 3);
-    model.setFilter(filterOf(u"x"_s)); // by keyboard: then the rows are others anyway
+    shown.source.setFilter(filterOf(u"x"_s)); // by keyboard: then the rows are others anyway
     QCOMPARE(model.rowCount(), 1);
     QCOMPARE(watch.resets, 0);
 }
@@ -213,17 +272,17 @@ void TestInstanceModel::filters()
     InstanceModel &model = shown.model;
     ModelWatch watch(model);
     shown.show(rows, start);
-    model.setFilter(filterOf(u"zone:z1"_s));
+    shown.source.setFilter(filterOf(u"zone:z1"_s));
     QCOMPARE(keysOf(model), (QStringList{u"a/x/1"_s, u"a/y/1"_s}));
-    model.setStateFilter(InstanceState::Late);
+    shown.source.setStateFilter(InstanceState::Late);
     QCOMPARE(model.rowCount(), 0);
     QCOMPARE(model.scopeCounts().total(), 3);
-    model.setFilter({});
+    shown.source.setFilter({});
     QCOMPARE(keysOf(model), QStringList{u"a/x/2"_s});
     rows[1].state = InstanceState::Alive; // it has recovered
     shown.show(rows, start);
     QCOMPARE(model.rowCount(), 0);
-    model.setStateFilter(std::nullopt);
+    shown.source.setStateFilter(std::nullopt);
     QCOMPARE(model.rowCount(), 3);
     QCOMPARE(watch.resets, 0);
 }
@@ -295,7 +354,7 @@ void TestInstanceModel::tellsOnlyWhatChanged()
     QCOMPARE(spy[0][1].toModelIndex().row(), 2);
     QCOMPARE(spy[1][0].toModelIndex().row(), 5);
     QCOMPARE(spy[1][1].toModelIndex().row(), 5);
-    model.setFilter(filterOf(u"!10.0.0.6"_s));
+    shown.source.setFilter(filterOf(u"!10.0.0.6"_s));
     rows[5].state = InstanceState::Alive; // not in sight
     spy.clear();
     shown.show(rows, start + 6s);
@@ -353,11 +412,11 @@ void TestInstanceModel::mergesWhateverComes()
             break;
         case 1:
             filter = QStringList{u""_s, u"z1"_s, u"!/10.0.0.[12]/"_s}.at(random.bounded(3));
-            model.setFilter(filterOf(filter));
+            shown.source.setFilter(filterOf(filter));
             break;
         case 2:
             state = random.bounded(2) ? std::optional(InstanceState::Late) : std::nullopt;
-            model.setStateFilter(state);
+            shown.source.setStateFilter(state);
             break;
         case 3:
             model.sort(random.bounded(int(InstanceModel::FixedColumns)),

@@ -171,8 +171,8 @@ void TestManyRows::newestFilterWins()
     const Rows rows = manyRows(4000);
     shown.show(rows);
     QTRY_VERIFY(!model.isWorking());
-    model.setFilter(filterOf(u"zone:z1"_s));
-    model.setFilter(filterOf(u"zone:z12"_s));
+    shown.source.setFilter(filterOf(u"zone:z1"_s));
+    shown.source.setFilter(filterOf(u"zone:z12"_s));
     QCOMPARE(model.rowCount(), 4000); // until it is known
     shown.show(rows.mid(2000));       // while it is worked on
     QTRY_VERIFY(!model.isWorking());
@@ -180,8 +180,8 @@ void TestManyRows::newestFilterWins()
     QCOMPARE(model.rowCount(), int(std::ranges::count_if(shown.rows, [&](const Row &row) {
                  return wanted.matches(row);
              })));
-    model.setFilter(filterOf(u"zone:z1"_s));
-    model.setFilter({});
+    shown.source.setFilter(filterOf(u"zone:z1"_s));
+    shown.source.setFilter({});
     QVERIFY(!model.isWorking());
     QCOMPARE(model.rowCount(), 2000);
     QTest::qWait(20);
@@ -224,11 +224,11 @@ void TestManyRows::worksOnManyAsIfTheyWereFew()
         case 1:
             filter = QStringList{u""_s, u"z1"_s, u"zone:z3"_s, u"/9:80/"_s, u"!s2"_s}.at(
                 random.bounded(5));
-            model.setFilter(filterOf(filter));
+            shown.source.setFilter(filterOf(filter));
             break;
         case 2:
             state = random.bounded(2) ? std::optional(InstanceState::Late) : std::nullopt;
-            model.setStateFilter(state);
+            shown.source.setStateFilter(state);
             break;
         case 3:
             order = {.column = int(random.bounded(int(InstanceModel::FixedColumns))),

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/items/servicemodel.h"
 #include "modelfixture.h"
+#include "servicerows.h"
 #include "testmain.h"
 
 #include <QPersistentModelIndex>
@@ -61,7 +62,7 @@ private Q_SLOTS:
 
 void TestServiceModel::showsTheTree()
 {
-    ServiceModel model;
+    ServiceRows model;
     ModelWatch watch(model);
     model.setServices(servicesOf(makeRows({u"page/1"_s, u"shop/orders/1"_s, u"shop/orders/2"_s,
                                            u"shop/cart/1"_s, u"shop/eu/cart/1"_s})));
@@ -87,7 +88,7 @@ void TestServiceModel::nestsRegistriesAndNamespaces()
     };
     QList<ServiceCounts> services{service(native, u"shop"_s, u"eu"_s),
                                   service(native, u"shop/eu/a"_s, u"web"_s)};
-    ServiceModel model;
+    ServiceRows model;
     model.setLinger(1h);
     const ModelWatch watch(model);
     model.setServices(services);
@@ -122,7 +123,7 @@ void TestServiceModel::beginsWithAll()
 {
     const auto services = servicesOf(
         makeRows({u"page/1"_s, u"shop/cart/1"_s, u"shop/orders/1"_s, u"shop/orders/2"_s}));
-    ServiceModel model;
+    ServiceRows model;
     model.setWorstFirst(true);
     model.setServices(services);
     const QModelIndex all = model.index(0, 0);
@@ -150,7 +151,7 @@ void TestServiceModel::beginsWithAll()
 
 void TestServiceModel::keepsWhatHangsOnItsIndexes()
 {
-    ServiceModel model;
+    ServiceRows model;
     ModelWatch watch(model);
     model.setServices(servicesOf(makeRows({u"b/y/1"_s, u"d/z/1"_s, u"page/1"_s})));
     const QPersistentModelIndex y = model.find({u"b"_s, u"y"_s});
@@ -171,7 +172,7 @@ void TestServiceModel::countsStates()
     Rows rows = makeRows({u"shop/orders/1"_s, u"shop/orders/2"_s, u"shop/cart/1"_s});
     rows[0].state = InstanceState::Late; // of cart: it sorts first
     rows[2].state = InstanceState::Broken;
-    ServiceModel model;
+    ServiceRows model;
     model.setServices(servicesOf(rows));
     const auto counts = [&](const QModelIndex &index) {
         return index.data(ServiceModel::CountsRole).value<StateCounts>();
@@ -187,7 +188,7 @@ void TestServiceModel::countsStates()
 void TestServiceModel::tellsOnlyWhatChanged()
 {
     const QStringList paths{u"a/x/1"_s, u"b/y/1"_s};
-    ServiceModel model;
+    ServiceRows model;
     model.setServices(servicesOf(makeRows(paths)));
     ModelWatch watch(model);
     model.setServices(servicesOf(makeRows(paths)));
@@ -199,7 +200,7 @@ void TestServiceModel::tellsOnlyWhatChanged()
 
 void TestServiceModel::findsItsRows()
 {
-    ServiceModel model;
+    ServiceRows model;
     model.setServices(servicesOf(makeRows({u"a/x/1"_s})));
     QCOMPARE(model.find({u"a"_s, u"x"_s}).parent().data().toString(), u"a"_s);
     QCOMPARE(model.scopeOf(model.find({u"a"_s, {}})), (Scope{u"a"_s, {}}));
@@ -210,7 +211,7 @@ void TestServiceModel::findsItsRows()
 void TestServiceModel::keepsLabelsLast()
 {
     const QString text = u"Kubernetes: 4,112 keys, not a service registry"_s;
-    ServiceModel model;
+    ServiceRows model;
     ModelWatch watch(model);
     model.setLabels({text});
     const QPersistentModelIndex label = model.index(0, 0);
@@ -232,7 +233,7 @@ void TestServiceModel::keepsLabelsLast()
 void TestServiceModel::putsTheWorstFirst()
 {
     Rows rows = makeRows({u"a/x/1"_s, u"a/y/1"_s, u"b/x/1"_s, u"b/x/2"_s, u"page/1"_s});
-    ServiceModel model;
+    ServiceRows model;
     ModelWatch watch(model);
     model.setServices(servicesOf(rows));
     const QPersistentModelIndex b = model.find({u"b"_s, {}}), y = model.find({u"a"_s, u"y"_s});
@@ -271,7 +272,7 @@ void TestServiceModel::putsTheWorstFirst()
 void TestServiceModel::holdsStill()
 {
     Rows rows = makeRows({u"a/x/1"_s, u"b/x/1"_s});
-    ServiceModel model;
+    ServiceRows model;
     ModelWatch watch(model);
     model.setWorstFirst(true);
     rows[1].state = InstanceState::Late;
@@ -291,7 +292,7 @@ void TestServiceModel::holdsStill()
 void TestServiceModel::keepsWhatVanishesForAWhile()
 {
     using News = ServiceModel::News;
-    ServiceModel model;
+    ServiceRows model;
     const auto news = [&](const QModelIndex &index) {
         return index.data(ServiceModel::NewsRole).value<News>();
     };
@@ -323,7 +324,7 @@ void TestServiceModel::keepsWhatVanishesForAWhile()
 
 void TestServiceModel::letsNewOnesWait()
 {
-    ServiceModel model;
+    ServiceRows model;
     ModelWatch watch(model);
     model.setSteady(true);
     model.setServices(servicesOf(makeRows({u"b/x/1"_s, u"b/y/1"_s})));
@@ -352,7 +353,7 @@ void TestServiceModel::mergesWhateverComes()
 {
     QFETCH(bool, worstFirst);
     QRandomGenerator random(7);
-    ServiceModel model;
+    ServiceRows model;
     model.setWorstFirst(worstFirst);
     ModelWatch watch(model);
     for (int round = 0; round < 300; ++round) {
@@ -378,7 +379,7 @@ void TestServiceModel::mergesWhateverComes()
                 held.insert(parent.data().toString() + u'|' + child.data().toString(), child);
             }
         }
-        ServiceModel fresh;
+        ServiceRows fresh;
         fresh.setWorstFirst(worstFirst);
         fresh.setServices(servicesOf(rows));
         model.setServices(servicesOf(rows));

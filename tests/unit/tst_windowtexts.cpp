@@ -7,7 +7,8 @@
 #include "model/items/instanceexport.h"
 #include "model/items/nodemodel.h"
 #include "model/journal/journalmodel.h"
-#include "model/rows/arrangement.h"
+#include "model/rows/instancecolumn.h"
+#include "model/rows/scope.h"
 #include "system.h"
 #include "testmain.h"
 

@@ -100,7 +100,7 @@ void DoctorCommand::surveyed()
         }
         reportUnrecognised(found);
         for (const RegistryId registry : std::as_const(examined))
-            connections.emplace_back(m_session.connectionOf(registry)).nameSpace =
+            connections.emplace_back(m_session.model().connectionOf(registry)).nameSpace =
                 m_options.connection.nameSpace;
         examine(connections.isEmpty() ? QList{m_options.connection} : connections);
         const QStringList errors = m_session.errors(),

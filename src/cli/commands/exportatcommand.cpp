@@ -52,7 +52,7 @@ QByteArray ExportAtCommand::output(const QList<Instance> &instances) const
                     "as is usual in their layout."));
     QByteArray lines;
     for (const RegistryId registry : std::as_const(registries))
-        lines += exportLines(snapshots[registry], m_session.connectionOf(registry));
+        lines += exportLines(snapshots[registry], m_session.model().connectionOf(registry));
     return lines;
 }
 

@@ -246,7 +246,7 @@ void LookupCommand::tell(const Instance &instance)
         if (m_options.isJson()) // an object, not an array
             m_options.output = Output::JsonLines;
         const auto report = [this, instance] {
-            if (const std::optional<Row> row = m_search->session().row(instance))
+            if (const std::optional<Row> row = m_search->session().model().row(instance))
                 finishWith(rowsWithStates({*row}, m_search->session(), m_options));
             else // it has gone meanwhile
                 selected({.instances = instancesOf(m_search->selectedRows())});

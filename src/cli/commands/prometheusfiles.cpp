@@ -36,7 +36,7 @@ PrometheusFiles::PrometheusFiles(Session &session, const Options &options)
     if (QFile file(options.metricsFile);
         QFileInfo(file).isFile() && file.size() < maxMetricsBytes && file.open(QFile::ReadOnly))
         m_earlierMetrics = file.readAll();
-    connect(&session, &Session::updated, this, [this](const RowsUpdatePtr &update) {
+    connect(&session.model(), &RegistryModel::updated, this, [this](const RowsUpdatePtr &update) {
         // In the foreground, the first reading of each lease has all rows assessed again.
         constexpr qsizetype manyRows = 2000;
         if (update->rows.size() > manyRows && std::ssize(update->newIndexes) <= manyRows)

@@ -122,7 +122,7 @@ bool SelectingCommand::select(Snapshot found)
 Registry &SelectingCommand::registryOf(RegistryId id)
 {
     if (m_search)
-        return m_search->session().registry().beside(m_search->session().connectionOf(id));
+        return m_search->session().registry().beside(m_search->session().model().connectionOf(id));
     return m_isOwnListing ? m_registry : m_registry.beside(connectionFor(id, scopeOf(m_options)));
 }
 

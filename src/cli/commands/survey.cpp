@@ -25,7 +25,7 @@ SurveyCommand::SurveyCommand(const Options &options)
     connect(&m_session, &Session::freshnessChanged, this, &SurveyCommand::awaitListing);
     connect(&m_session.history(), &History::statusChanged, this, &SurveyCommand::awaitListing);
     connect(&m_session, &Session::ticked, this, &SurveyCommand::awaitListing);
-    connect(&m_session, &Session::updated, this, &SurveyCommand::awaitLeases);
+    connect(&m_session.model(), &RegistryModel::updated, this, &SurveyCommand::awaitLeases);
     connect(&m_session, &Session::ticked, this, &SurveyCommand::awaitLeases);
 }
 

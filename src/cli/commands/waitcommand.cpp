@@ -24,7 +24,7 @@ WaitCommand::WaitCommand(const Options &options)
     : Command(options)
     , m_session(scopeOf(options))
 {
-    connect(&m_session, &Session::updated, this, &WaitCommand::update);
+    connect(&m_session.model(), &RegistryModel::updated, this, &WaitCommand::update);
     connect(&m_session, &Session::freshnessChanged, this, &WaitCommand::update);
     connect(&m_renewals, &RenewalCheck::renewed, this, &WaitCommand::update);
     connect(&m_session, &Session::ticked, this, [this] {

@@ -126,7 +126,7 @@ void PageActions::setUpInstanceActions()
             m_page->commands()->joinLike(*rows.first().instance);
     });
     on("inspect"_L1, [this] { m_page->commands()->inspect(m_page->selection().rows); });
-    on("beat"_L1, [this] { m_page->session()->toggleBeats(selectedIds()); });
+    on("beat"_L1, [this] { m_page->session()->model().toggleBeats(selectedIds()); });
     on("leave"_L1, [this] {
         const Selection selected = m_page->selection();
         m_page->commands()->leave(instancesOf(selected.registered()), selected.groupName);

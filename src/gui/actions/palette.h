@@ -3,7 +3,8 @@
 
 #include "gui/page/sessionpage.h"
 #include "model/connections/profile.h"
-#include "model/rows/arrangement.h"
+#include "model/rows/row.h"
+#include "model/rows/scope.h"
 
 #include <QDialog>
 #include <QPointer>

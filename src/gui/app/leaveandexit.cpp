@@ -37,8 +37,8 @@ static void leaveInTime(Session *session, const std::function<void()> &done)
         printLine(text);
         done();
     };
-    QObject::connect(session, &Session::leftAll, pending, [end] { end({}); });
-    QObject::connect(session, &Session::leavingFailed, pending, end);
+    QObject::connect(&session->model(), &RegistryModel::leftAll, pending, [end] { end({}); });
+    QObject::connect(&session->model(), &RegistryModel::leavingFailed, pending, end);
     auto *limit = new QTimer(pending);
     limit->start(longest);
     QObject::connect(&session->registry(), &Registry::registrationRemoved, limit,
@@ -52,7 +52,7 @@ static void leaveInTime(Session *session, const std::function<void()> &done)
                                       "expire after their TTL.",
                                       nullptr, int(held)));
     });
-    session->leaveAll();
+    session->model().leaveAll();
 }
 
 void leaveAndExit(const QList<Session *> &sessions)

@@ -57,7 +57,7 @@ Browser::Browser(Session &session, Settings &settings, const QString &connection
     , m_rail(new ViewSwitch(Qt::Vertical, this))
     , m_panels(new Panels(this))
     , m_tabs(m_panels->tabs())
-    , m_tree(new ServiceTree)
+    , m_tree(new ServiceTree(session.model()))
     , m_instances(new InstancePanel(session))
     , m_details(new DetailsPanel(session))
     , m_journal(new JournalPanel(session.journal()))
@@ -84,14 +84,10 @@ Browser::Browser(Session &session, Settings &settings, const QString &connection
     for (QWidget *tool : tools)
         setTabOrder(std::exchange(before, tool), tool);
 
-    const auto showServices = [this, &model = m_instances->model()] {
-        m_tree->setServices(model.services(), model.matching());
-    };
-    connect(&m_instances->model(), &InstanceModel::arranged, this, showServices);
-    connect(&session, &Session::updated, this, &Browser::chooseIfSeen);
+    connect(&session.model(), &RegistryModel::updated, this, &Browser::chooseIfSeen);
     connect(&session, &Session::silenceChanged, m_tree, &ServiceTree::setPale);
     m_tree->setPale(session.isSilent());
-    showServices();
+    m_tree->populate();
     connect(m_tree, &ServiceTree::scopeChanged, this, &Browser::applyScope);
     connect(m_instances, &InstancePanel::selectionChanged, this, [this] {
         if (const auto row = m_instances->currentRow()) {
@@ -125,17 +121,14 @@ Browser::Browser(Session &session, Settings &settings, const QString &connection
     });
     connect(&session, &Session::guardsChanged, this, &Browser::showRefusals);
     showRefusals();
-    connect(&session.registries(), &RegistryList::changed, this, &Browser::showTreeNotes);
     connect(&session.registries(), &RegistryList::hidden, this, &Browser::leaveHidden);
-    connect(&session, &Session::registrationsChanged, this, &Browser::showPausedServices);
     connect(m_tree, &QTreeView::clicked, this, [this](const QModelIndex &index) {
         if (!index.flags().testFlag(Qt::ItemIsSelectable))
             Q_EMIT registriesRequested();
     });
-    showTreeNotes();
 
     const auto applySettings = [this] {
-        m_tree->setWorstFirst(m_settings.worstFirst.value());
+        m_session.model().sortWorstFirst(m_settings.worstFirst.value());
         m_instances->times()->setFlashing(m_settings.flash.value());
     };
     settings.worstFirst.onChange(this, applySettings);
@@ -213,34 +206,6 @@ bool Browser::eventFilter(QObject *watched, QEvent *event)
     return QWidget::eventFilter(watched, event);
 }
 
-void Browser::showTreeNotes()
-{
-    QStringList notes = m_session.registries().notes();
-    if (const qsizetype hidden = m_session.registries().choices().keys(false).size())
-        notes +=
-            hidden == 1 ? tr("1 registry is hidden") : tr("%L1 registries are hidden").arg(hidden);
-    m_tree->setLabels(notes);
-}
-
-void Browser::showPausedServices()
-{
-    QList<ServiceId> paused;
-    if (std::ranges::count(m_session.registry().registrations(), Registration::State::Paused,
-                           &Registration::state)
-        > 0) {
-        for (const QList<Registration> all = m_session.registrations();
-             const Registration &each : all) {
-            if (each.state != Registration::State::Paused)
-                continue;
-            const ServiceId id = ServiceId::of(m_session.instanceOf(each));
-            if (!paused.contains(id) && m_session.registries().isShown(id.registry))
-                paused += id;
-        }
-    }
-    if (std::exchange(m_pausedServices, paused) != paused)
-        m_tree->setPausedServices(paused);
-}
-
 void Browser::leaveHidden(RegistryId registry)
 {
     m_instances->table()->clearSelection();
@@ -313,7 +278,7 @@ void Browser::choose(const Scope &scope)
 void Browser::widenScope()
 {
     const Scope above = m_tree->scope().parent();
-    setScope(above.isRegistry() && !m_tree->services().hasRegistryLevel() ? Scope() : above);
+    setScope(above.isRegistry() && !m_session.model().hasRegistryLevel() ? Scope() : above);
 }
 
 void Browser::travel(int steps)
@@ -330,7 +295,7 @@ void Browser::chooseJoined(const Instance &instance)
 
 void Browser::chooseIfSeen()
 {
-    if (!m_joined || !m_session.row(*m_joined))
+    if (!m_joined || !m_session.model().row(*m_joined))
         return;
     const Instance joined = *std::exchange(m_joined, std::nullopt);
     setPage(Page::Services);
@@ -338,7 +303,7 @@ void Browser::chooseIfSeen()
     if (!m_tree->scope().contains(joined) || !m_instances->showsInstances())
         m_tree->setScope(Scope::of(ServiceId::of(joined)));
     m_instances->select(joined.id());
-    m_details->setRow(m_session.row(joined)); // even if the filter hides it in the table
+    m_details->setRow(m_session.model().row(joined)); // even if the filter hides it in the table
 }
 
 void Browser::changePane(int step)
@@ -403,7 +368,7 @@ void Browser::applyScope(const Scope &scope)
 
 void Browser::showRefusals()
 {
-    m_held->setJoinRefusal(m_session.writeRefusal());
+    m_held->setJoinRefusal(m_session.model().writeRefusal());
 }
 
 /// Shows the instance that an entry of the journal is about. If the instance has gone, only the
@@ -441,24 +406,24 @@ void Browser::showJournal()
 
 void Browser::setFilter(const InstanceFilter &filter)
 {
-    m_instances->setFilter(filter);
+    m_session.model().filteredRows().setFilter(filter);
 }
 
 RegistryId Browser::joinRegistry() const
 {
     const RegistryId here = selection().place.registry;
-    if (!here.isNull() && m_session.writeRefusal(here).isEmpty())
+    if (!here.isNull() && m_session.model().writeRefusal(here).isEmpty())
         return here;
     const auto row = m_instances->currentRow();
-    return row && m_session.writeRefusal(row->instance->registry).isEmpty()
+    return row && m_session.model().writeRefusal(row->instance->registry).isEmpty()
                ? row->instance->registry
-               : m_session.mainRegistry();
+               : m_session.model().mainRegistry();
 }
 
 Service Browser::joinTemplate() const
 {
     const Scope scope = selection().place;
-    const ConnectionString connection = m_session.connectionOf(joinRegistry());
+    const ConnectionString connection = m_session.model().connectionOf(joinRegistry());
     return {.name = scope.service,
             .nameSpace = scope.nameSpace.value_or(connection.nameSpace),
             .ttl = connection.ttl,

@@ -4,7 +4,8 @@
 #include "gui/edit/selection.h"
 #include "layout/service.h"
 #include "model/edit/edit.h"
-#include "model/rows/arrangement.h"
+#include "model/rows/instancefilter.h"
+#include "model/rows/scope.h"
 #include "model/session/settings.h"
 
 #include <QPointer>
@@ -113,8 +114,6 @@ private:
     void showInstances(const QList<InstanceId> &ids);
     void placeTools();
     void showRefusals();
-    void showTreeNotes();
-    void showPausedServices();
     void applyScope(const Scope &scope);
     void restore();
     void chooseIfSeen();
@@ -143,7 +142,6 @@ private:
     QLabel *m_latest;           ///< the last event, while the journal is folded
     QPointer<QMenu> m_treeMenu; ///< while it exists, m_treeMenuRow is the selection
     Scope m_treeMenuRow;
-    QList<ServiceId> m_pausedServices;
     std::optional<Instance> m_joined; ///< it is to be chosen
     QList<Scope> m_visited{Scope()};
     qsizetype m_at = 0; ///< of the scope that is shown

@@ -126,7 +126,7 @@ void Browser::setMenu(const QList<QAction *> &menu, const QList<QAction *> &shor
             popup->addActions(menu);
             if (view == m_tree) {
                 m_treeMenu = popup;
-                m_treeMenuRow = m_tree->services().scopeOf(m_tree->indexAt(position));
+                m_treeMenuRow = m_session.model().scopeOf(m_tree->indexAt(position));
                 // The chosen action is triggered after the menu hides, and before this runs.
                 const auto end = [this, popup] {
                     if (m_treeMenu == popup || !m_treeMenu) {

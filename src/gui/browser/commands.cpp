@@ -70,10 +70,10 @@ void Commands::join(Service prefilled, RegistryId registry, int port)
                                       QString::fromUtf8(plainJson(document)));
                               });
     }
-    auto *dialog = new JoinDialog(m_session.connectionOf(registry), m_window);
+    auto *dialog = new JoinDialog(m_session.model().connectionOf(registry), m_window);
     const RegistryTitles titles(m_session.registries().joinable());
     for (const RegistryId each : titles.registries())
-        dialog->addRegistry(titles.registry(each), m_session.connectionOf(each));
+        dialog->addRegistry(titles.registry(each), m_session.model().connectionOf(each));
     dialog->setCluster(m_session.writeGuard().title());
     dialog->setRegistered(m_session.rows());
     if (prefilled.hostname.isEmpty())
@@ -119,10 +119,10 @@ void Commands::join(JoinDialog *dialog, const QList<Service> &services, bool tak
     if (takeOver) // the user was asked about this one only
         asked.first().whenThere = WhenThere::Replace;
     const RegistryId registry = dialog->registry();
-    const Batch *batch = m_session.join(asked, registry,
-                                        dialog->leavesInPlace() ? Session::Upkeep::None
-                                                                : Session::Upkeep::Heartbeats,
-                                        m_session.writeGuard().requiredConsent());
+    const Batch *batch = m_session.model().join(
+        asked, registry,
+        dialog->leavesInPlace() ? RegistryModel::Upkeep::None : RegistryModel::Upkeep::Heartbeats,
+        m_session.writeGuard().requiredConsent());
     connect(batch, &Batch::progressed, dialog, &JoinDialog::joined);
     connect(batch, &Batch::finished, this, [=, this, service = services.last()] {
         Q_EMIT joined(plannedInstance(service, registry));
@@ -161,8 +161,8 @@ void Commands::taken(JoinDialog *dialog, RegistryId registry, const Service &ser
 
 void Commands::joinLike(const Instance &instance)
 {
-    join(serviceLike(instance, m_session.connectionOf(instance.registry)), instance.registry,
-         freePortLike(instance, m_session.rows(), &isPortTaken));
+    join(serviceLike(instance, m_session.model().connectionOf(instance.registry)),
+         instance.registry, freePortLike(instance, m_session.rows(), &isPortTaken));
 }
 
 /// Opens a window for each row; asks the user first if those are more than a screen has room for.
@@ -203,13 +203,13 @@ void Commands::leave(const QList<Instance> &instances, const QString &groupName)
         return;
     const bool isProduction = m_session.guards().isProduction;
     const Consent consent = m_session.writeGuard().requiredConsent();
-    const QSet<InstanceId> ours = m_session.ourInstances();
+    const QSet<InstanceId> ours = m_session.model().ourInstances();
     const auto isOurs = [&](const Instance &instance) { return ours.contains(instance.id()); };
     const bool asks = isProduction || !groupName.isEmpty() || m_settings.confirmLeaving.value();
     const bool waits = (isProduction || !asks) && !std::ranges::all_of(instances, isOurs);
     const auto proceed = [=, this] {
         waits ? m_stack.leaveSoon(instances, consent)
-              : followLeave(m_session.leave(instances, consent), instances, consent);
+              : followLeave(m_session.model().leave(instances, consent), instances, consent);
     };
     if (!asks)
         return proceed();
@@ -266,12 +266,12 @@ void Commands::followLeave(Batch *batch, const QList<Instance> &instances, Conse
         m_notice->show(tr("Some instances could not leave. %1").arg(error.message()),
                        tr("Try again"), [this, consent, rest = instances.mid(done)]() mutable {
                            for (Instance &instance : rest) { // as they are shown now
-                               if (const auto row = m_session.row(instance))
+                               if (const auto row = m_session.model().row(instance))
                                    instance = *row->instance;
                            }
                            if (m_session.guards().isProduction) // the harm may differ by now
                                return leave(rest);
-                           followLeave(m_session.leave(rest, consent), rest, consent);
+                           followLeave(m_session.model().leave(rest, consent), rest, consent);
                        });
         end(false);
     });
@@ -331,7 +331,7 @@ void Commands::copyAs(const CopyFormat &format, const QList<Row> &rows)
     QStringList texts;
     for (const Row &row : rows) {
         const ConnectionString connection = RegistryAccess::withChosenPorts(
-            m_session.registry(), m_session.connectionOf(row.instance->registry));
+            m_session.registry(), m_session.model().connectionOf(row.instance->registry));
         texts.append(format.text(*row.instance, connection));
     }
     texts.removeAll(QString());

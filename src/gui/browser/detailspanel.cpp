@@ -61,9 +61,9 @@ DetailsPanel::DetailsPanel(Session &session, QWidget *parent)
     connect(m_ui->editDocument, &QPushButton::clicked, this,
             [this] { Q_EMIT editRequested(*m_row->instance); });
     connect(m_ui->heartbeatButton, &QPushButton::clicked, this,
-            [this] { m_session.toggleBeats({m_row->instance->id()}); });
+            [this] { m_session.model().toggleBeats({m_row->instance->id()}); });
     connect(m_ui->more, &QToolButton::toggled, this, &DetailsPanel::showFacts);
-    connect(&session, &Session::updated, this, &DetailsPanel::refresh);
+    connect(&session.model(), &RegistryModel::updated, this, &DetailsPanel::refresh);
     connect(&session, &Session::ticked, this, &DetailsPanel::refresh);
 }
 
@@ -120,7 +120,7 @@ void DetailsPanel::setRow(const std::optional<Row> &row)
 
 void DetailsPanel::drop()
 {
-    if (m_row && m_session.row(*m_row->instance))
+    if (m_row && m_session.model().row(*m_row->instance))
         setRow({});
 }
 
@@ -161,7 +161,7 @@ void DetailsPanel::refresh()
 {
     if (!m_row)
         return;
-    if (const std::optional<Row> row = m_session.row(*m_row->instance))
+    if (const std::optional<Row> row = m_session.model().row(*m_row->instance))
         return setRow(row);
     m_here = false;
     showState();
@@ -191,7 +191,7 @@ void DetailsPanel::showState()
     m_ui->sign->setVisible(sign.has_value());
     m_ui->sign->setAccessibleName(stateName(m_row->state));
     QString sentence = m_here ? stateSentence(*m_row, m_session.now(), silentSince)
-                              : goneText(m_session.howItWent(*m_row->instance));
+                              : goneText(m_session.model().howItWent(*m_row->instance));
     if (!m_here && !m_row->instance->document().isEmpty())
         sentence += u' ' + tr("Showing last known value.");
     m_ui->state->setText(sentence);
@@ -201,8 +201,9 @@ void DetailsPanel::showState()
 
     // What has expired while its heartbeat was paused can still be resumed.
     QPushButton *button = m_ui->heartbeatButton;
-    button->setVisible(m_row->ours
-                       && (m_here || m_session.ourInstances().contains(m_row->instance->id())));
+    button->setVisible(
+        m_row->ours
+        && (m_here || m_session.model().ourInstances().contains(m_row->instance->id())));
     button->setEnabled(!m_session.isReadOnly());
     const bool isPaused = m_row->state == InstanceState::Paused;
     const QString text = isPaused ? tr("Resume heartbeat") : tr("Pause heartbeat");

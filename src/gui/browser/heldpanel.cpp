@@ -68,12 +68,13 @@ HeldPanel::HeldPanel(Session &session, QWidget *parent)
     m_stack->addWidget(filled);
 
     connect(m_join, &QPushButton::clicked, this, &HeldPanel::joinRequested);
-    connect(m_beat, &QPushButton::clicked, this, [this] { m_session.toggleBeats(selectedIds()); });
+    connect(m_beat, &QPushButton::clicked, this,
+            [this] { m_session.model().toggleBeats(selectedIds()); });
     connect(m_leave, &QPushButton::clicked, this, [this] {
         QList<Instance> instances;
         const QModelIndexList rows = m_table->selectionModel()->selectedRows();
         for (const QModelIndex &index : rows)
-            instances.append(m_session.instanceOf(m_model.at(index.row())));
+            instances.append(m_session.model().instanceOf(m_model.at(index.row())));
         Q_EMIT leaveRequested(instances);
     });
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this, [this] {
@@ -81,9 +82,10 @@ HeldPanel::HeldPanel(Session &session, QWidget *parent)
         if (const QList<InstanceId> ids = selectedIds(); !ids.isEmpty() && m_table->hasFocus())
             Q_EMIT chosen(ids);
     });
-    connect(&session, &Session::registrationsChanged, this, &HeldPanel::showRegistrations);
+    connect(&session.model(), &RegistryModel::registrationsChanged, this,
+            &HeldPanel::showRegistrations);
     connect(&session, &Session::ticked, &m_model, &RegistrationModel::tick);
-    connect(&session, &Session::updated, &m_model, &RegistrationModel::tick);
+    connect(&session.model(), &RegistryModel::updated, &m_model, &RegistrationModel::tick);
     showRegistrations();
 }
 
@@ -94,7 +96,7 @@ void HeldPanel::setJoinRefusal(const QString &reason)
 
 void HeldPanel::showRegistrations()
 {
-    m_model.setRows(m_session.registrations());
+    m_model.setRows(m_session.model().registrations());
     m_stack->setCurrentIndex(m_model.rowCount() > 0 ? 1 : 0);
     updateButtons();
     Q_EMIT countChanged();
@@ -122,7 +124,7 @@ void HeldPanel::clearSelection()
 void HeldPanel::updateButtons()
 {
     const QList<InstanceId> ids = selectedIds();
-    const bool paused = m_session.isAnyBeatPaused(ids);
+    const bool paused = m_session.model().isAnyBeatPaused(ids);
     m_beat->setText(paused ? tr("Resume heart&beat") : tr("Pause heart&beat"));
     m_beat->setToolTip(paused
                            ? tr("Resume heartbeats for the selected registrations")

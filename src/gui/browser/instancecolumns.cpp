@@ -21,12 +21,11 @@ using namespace Qt::StringLiterals;
 void addColumnSwitches(QMenu &menu, HiddenColumns hidden, const InstanceColumns *table,
                        QObject *context, const std::function<void(int)> &toggle)
 {
-    const InstanceModel columns;
+    const QStringList titles = InstanceModel::fixedTitles();
     for (int column = 0; column < InstanceModel::FixedColumns; ++column) {
         if (column == InstanceModel::State || column == InstanceModel::Service)
             continue;
-        const QString title =
-            columns.headerData(column, Qt::Horizontal, Qt::DisplayRole).toString();
+        const QString &title = titles[column];
         const bool hasRoom = !table || table->hasRoom(column);
         QAction *action = menu.addAction(
             hasRoom ? title : InstanceColumns::tr("%1 (does not fit)", "a column").arg(title));
@@ -60,7 +59,7 @@ InstanceColumns::InstanceColumns(TableView &table, InstanceModel &model, QObject
     table.header()->setContextMenuPolicy(Qt::CustomContextMenu);
     connect(table.header(), &QWidget::customContextMenuRequested, this, &InstanceColumns::showMenu);
     connect(&model, &InstanceModel::arranged, this, [this] {
-        if (m_hasGroups != hasGroups())
+        if (m_scope != m_model.scope() || m_hasGroups != hasGroups())
             update();
         else if (m_nextSample.hasExpired()
                  || m_sampledRegistries != m_model.titles().registries().size())
@@ -70,6 +69,7 @@ InstanceColumns::InstanceColumns(TableView &table, InstanceModel &model, QObject
 
 void InstanceColumns::update()
 {
+    m_scope = m_model.scope();
     showDefaultFields();
     m_fitter.widen(); // a hidden column has no width
     for (int column = 0; column < InstanceModel::FixedColumns; ++column)
@@ -198,7 +198,7 @@ void InstanceColumns::showDefaultFields()
             PackedInstances &list = samples[service.registry];
             const int count = std::min(service.counts.rows(), maxSamplesPerService);
             for (int i = 0; i < count && list.size() < maxSamples; ++i)
-                list.append(m_model.allRows().at(first + i).instance);
+                list.append(m_model.source().rows().at(first + i).instance);
         }
         first += service.counts.rows();
     }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "model/rows/instancecolumn.h"
+#include "model/rows/scope.h"
 
 #include <QDeadlineTimer>
 #include <QObject>
@@ -62,6 +63,7 @@ private:
 
     TableView &m_table;
     InstanceModel &m_model;
+    Scope m_scope; ///< that the columns were chosen for
     ColumnFitter &m_fitter;
     HiddenColumns m_hidden;
     bool m_hasGroups = false;

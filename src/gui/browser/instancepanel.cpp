@@ -62,8 +62,9 @@ QString lostOnHostText(const InstanceModel &model, const QString &host)
 InstancePanel::InstancePanel(Session &session, QWidget *parent)
     : QWidget(parent)
     , m_session(session)
+    , m_model(session.model().filteredRows())
     , m_heading(new ScopeHeading(m_model))
-    , m_chips(new StateChips(m_model))
+    , m_chips(new StateChips(m_model, session.model().filteredRows()))
     , m_modes(new ViewSwitch(Qt::Horizontal))
     , m_content(new QWidget)
     , m_stack(new PageLayout(m_content))
@@ -95,7 +96,7 @@ InstancePanel::InstancePanel(Session &session, QWidget *parent)
     m_times = new InstanceTimes(*m_table, m_model, *delegate, session, this);
 
     auto *join = m_nothingJoined->addButton(tr("Register the &first service..."));
-    const auto guard = [this, join] { showRefusal(join, m_session.writeRefusal()); };
+    const auto guard = [this, join] { showRefusal(join, m_session.model().writeRefusal()); };
     connect(&session, &Session::guardsChanged, join, guard);
     guard();
     const auto *others = m_nothingJoined->addButton(tr("Other &registries..."));
@@ -147,7 +148,6 @@ InstancePanel::InstancePanel(Session &session, QWidget *parent)
     connect(&m_visibleTimer, &QTimer::timeout, this, &InstancePanel::tellVisibleKeys);
     connect(m_table->verticalScrollBar(), &QScrollBar::valueChanged, this,
             &InstancePanel::visibleRowsChanged);
-    connect(&session, &Session::updated, this, &InstancePanel::showRows);
     connect(&m_model, &InstanceModel::arranged, this, &InstancePanel::summarize);
     connect(&session, &Session::freshnessChanged, this, [this] {
         if (m_stack->currentWidget() == m_nothingJoined)
@@ -170,9 +170,10 @@ InstancePanel::InstancePanel(Session &session, QWidget *parent)
         hold();
     });
     m_columns->update();
-    RowsUpdate first = updateOf({}, session.update()->rows);
-    first.services = session.services();
-    showRows(std::make_shared<const RowsUpdate>(std::move(first)));
+    m_times->show();
+    m_heading->refresh();
+    offerLayout();
+    summarize();
 }
 
 void InstancePanel::setUpSummaries()
@@ -205,7 +206,7 @@ void InstancePanel::dropHostFilter()
 {
     if (hasHostFilter()) {
         Q_EMIT filterRequested({});
-        m_model.setFilter({}); // the field applies its text only later
+        m_session.model().filteredRows().setFilter({}); // the field applies its text only later
     }
     m_hostFilter.clear();
     if (m_toHighlight == Highlight::All)
@@ -215,7 +216,7 @@ void InstancePanel::dropHostFilter()
 bool InstancePanel::hasHostFilter() const
 {
     const auto filter = InstanceFilter::parse(m_hostFilter);
-    return filter && !filter->isEmpty() && *filter == m_model.arrangement().filter();
+    return filter && !filter->isEmpty() && *filter == m_model.source().filter();
 }
 
 QWidget *InstancePanel::banner() const
@@ -304,12 +305,6 @@ bool InstancePanel::showsInstances() const
     return mode() == Mode::Instances || !m_model.scope().service.isNull();
 }
 
-void InstancePanel::showRows(const RowsUpdatePtr &update)
-{
-    m_model.apply(*update, m_model.now());
-    m_times->show();
-}
-
 /// Keeps rows in their places while the pointer is over them, and while a row is selected in a
 /// table that is sorted by a column that changes with time alone.
 void InstancePanel::hold()
@@ -347,7 +342,6 @@ void InstancePanel::setScope(const Scope &scope)
     m_toHighlight = scope.service.isNull() ? Highlight::None : Highlight::First;
     m_model.setScope(scope);
     m_banner->setScope(scope);
-    m_columns->update();
     visibleRowsChanged();
 }
 
@@ -367,27 +361,13 @@ void InstancePanel::setFilterFault(const QString &fault)
         summarize();
 }
 
-void InstancePanel::setFilter(const InstanceFilter &filter)
-{
-    m_model.setFilter(filter);
-    if (m_model.arrangement().isFiltering()) { // a regular expression can take many seconds
-        m_heading->refresh();
-        summarize();
-    }
-}
-
-void InstancePanel::setStateFilter(StateFilter state)
-{
-    m_model.setStateFilter(state);
-}
-
 void InstancePanel::summarize()
 {
     const StateCounts counts = m_model.scopeCounts();
     m_modes->setVisible(m_model.scope().service.isNull());
     m_chips->refresh(width() - m_modes->sizeHint().width()
                      - Measures::characters(m_modes->isHidden() ? 36 : 20));
-    const QString givenUp = m_model.arrangement().filter().fault();
+    const QString givenUp = m_model.source().filter().fault();
     if (!showsInstances()
         || !givenUp.isEmpty()) { // actions must not apply to rows that are out of sight
         m_awaited = {};
@@ -409,7 +389,7 @@ void InstancePanel::summarize()
     } else if (!showsInstances() && mode() == Mode::Services
                && (hasRows || std::ranges::any_of(m_model.services(), hasNoRows))) {
         m_stack->setCurrentWidget(m_overview);
-    } else if (m_model.arrangement().isFiltering()) {
+    } else if (m_model.source().isFiltering()) {
         m_nothingMatches->setText(tr("Filtering…"), tr("Press Escape in the filter to cancel."));
         m_stack->setCurrentWidget(m_nothingMatches);
     } else if (hasHostFilter() && m_filterFault.isEmpty()
@@ -428,7 +408,7 @@ void InstancePanel::summarize()
     } else if (counts.rows() > 0) {
         QString hint = tr("The filter hides %1.").arg(instancesText(counts.rows()));
         const Rows searched = m_session.rows().size() <= fewDocuments ? m_session.rows() : Rows();
-        hint = (QStringList{hint} + m_model.arrangement().filter().hints(searched)).join(u' ');
+        hint = (QStringList{hint} + m_model.source().filter().hints(searched)).join(u' ');
         m_nothingMatches->setText(tr("Nothing matches the filter"), hint);
         m_stack->setCurrentWidget(m_nothingMatches);
     } else {

@@ -56,9 +56,7 @@ public:
     void enter(); ///< gives the keyboard to the table, in which a row is then selected
 
     void setScope(const Scope &scope);
-    void setFilter(const InstanceFilter &filter);
     void setFilterFault(const QString &fault); ///< see FilterField::faultChanged()
-    void setStateFilter(StateFilter state);
 
 Q_SIGNALS:
     void selectionChanged();
@@ -83,7 +81,6 @@ private:
     void setUpSummaries();
     void dropHostFilter();
     bool hasHostFilter() const;
-    void showRows(const RowsUpdatePtr &update);
     void hold();
     void summarize();
     void highlightOpened();

@@ -22,6 +22,7 @@ InstanceTimes::InstanceTimes(TableView &table, InstanceModel &model, InstanceDel
     m_fadeTimer.setInterval(40ms);
     connect(&m_fadeTimer, &QTimer::timeout, this, &InstanceTimes::show);
     connect(&session, &Session::ticked, this, &InstanceTimes::show);
+    connect(&session.model(), &RegistryModel::updated, this, &InstanceTimes::show);
     connect(&session, &Session::silenceChanged, &delegate, &RowDelegate::setPale);
     delegate.setPale(session.isSilent());
     const auto moved = [this] { m_firstTime = -1; }; // m_times are those of other rows

@@ -75,9 +75,9 @@ QString ScopeHeading::countsLine() const
         parts.append(service && counts.downServices == 0 ? serviceSummary(*service)
                                                          : countsText({counts.of}));
     }
-    if (m_model.arrangement().isFiltering())
+    if (m_model.source().isFiltering())
         parts.append(tr("filtering…"));
-    else if (m_model.rowCount() < counts.rows() && !m_model.arrangement().filter().isEmpty())
+    else if (m_model.rowCount() < counts.rows() && !m_model.source().filter().isEmpty())
         parts.append(tr("%Ln shown", nullptr, m_model.rowCount()));
     return parts.join(u" · ");
 }

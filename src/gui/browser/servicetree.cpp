@@ -6,7 +6,9 @@
 #include "gui/style/measures.h"
 #include "gui/style/painting.h"
 #include "gui/widgets/newbutton.h"
+#include "layout/layouts.h"
 #include "layout/titledlayout.h"
+#include "model/rows/registrytitles.h"
 #include "model/session/settings.h"
 
 #include <QMouseEvent>
@@ -17,16 +19,11 @@
 
 namespace EtcdRegistry {
 
-using namespace std::chrono_literals;
-
-constexpr auto linger = 4s;
-
-ServiceTree::ServiceTree(QWidget *parent)
-    : QTreeView(parent)
+ServiceTree::ServiceTree(RegistryModel &model)
+    : m_model(model)
     , m_delegate(new ServiceDelegate(this))
     , m_newButton(new NewButton(this, Qt::BottomEdge))
 {
-    m_model.setLinger(linger);
     setModel(&m_model);
     setItemDelegate(m_delegate);
     setHeaderHidden(true);
@@ -37,18 +34,7 @@ ServiceTree::ServiceTree(QWidget *parent)
     setMouseTracking(true);
     setVerticalScrollMode(ScrollPerPixel);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    connect(m_newButton, &QPushButton::clicked, this, [this] { showServices(m_held, false); });
-    m_aging.setSingleShot(true);
-    m_aging.setInterval(linger);
-    connect(&m_aging, &QTimer::timeout, this,
-            [this] { showServices(m_held, viewport()->underMouse()); });
-    m_pause.setSingleShot(true);
-    m_pause.setInterval(1s);
-    connect(&m_pause, &QTimer::timeout, this, [this] {
-        if (!viewport()->underMouse())
-            release();
-    });
-    connect(&m_model, &QAbstractItemModel::rowsInserted, this, &ServiceTree::measure);
+    connect(m_newButton, &QPushButton::clicked, &m_model, &RegistryModel::showWaiting);
     const auto remember = [this](const QModelIndex &index) {
         m_expanded.insert(branchKey(index), isExpanded(index));
         if (!m_following)
@@ -83,38 +69,13 @@ void ServiceTree::save(ViewSettings &view) const
     view.collapsed.set(collapsed.mid(0, maxKeys));
 }
 
-void ServiceTree::setPausedServices(const QList<ServiceId> &services)
+void ServiceTree::populate()
 {
-    m_model.setPaused(services);
-    showServices(m_held, viewport()->underMouse());
-}
-
-void ServiceTree::setServices(const QList<ServiceCounts> &services,
-                              const std::vector<int> &matching)
-{
-    if (services == m_services && matching == m_matching)
-        return;
-    // A further registry or a stored outage is shown at once, even under the pointer.
-    const auto significance = [](const QList<ServiceCounts> &all) {
-        return std::pair(RegistryTitles(all).registries().size(),
-                         std::ranges::count_if(all, [](const ServiceCounts &each) {
-                             return each.counts.downServices > 0;
-                         }));
-    };
-    const bool isUrgent =
-        services.size() > m_services.size() && significance(services) > significance(m_services);
-    m_services = services;
-    m_matching = matching;
-    m_held = m_pause.isActive() || viewport()->underMouse();
-    m_model.setLinger(isUrgent ? 0s : linger);
-    showServices(m_held, viewport()->underMouse() && !isUrgent);
-    setScope(m_scope); // it may be resolved now
-}
-
-void ServiceTree::setWorstFirst(bool worstFirst)
-{
-    m_model.setWorstFirst(worstFirst);
-    showServices(false, false);
+    m_model.enableTree();
+    measure({}, 0, m_model.rowCount() - 1);
+    followModel();
+    connect(&m_model, &QAbstractItemModel::rowsInserted, this, &ServiceTree::measure);
+    connect(&m_model, &RegistryModel::treeChanged, this, &ServiceTree::followModel);
 }
 
 void ServiceTree::setPale(bool pale)
@@ -122,11 +83,8 @@ void ServiceTree::setPale(bool pale)
     m_delegate->setPale(pale);
 }
 
-/// `held`: they keep their order. `steady`: see ServiceModel::setSteady().
-void ServiceTree::showServices(bool held, bool steady)
+void ServiceTree::followModel()
 {
-    m_model.setSteady(steady);
-    m_model.setServices(m_services, m_matching, held);
     if (std::exchange(m_hasNewBranches, false)) {
         const QScopedValueRollback following(m_following, true);
         int visibleRows = 0;
@@ -136,24 +94,15 @@ void ServiceTree::showServices(bool held, bool steady)
                           m_model.waiting() == 1
                               ? tr("Show 1 new service")
                               : tr("Show %n new services", nullptr, m_model.waiting()));
-    if (!held)
-        m_pause.start();
-    if (m_model.hasNews() && !m_aging.isActive())
-        m_aging.start();
     if (!selectionModel()->hasSelection())
         selectScope();
-}
-
-void ServiceTree::release()
-{
-    if (std::exchange(m_held, false) || m_model.waiting() > 0)
-        showServices(false, false);
+    setScope(m_scope); // it may be resolved now
 }
 
 bool ServiceTree::viewportEvent(QEvent *event)
 {
-    if (event->type() == QEvent::Leave)
-        release();
+    if (event->type() == QEvent::Enter || event->type() == QEvent::Leave)
+        m_model.setHovered(event->type() == QEvent::Enter);
     return QTreeView::viewportEvent(event);
 }
 
@@ -187,7 +136,7 @@ Scope ServiceTree::resolved(const Scope &scope) const
     if (!scope.nameSpace || !scope.registry.isNull())
         return scope;
     Scope found = scope;
-    for (const ServiceCounts &each : m_services) {
+    for (const ServiceCounts &each : m_model.update()->services) {
         if (!scope.service.isNull() && each.service != scope.service)
             continue;
         if (const Scope native{scope.nameSpace, scope.service, each.registry};
@@ -205,11 +154,9 @@ Scope ServiceTree::resolved(const Scope &scope) const
 void ServiceTree::selectScope()
 {
     const QScopedValueRollback following(m_following, true);
+    if (m_model.waiting() > 0 && !m_model.find(m_scope).isValid())
+        m_model.showWaiting(); // it may be among those
     const QModelIndex index = m_model.find(m_scope);
-    if (!index.isValid() && m_model.waiting() > 0) { // it may be among those that wait
-        showServices(m_held, false);
-        return selectScope();
-    }
     for (QModelIndex above = index.parent(); above.isValid(); above = above.parent())
         expand(above);
     setCurrentIndex(index);

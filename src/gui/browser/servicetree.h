@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "model/items/instancemodel.h"
-#include "model/items/servicemodel.h"
+#include "model/session/registrymodel.h"
 
 #include <QHash>
-#include <QTimer>
 #include <QTreeView>
 
 namespace EtcdRegistry {
@@ -24,20 +22,13 @@ class ServiceTree : public QTreeView
 {
     Q_OBJECT
 public:
-    explicit ServiceTree(QWidget *parent = nullptr);
+    explicit ServiceTree(RegistryModel &model); ///< which must outlive it
 
-    /// `matching`: see Arrangement::matching()
-    void setServices(const QList<ServiceCounts> &services, const std::vector<int> &matching);
-    /// Sets whether the services with the worst state come first. Services then move at most once a
-    /// second, and not while the pointer is over the tree.
-    void setWorstFirst(bool worstFirst);
-    void setPausedServices(const QList<ServiceId> &services); ///< see ServiceModel::setPaused()
+    void populate(); ///< call it once, after restore() and after connecting to widthNeeded()
     void restore(const ViewSettings &view); ///< what the user has expanded and collapsed
     void save(ViewSettings &view) const;
-    void setLabels(const QStringList &labels) { m_model.setLabels(labels); }
     void setPale(bool pale); ///< see RowDelegate::setPale()
 
-    const ServiceModel &services() const { return m_model; }
     const Scope &scope() const { return m_scope; }
     /// A namespace without a registry stands for the first one of that name, once there is one. It
     /// may begin with the title of its registry: "Kratos/shop".
@@ -57,22 +48,16 @@ protected:
     void rowsAboutToBeRemoved(const QModelIndex &parent, int start, int end) override;
 
 private:
-    void showServices(bool held, bool steady);
-    void release();
+    void followModel();
     Scope resolved(const Scope &scope) const;
     void selectScope();
     void measure(const QModelIndex &parent, int first, int last);
     void expandNew(const QModelIndex &parent, int *visibleRows);
     QString branchKey(const QModelIndex &index) const;
 
-    ServiceModel m_model;
+    RegistryModel &m_model;
     ServiceDelegate *m_delegate;
-    QList<ServiceCounts> m_services;
-    std::vector<int> m_matching;
     NewButton *m_newButton;
-    QTimer m_aging;      ///< runs while there is news that has to grow old
-    QTimer m_pause;      ///< runs for a second after the services were sorted
-    bool m_held = false; ///< the services still have to be sorted
     Scope m_scope;
     QHash<QString, bool> m_expanded; ///< by branchKey(), also of rows that have gone
     QHash<QString, bool> m_chosen;   ///< the part of that which the user has decided

@@ -14,14 +14,14 @@ namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
 
-StateChips::StateChips(InstanceModel &model)
+StateChips::StateChips(const InstanceModel &model, FilteredRows &rows)
     : m_model(model)
 {
     setMinimumWidth(1); // chips must not widen the window
     auto *layout = new QHBoxLayout(this);
     layout->setContentsMargins(0, 0, Measures::gap(), 0);
     layout->setSpacing(Measures::narrowGap());
-    addAction(QString(), QKeySequence(u"Alt+1"_s), this, [&model] { model.setStateFilter({}); });
+    addAction(QString(), QKeySequence(u"Alt+1"_s), this, [&rows] { rows.setStateFilter({}); });
     using enum InstanceState;
     const QList<std::pair<StateFilter::value_type, int>> states{
         {Down, 6},    {ServiceState::Degraded, 8},
@@ -33,8 +33,8 @@ StateChips::StateChips(InstanceModel &model)
         layout->addWidget(chip);
         chip->addAction(
             addAction(QString(), QKeySequence(u"Alt+%1"_s.arg(digit)), chip, &Chip::click));
-        connect(chip, &Chip::clicked, this, [&model, chip](bool isChecked) {
-            model.setStateFilter(isChecked ? chip->state() : StateFilter());
+        connect(chip, &Chip::clicked, this, [&rows, chip](bool isChecked) {
+            rows.setStateFilter(isChecked ? chip->state() : StateFilter());
         });
     }
 }
@@ -50,7 +50,7 @@ void StateChips::refresh(int width)
         chip->setCount(!state ? int(std::ranges::count_if(m_model.services(), isDegraded))
                        : *state == InstanceState::Down ? counts.downServices
                                                        : counts[*state]);
-        chip->setChecked(chip->state() == m_model.arrangement().stateFilter());
+        chip->setChecked(chip->state() == m_model.source().stateFilter());
         chip->setVisible(chip->count() > 0 || chip->isChecked());
         width -= chip->isHidden() ? 0 : chip->widthFor(true) + Measures::narrowGap();
     }

@@ -6,6 +6,7 @@
 namespace EtcdRegistry {
 
 class Chip;
+class FilteredRows;
 class InstanceModel;
 
 /// Shows and sets the state filter of a model, which must outlive it. A chip is visible while its
@@ -14,7 +15,8 @@ class StateChips : public QWidget
 {
     Q_OBJECT
 public:
-    explicit StateChips(InstanceModel &model);
+    /// It counts the scope of `model`, and sets the state filter of `rows`.
+    StateChips(const InstanceModel &model, FilteredRows &rows);
 
     void refresh(int width); ///< in pixels; the least important chips lose their names first
     void setPale(bool pale); ///< see Chip::setPale()

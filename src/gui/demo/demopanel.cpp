@@ -56,8 +56,8 @@ DemoPanel::DemoPanel(DemoSession &demo, Session &session, QWidget *parent)
     });
     connect(m_sightings, &Sightings::seen, this,
             [this](const QString &effect) { setLight(effect, Light::Seen); });
-    connect(&session, &Session::updated, this, &DemoPanel::showProgress);
-    connect(&session, &Session::updated, this, &DemoPanel::dismissRemoved);
+    connect(&session.model(), &RegistryModel::updated, this, &DemoPanel::showProgress);
+    connect(&session.model(), &RegistryModel::updated, this, &DemoPanel::dismissRemoved);
     connect(&session, &Session::nodesChanged, this, &DemoPanel::showProgress);
 }
 

@@ -135,7 +135,7 @@ Sightings::Sightings(Session &session, QObject *parent)
     connect(&session.journal(), &JournalModel::appended, this, &Sightings::append);
     for (const auto signal : {&Session::nodesChanged, &Session::freshnessChanged})
         connect(&session, signal, this, &Sightings::look);
-    connect(&session, &Session::updated, this, &Sightings::look);
+    connect(&session.model(), &RegistryModel::updated, this, &Sightings::look);
 }
 
 void Sightings::expect(const DemoEffect &effect)

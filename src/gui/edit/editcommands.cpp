@@ -25,8 +25,8 @@ EditCommands::EditCommands(Session &session, NoticeBar *notice, QWidget *window)
         warn(tr("%1: %2.").arg(plainLine(edit.instance.service),
                                overwrittenText(addressText(edit.instance), edit.isDrain)));
     });
-    connect(&session, &Session::tookOver, this, &EditCommands::warn);
-    connect(&session, &Session::cannotUndo, this,
+    connect(&session.model(), &RegistryModel::tookOver, this, &EditCommands::warn);
+    connect(&session.model(), &RegistryModel::cannotUndo, this,
             [this](const QString &reason) { warn(noUndoWarning(reason)); });
     UndoStack *stack = &session.edits().undoStack();
     connect(stack, &UndoStack::undone, this, &EditCommands::done);
@@ -132,7 +132,7 @@ void EditCommands::edit(const Instance &instance)
     auto *dialog = new EditDialog(guard, tr("Edit on %1").arg(guard.title()), instance.key,
                                   instance.document, m_window);
     const auto moved = [this, instance](const QByteArray &value) -> std::optional<Service> {
-        const QList<Registration> ours = m_session.registrations();
+        const QList<Registration> ours = m_session.model().registrations();
         const auto own = std::ranges::find(ours, instance.id(),
                                            [](const Registration &each) { return idOf(each); });
         return own == ours.end() ? std::nullopt : movedService(*own, instance, value);
@@ -140,7 +140,8 @@ void EditCommands::edit(const Instance &instance)
     dialog->setValidator([instance, moved](const QByteArray &value) {
         return moved(value) ? std::nullopt : checkEditedValue(instance, value);
     });
-    dialog->setNote(editConsequence(instance, m_session.ourInstances().contains(instance.id())));
+    dialog->setNote(
+        editConsequence(instance, m_session.model().ourInstances().contains(instance.id())));
     dialog->setAdviser([this, instance, moved](const QByteArray &value) {
         if (const std::optional<Service> service = moved(value))
             return tr("This moves your registration to %1. Its key and its other address fields "

@@ -33,8 +33,8 @@ void KeyCommands::edit(Api api, const Entry &seen)
     if (isNew)
         dialog->allowUnchanged();
     else if (const auto instance = KeyOwners::instanceOf(seen, m_keys.owners(api).of(seen)))
-        dialog->setNote(
-            editConsequence(*instance, m_keys.session().ourInstances().contains(instance->id())));
+        dialog->setNote(editConsequence(
+            *instance, m_keys.session().model().ourInstances().contains(instance->id())));
     else if (seen.hasTtl)
         dialog->setNote(api == Api::V2 ? tr("The key keeps its remaining TTL.")
                                        : tr("The key stays on its lease."));

@@ -76,7 +76,7 @@ Banner::Banner(Session &session, QWidget *parent)
     Measures::withoutGaps(new QVBoxLayout(this))->addWidget(m_bar);
     layout()->addWidget(m_fallbacks);
     Measures::withoutGaps(new QVBoxLayout(m_fallbacks));
-    connect(&session, &Session::updated, this, &Banner::refresh);
+    connect(&session.model(), &RegistryModel::updated, this, &Banner::refresh);
     connect(&session, &Session::ticked, this, [this] {
         if (!m_scope.service.isNull()) // its text has a duration
             refresh();

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "model/rows/arrangement.h"
+#include "model/rows/row.h"
+#include "model/rows/scope.h"
 
 #include <QWidget>
 

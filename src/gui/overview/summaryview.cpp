@@ -101,19 +101,21 @@ void SummaryView::invalidate()
 
 void SummaryView::refresh()
 {
+    const FilteredRows &source = m_instances.source();
     if (!m_isStale || m_isWorking || !isVisible())
         return;
+    if (source.isChanging()) // the rows and their order may not fit together yet
+        return m_throttle.start(0ms);
     m_isStale = false;
     m_isWorking = true;
-    const Arrangement &arrangement = m_instances.arrangement();
     SummaryRequest request{.kind = m_model.kind(),
-                           .rows = arrangement.rows(),
-                           .services = arrangement.services(),
+                           .rows = source.rows(),
+                           .services = source.services(),
                            .causes = m_session.update()->causes,
-                           .scope = arrangement.scope(),
-                           .filter = arrangement.filter(),
-                           .state = arrangement.stateFilter(),
-                           .shown = arrangement.shown(),
+                           .scope = m_instances.scope(),
+                           .filter = source.filter(),
+                           .state = source.stateFilter(),
+                           .shown = m_instances.sourceIndexes(),
                            .sortColumn = Summary::Column(header()->sortIndicatorSection()),
                            .sortOrder = header()->sortIndicatorOrder(),
                            .keepsOrder = m_pointing.isActive() && m_session.isComplete()};

@@ -20,7 +20,7 @@ Recordings::Recordings(DemoSession &demo, Session &session, NoticeBar *notice, Q
     , m_player(new DemoPlayer(demo, session.registry(), this))
 {
     connect(m_player, &DemoPlayer::finished, this, &Recordings::changed);
-    connect(&session, &Session::leaving, this, &Recordings::stop);
+    connect(&session.model(), &RegistryModel::leaving, this, &Recordings::stop);
 }
 
 Recordings::~Recordings() = default;

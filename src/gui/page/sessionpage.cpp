@@ -249,7 +249,6 @@ void SessionPage::makeCommands()
     }
     connect(m_commands, &Commands::done, this, &SessionPage::done);
     connect(m_scenarios, &Scenarios::runningChanged, this, &SessionPage::offersChanged);
-    connect(m_session.get(), &Session::registrationsChanged, this, &SessionPage::offersChanged);
     connect(m_session.get(), &Session::freshnessChanged, this, [this] {
         tellPaused();
         Q_EMIT offersChanged();
@@ -352,8 +351,9 @@ void SessionPage::makeBrowser()
     connect(m_browser->instances(), &InstancePanel::filterRequested, m_filter, &QLineEdit::setText);
     connect(m_browser, &Browser::clearFilterRequested, this, &SessionPage::clearFilter);
     connect(m_browser, &Browser::selectionChanged, this, &SessionPage::offersChanged);
-    // Connected after the table, so that the offers are those for its new rows.
-    connect(m_session.get(), &Session::updated, m_browser, [this] { Q_EMIT offersChanged(); });
+    const auto updateOffers = [this] { Q_EMIT offersChanged(); };
+    connect(&m_session->model(), &RegistryModel::updated, m_browser, updateOffers);
+    connect(&m_session->model(), &RegistryModel::registrationsChanged, m_browser, updateOffers);
     connect(m_commands, &Commands::joined, m_browser, &Browser::chooseJoined);
     const auto showTools = [this] { // it would seem to filter problems or nodes
         m_filter->setVisible(m_browser->page() == Browser::Page::Services);
@@ -368,7 +368,7 @@ void SessionPage::restoreFilter()
     m_filter->setText(view.filter.value());
     if (const int state = view.state.value();
         state >= int(InstanceState::NoTtl) && state <= int(InstanceState::Down))
-        m_browser->instances()->setStateFilter(InstanceState(state));
+        m_session->model().filteredRows().setStateFilter(InstanceState(state));
 }
 
 void SessionPage::saveView()
@@ -377,7 +377,7 @@ void SessionPage::saveView()
         return;
     ViewSettings view = m_settings.view(viewName());
     view.filter.set(m_filter->text());
-    const StateFilter filter = m_browser->instances()->model().arrangement().stateFilter();
+    const StateFilter filter = m_session->model().filteredRows().stateFilter();
     const auto *state = filter ? std::get_if<InstanceState>(&*filter) : nullptr;
     view.state.set(state ? int(*state) : -1);
     m_browser->saveView();
@@ -447,14 +447,14 @@ void SessionPage::showHeld()
 {
     m_browser->setScope({});
     m_browser->instances()->setMode(InstancePanel::Mode::Instances);
-    m_browser->instances()->setStateFilter(std::nullopt);
+    m_session->model().filteredRows().setStateFilter(std::nullopt);
     m_filter->setText(u"held:yes"_s);
 }
 
 void SessionPage::clearFilter()
 {
     m_filter->clear();
-    m_browser->instances()->setStateFilter(std::nullopt);
+    m_session->model().filteredRows().setStateFilter(std::nullopt);
 }
 
 } // namespace EtcdRegistry

@@ -105,10 +105,11 @@ qsizetype SessionPage::registrationsAtStake() const
 {
     if (!m_session || m_session->isReadOnly() || m_demo)
         return 0;
-    return std::ranges::count_if(m_session->registrations(), [this](const Registration &each) {
+    return std::ranges::count_if(m_session->model().registrations(), [this](
+                                                                         const Registration &each) {
         const bool hasExpired = each.state == Registration::State::Paused
-                                && m_session->howItWent(m_session->instanceOf(each))
-                                && !m_session->row(m_session->instanceOf(each));
+                                && m_session->model().howItWent(m_session->model().instanceOf(each))
+                                && !m_session->model().row(m_session->model().instanceOf(each));
         return !hasExpired && !m_abandoned.contains(each.id);
     });
 }
@@ -150,21 +151,22 @@ void SessionPage::deregisterAll(bool closing, const std::function<void()> &next,
                                 const std::function<void()> &anyway)
 {
     auto *answer = new QObject(m_session.get()); // lives until the answer
-    connect(m_session.get(), &Session::leftAll, answer, [answer, next] {
+    connect(&m_session->model(), &RegistryModel::leftAll, answer, [answer, next] {
         answer->deleteLater();
         next();
     });
-    connect(m_session.get(), &Session::leavingFailed, answer,
+    connect(&m_session->model(), &RegistryModel::leavingFailed, answer,
             [this, closing, anyway, answer](const QString &why) {
                 answer->deleteLater();
-                for (const auto all = m_session->registrations(); const Registration &each : all) {
+                for (const auto all = m_session->model().registrations();
+                     const Registration &each : all) {
                     if (each.state == Registration::State::Leaving)
                         m_abandoned.insert(each.id);
                 }
                 m_notice->show(why, closing ? tr("Quit an&yway") : tr("Disconnect an&yway"),
                                anyway);
             });
-    m_session->leaveAll();
+    m_session->model().leaveAll();
 }
 
 SessionPage::Offers SessionPage::offers() const
@@ -210,18 +212,18 @@ SessionPage::Refusals SessionPage::refusals() const
 {
     if (m_state != State::Open)
         return {};
-    Refusals refusals{.connection = m_session->writeRefusal()};
+    Refusals refusals{.connection = m_session->model().writeRefusal()};
     refusals.anyKey = m_browser->keyPages().availability(KeyPages::Command::Create).refusal;
     refusals.selectedKey = m_browser->keyPages().availability(KeyPages::Command::Delete).refusal;
     const Selection selected = selection();
     const Rows targets = selected.registered();
     RegistryId registry =
         targets.isEmpty() ? selected.place.registry : targets.constFirst().instance->registry;
-    refusals.selection = m_session->writeRefusal(registry);
+    refusals.selection = m_session->model().writeRefusal(registry);
     for (const Row &row : targets) {
         if (refusals.selection.isEmpty()
             && std::exchange(registry, row.instance->registry) != row.instance->registry)
-            refusals.selection = m_session->writeRefusal(registry);
+            refusals.selection = m_session->model().writeRefusal(registry);
     }
     refusals.accept = m_browser->answers().refusal(Answers::Kind::Accept, selected);
     refusals.expect = m_browser->answers().refusal(Answers::Kind::Required, selected);

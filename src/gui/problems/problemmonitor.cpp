@@ -17,10 +17,11 @@ ProblemMonitor::ProblemMonitor(Session &session, QObject *parent)
 {
     m_timer.setSingleShot(true);
     connect(&m_timer, &QTimer::timeout, this, &ProblemMonitor::run);
-    connect(&session, &Session::updated, this, &ProblemMonitor::noteUpdate);
+    connect(&session.model(), &RegistryModel::updated, this, &ProblemMonitor::noteUpdate);
     connect(&session, &Session::silenceChanged, this, &ProblemMonitor::schedule);
-    for (const auto changed :
-         {&Session::freshnessChanged, &Session::nodesChanged, &Session::registrationsChanged})
+    connect(&session.model(), &RegistryModel::registrationsChanged, this,
+            &ProblemMonitor::schedule);
+    for (const auto changed : {&Session::freshnessChanged, &Session::nodesChanged})
         connect(&session, changed, this, &ProblemMonitor::schedule);
     schedule();
 }
@@ -55,7 +56,8 @@ void ProblemMonitor::run()
     ProblemFinder::Input input{.connection = m_session.connection(),
                                .cluster = clusterFindings(m_session)};
     if (std::ranges::any_of(m_session.registry().registrations(), &Registration::contested)) {
-        const QList<Registration> ours = m_session.registrations(); // slower, but has the IDs
+        const QList<Registration> ours =
+            m_session.model().registrations(); // slower, but has the IDs
         for (const Registration &registration : ours) {
             if (registration.contested)
                 input.contested += idOf(registration);

@@ -37,7 +37,7 @@ Scenarios::Scenarios(Session &session, NoticeBar *notice, QWidget *window)
                          : tr("You stopped a scenario. Run it again instead.")});
     });
     connect(&session, &Session::ticked, this, &Scenarios::showRunning);
-    connect(&session, &Session::leaving, this, &Scenarios::halt);
+    connect(&session.model(), &RegistryModel::leaving, this, &Scenarios::halt);
     connect(&session, &Session::guardsChanged, this, [this] {
         if (m_session.isReadOnly())
             halt();
@@ -67,7 +67,8 @@ void Scenarios::openAndRun()
 void Scenarios::confirmRun(const Scenario &scenario)
 {
     WriteGuard &guard = m_session.writeGuard();
-    const bool isPossible = guard.check(Consent::Production, m_session.layoutRefusal()).has_value();
+    const bool isPossible =
+        guard.check(Consent::Production, m_session.model().layoutRefusal()).has_value();
     const Consent consent = isPossible ? guard.requiredConsent() : Consent::Ordinary;
     const auto restart = [=, this] { stop([=, this] { run(scenario, consent); }); };
     if (consent == Consent::Production)
@@ -82,7 +83,8 @@ void Scenarios::confirmRun(const Scenario &scenario)
 
 void Scenarios::run(const Scenario &scenario, Consent consent)
 {
-    const Result<void> allowed = m_session.writeGuard().check(consent, m_session.layoutRefusal());
+    const Result<void> allowed =
+        m_session.writeGuard().check(consent, m_session.model().layoutRefusal());
     if (!allowed)
         return m_dialog->showState(State::Idle, allowed.error().message());
     m_error.clear();
@@ -157,7 +159,7 @@ void Scenarios::saveHeld()
     chooseScenarioFile(m_window, QFileDialog::AcceptSave, {}, [this](const QString &path) {
         QList<Registration> held = m_session.registry().registrations();
         for (Registration &each : held)
-            each = withEditedFields(each, m_session.instanceOf(each));
+            each = withEditedFields(each, m_session.model().instanceOf(each));
         const QString error = saveFile(path, Scenario::of(held, m_session.connection()).toText());
         if (!error.isEmpty())
             m_notice->show(error, tr("Save as..."), [this] { saveHeld(); });

@@ -46,7 +46,7 @@ Wall::Wall(Session &session, Settings &settings, const QString &title, QWidget *
     connect(&session.journal(), &JournalModel::appended, m_captions, &Captions::add);
     for (const auto signal : {&Session::freshnessChanged, &Session::nodesChanged, &Session::ticked})
         connect(&session, signal, this, &Wall::showCluster);
-    connect(&session, &Session::updated, this, &Wall::showCluster);
+    connect(&session.model(), &RegistryModel::updated, this, &Wall::showCluster);
 
     m_mask->setChecked(settings.masked.value());
     connect(m_mask, &QCheckBox::toggled, this, [this, &settings](bool on) {

@@ -31,7 +31,7 @@ WallTiles::WallTiles(Session &session, QWidget *parent)
                     remember(entry);
                 show();
             });
-    connect(&session, &Session::updated, this, &WallTiles::show);
+    connect(&session.model(), &RegistryModel::updated, this, &WallTiles::show);
     connect(&session, &Session::ticked, this, &WallTiles::show);
     m_turnTimer.setInterval(10s);
     connect(&m_turnTimer, &QTimer::timeout, this, [this] {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "model/rows/arrangement.h"
+#include "model/rows/filteredrows.h"
 
 #include <QAbstractButton>
 

@@ -97,7 +97,8 @@ void PageTabs::attach(ClusterTab *tab)
             [this, page](const ConnectionString &registry) {
                 open(registry.toString(), registry, page->profile());
             });
-    connect(page->session(), &Session::leavingFailed, page, [this, page] { select(page); });
+    connect(&page->session()->model(), &RegistryModel::leavingFailed, page,
+            [this, page] { select(page); });
     Q_EMIT pageOpened(page);
     if (tab == currentTab())
         showCurrent();

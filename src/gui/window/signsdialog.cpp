@@ -56,13 +56,10 @@ SignsDialog::SignsDialog(QWidget *parent)
                              .arg("held:yes"_L1));
     add(tr("Pale row"), tr("Last known value: the instance is no longer registered, or the cluster "
                            "is not responding."));
-    const InstanceModel columns;
+    const QStringList titles = InstanceModel::fixedTitles();
     for (int column = 0; column < InstanceModel::FixedColumns; ++column) {
-        const auto say = [&](int role) {
-            return columns.headerData(column, Qt::Horizontal, role).toString();
-        };
-        if (!say(Qt::ToolTipRole).isEmpty())
-            add(say(Qt::DisplayRole), say(Qt::ToolTipRole));
+        if (const QString meaning = InstanceModel::meaningOf(column); !meaning.isEmpty())
+            add(titles[column], meaning);
     }
     add(tr("Instance"), tr("One running copy of a service: a key in etcd, with its address."));
     add(tr("Join, leave"), tr("An instance joins when its key is written (registered) and leaves "

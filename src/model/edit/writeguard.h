@@ -59,6 +59,7 @@ public:
     /// Why a write is not possible, for the user; empty: it is. `ofTarget` is the reason why the
     /// keys themselves are read-only, if they are, such as that of their layout.
     QString refusal(const QString &ofTarget = {}) const;
+    void announceWrite() { Q_EMIT aboutToWrite(); } ///< for a write that needs no check()
     /// Emits aboutToWrite(), then fails with ReadOnly if there is a refusal or too little consent.
     Result<void> check(Consent consent, const QString &ofTarget = {});
 

@@ -5,9 +5,11 @@
 #include "base/plaintext.h"
 #include "layout/semantics.h"
 #include "model/base/savefile.h"
-#include "model/rows/arrangement.h"
 #include "model/rows/countdown.h"
+#include "model/rows/instancecolumn.h"
+#include "model/rows/instancefilter.h"
 #include "model/rows/registrytitles.h"
+#include "model/rows/scope.h"
 
 #include <QFileInfo>
 #include <QRegularExpression>

@@ -40,51 +40,74 @@ int countRuns(const std::vector<int> &order, Predicate is)
 
 } // namespace
 
-InstanceModel::InstanceModel(QObject *parent)
-    : QAbstractTableModel(parent)
+InstanceModel::InstanceModel(FilteredRows &source)
+    : m_source(source)
+    , m_changes(source.changes())
+    , m_sorter(source.rows())
+    , m_titles(source.services())
+    , m_order(sourceIndexes())
 {
-    connect(&m_arrangement, &Arrangement::changed, this, &InstanceModel::arrange);
+    connect(&source, &FilteredRows::updated, this, &InstanceModel::apply);
+    connect(&source, &FilteredRows::filterChanged, this, [this] {
+        dropGone();
+        m_isArranged = true; // views show that a filter is running
+    });
+    connect(&source, &FilteredRows::matchesChanged, this, &InstanceModel::arrange);
+    connect(&m_sorter, &RowSorter::changed, this, [this] { m_changes.run([this] { arrange(); }); });
+    connect(&m_changes, &ChangeQueue::finished, this, [this] {
+        if (std::exchange(m_isArranged, false))
+            Q_EMIT arranged();
+    });
 }
 
-void InstanceModel::apply(const RowsUpdate &update, Clock::time_point now)
+void InstanceModel::apply(const RowsUpdate &update)
 {
-    m_now = now;
     m_titles = RegistryTitles(update.services);
     if (m_steady)
         keepGone(update.newIndexes);
     removeIf([&](int i) { return i >= 0 && update.newIndexes[i] < 0; });
     for (int &i : m_order)
         i = i < 0 ? i : update.newIndexes[i];
-    m_arrangement.apply(update);
+    m_sorter.apply(update);
     if (!m_gone.empty())
         takeBack(update.added);
     arrange();
     tellChanged(update.changed);
 }
 
+std::vector<int> InstanceModel::sourceIndexes() const
+{
+    const std::vector<char> matches = m_source.matches(m_scope);
+    std::vector<int> indexes;
+    indexes.reserve(size_t(scopeCounts().rows()));
+    for (const int i : m_sorter.sorted()) {
+        if (matches[i])
+            indexes.push_back(i);
+    }
+    return indexes;
+}
+
 void InstanceModel::setScope(const Scope &scope)
 {
-    dropGone();
-    m_arrangement.setScope(scope);
+    m_changes.request([this, scope] {
+        dropGone();
+        if (std::exchange(m_scope, scope) != scope)
+            arrange();
+    });
 }
 
-void InstanceModel::setFilter(const InstanceFilter &filter)
+void InstanceModel::setHeld(bool isHeld)
 {
-    dropGone();
-    m_arrangement.setFilter(filter);
-}
-
-void InstanceModel::setStateFilter(StateFilter state)
-{
-    dropGone();
-    m_arrangement.setStateFilter(state);
+    m_changes.request([this, isHeld] { m_sorter.setHeld(isHeld); });
 }
 
 void InstanceModel::setSteady(bool steady)
 {
-    m_steady = steady;
-    if (!steady)
-        dropGone();
+    m_changes.request([this, steady] {
+        m_steady = steady;
+        if (!steady)
+            dropGone();
+    });
 }
 
 void InstanceModel::keepGone(const std::vector<int> &newIndexes)
@@ -93,7 +116,7 @@ void InstanceModel::keepGone(const std::vector<int> &newIndexes)
         int &i = m_order[row];
         if (i < 0 || newIndexes[i] >= 0)
             continue;
-        m_gone.push_back(m_arrangement.rows()[i]);
+        m_gone.push_back(m_sorter.rows()[i]);
         i = -int(m_gone.size());
         Q_EMIT dataChanged(index(int(row), 0), index(int(row), columnCount() - 1));
     }
@@ -108,7 +131,7 @@ void InstanceModel::takeBack(const std::vector<int> &added)
             left.insert(this->row(int(row)).instance->id(), int(row));
     }
     for (const int i : added) {
-        const auto found = left.constFind(m_arrangement.rows()[i].instance->id());
+        const auto found = left.constFind(m_sorter.rows()[i].instance->id());
         if (found == left.cend())
             continue;
         m_order[*found] = i;
@@ -122,35 +145,35 @@ void InstanceModel::dropGone()
         return;
     removeIf([](int i) { return i < 0; });
     m_gone.clear();
-    Q_EMIT arranged();
+    m_isArranged = true;
 }
 
 /// A place for each value in m_order, from 0 on.
 size_t InstanceModel::slotOf(int i) const
 {
-    return i >= 0 ? size_t(i) : m_arrangement.rows().size() + size_t(-1 - i);
+    return i >= 0 ? size_t(i) : m_sorter.rows().size() + size_t(-1 - i);
 }
 
 const Row &InstanceModel::row(int row) const
 {
     const int i = m_order[row];
-    return i >= 0 ? m_arrangement.rows()[i] : m_gone[-1 - i];
+    return i >= 0 ? m_sorter.rows()[i] : m_gone[-1 - i];
 }
 
-/// Inserts, removes and moves rows until the model shows what the arrangement says.
+/// Inserts, removes and moves rows until the model shows sourceIndexes().
 void InstanceModel::arrange()
 {
-    std::vector<int> order = m_arrangement.shown();
+    std::vector<int> order = sourceIndexes();
     for (size_t row = 0; row < m_order.size() && !m_gone.empty(); ++row) {
         if (m_order[row] < 0)
             order.insert(order.begin() + qptrdiff(std::min(row, order.size())), m_order[row]);
     }
-    std::vector<char> stays(m_arrangement.rows().size() + m_gone.size());
+    std::vector<char> stays(m_sorter.rows().size() + m_gone.size());
     for (int i : order)
         stays[slotOf(i)] = true;
     removeIf([&](int i) { return !stays[slotOf(i)]; });
     insertFrom(order);
-    Q_EMIT arranged();
+    m_isArranged = true;
 }
 
 template <typename Predicate>
@@ -176,7 +199,7 @@ void InstanceModel::removeIf(Predicate goes)
 /// Takes over this order, which has all rows that are shown already and perhaps others.
 void InstanceModel::insertFrom(const std::vector<int> &order)
 {
-    std::vector<char> isThere(m_arrangement.rows().size() + m_gone.size());
+    std::vector<char> isThere(m_sorter.rows().size() + m_gone.size());
     for (int i : m_order)
         isThere[slotOf(i)] = true;
     const auto isNew = [&](int i) { return !isThere[slotOf(i)]; };
@@ -213,7 +236,7 @@ void InstanceModel::reorder(std::vector<int> order)
     if (order == m_order)
         return;
     Q_EMIT layoutAboutToBeChanged({}, VerticalSortHint);
-    std::vector<int> places(m_arrangement.rows().size() + m_gone.size());
+    std::vector<int> places(m_sorter.rows().size() + m_gone.size());
     for (size_t row = 0; row < order.size(); ++row)
         places[slotOf(order[row])] = int(row);
     const QModelIndexList from = persistentIndexList();
@@ -229,7 +252,7 @@ void InstanceModel::tellChanged(const std::vector<int> &rows)
 {
     if (rows.empty())
         return;
-    std::vector<char> changed(m_arrangement.rows().size());
+    std::vector<char> changed(m_sorter.rows().size());
     for (int i : rows)
         changed[i] = true;
     const auto hasChanged = [&](int i) { return i >= 0 && changed[i]; };
@@ -246,17 +269,21 @@ void InstanceModel::tellChanged(const std::vector<int> &rows)
 
 void InstanceModel::sort(int column, Qt::SortOrder order)
 {
-    m_arrangement.setOrder(
-        {.column = column < 0 || column == registryColumn() ? int(Service) : column,
-         .order = order,
-         .field = m_fields.value(column - FixedColumns)});
+    m_changes.request([this, column, order] { setOrder(column, order); });
+}
+
+void InstanceModel::setOrder(int column, Qt::SortOrder order)
+{
+    m_sorter.setOrder({.column = column < 0 || column == registryColumn() ? int(Service) : column,
+                       .order = order,
+                       .field = m_fields.value(column - FixedColumns)});
 }
 
 int InstanceModel::find(const InstanceId &id) const
 {
     const auto found = std::ranges::find_if(m_order, [&](int i) {
-        return i >= 0 && keyView(*m_arrangement.rows()[i].instance) == id.key
-               && m_arrangement.rows()[i].instance->registry == id.registry;
+        return i >= 0 && keyView(*m_sorter.rows()[i].instance) == id.key
+               && m_sorter.rows()[i].instance->registry == id.registry;
     });
     return found == m_order.end() ? -1 : int(found - m_order.begin());
 }
@@ -273,12 +300,17 @@ bool InstanceModel::hasChildren(const QModelIndex &parent) const
     return !parent.isValid() && !m_order.empty();
 }
 
-/// Touches only columns that differ: the others keep their widths, and the rows their order.
 void InstanceModel::setFields(const QStringList &fields)
 {
-    const RowOrder order = m_arrangement.order();
+    m_changes.request([this, fields] { replaceFields(fields); });
+}
+
+/// Touches only columns that differ: the others keep their widths, and the rows their order.
+void InstanceModel::replaceFields(const QStringList &fields)
+{
+    const RowOrder order = m_sorter.order();
     if (order.column >= FixedColumns && !fields.contains(order.field))
-        sort(Service, Qt::AscendingOrder);
+        setOrder(Service, Qt::AscendingOrder);
     for (int i = int(m_fields.size()) - 1; i >= 0; --i) {
         if (fields.contains(m_fields[i]))
             continue;
@@ -294,7 +326,7 @@ void InstanceModel::setFields(const QStringList &fields)
         endInsertColumns();
     }
     if (const auto at = m_fields.indexOf(order.field); order.column >= FixedColumns && at >= 0)
-        sort(FixedColumns + int(at), order.order); // the column may have moved
+        setOrder(FixedColumns + int(at), order.order); // the column may have moved
 }
 
 int InstanceModel::rowCount(const QModelIndex &parent) const
@@ -416,6 +448,12 @@ double InstanceModel::freshness(const Row &row) const
     return std::clamp(1 - age / 500, 0.0, 1.0);
 }
 
+QStringList InstanceModel::fixedTitles()
+{
+    return {QString(),      tr("Service"),    tr("Host"),           tr("Port"), tr("Address"),
+            tr("Seen for"), tr("Expires in"), tr("Last heartbeat"), tr("API")};
+}
+
 QString InstanceModel::meaningOf(int column)
 {
     switch (column) {
@@ -448,9 +486,7 @@ QVariant InstanceModel::headerData(int section, Qt::Orientation orientation, int
         return {};
     if (section == registryColumn())
         return m_titles.registries().size() > 1 ? tr("Registry") : tr("Namespace");
-    const QStringList titles{QString(),        tr("Service"),        tr("Host"),
-                             tr("Port"),       tr("Address"),        tr("Seen for"),
-                             tr("Expires in"), tr("Last heartbeat"), tr("API")};
+    const QStringList titles = fixedTitles();
     if (field.isEmpty())
         return titles.value(section);
     // "Zone" for metadata.zone, unless another column would read the same

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "model/rows/arrangement.h"
+#include "model/rows/filteredrows.h"
 #include "model/rows/registrytitles.h"
+#include "model/rows/rowsorter.h"
 
 #include <QAbstractTableModel>
 #include <QStringList>
@@ -16,6 +17,9 @@ namespace EtcdRegistry {
 /// updates, scopes and filters it inserts and removes rows, so that the selection and the place in
 /// the view survive. Many rows are filtered and sorted in other threads; the result shows a moment
 /// later, with arranged().
+///
+/// It reads the rows of a RegistryModel. A setter that changes rows or columns is a request: if a
+/// view calls it during a change of either model, it takes effect afterwards. See ChangeQueue.
 class InstanceModel : public QAbstractTableModel
 {
     Q_OBJECT
@@ -33,13 +37,11 @@ public:
     };
     using Clock = Instance::Clock;
 
-    explicit InstanceModel(QObject *parent = nullptr);
+    explicit InstanceModel(FilteredRows &source); ///< which must outlive it
+    const FilteredRows &source() const { return m_source; }
 
-    /// Applies an update, which must follow the one that was applied before. `now` is the time for
-    /// which states and times hold. Rows of which only times have changed are not signalled, as
-    /// with setNow().
-    void apply(const RowsUpdate &update, Clock::time_point now);
-    /// Only time has passed. This emits no signal: the view finds out which texts have changed.
+    /// The time for which states and times hold. This emits no signal, and neither does an update
+    /// for rows of which only times have changed: the view finds out which texts have changed.
     void setNow(Clock::time_point now) { m_now = now; }
     Clock::time_point now() const { return m_now; }
     /// See Session::silentSince(). Emits no signal either.
@@ -47,25 +49,24 @@ public:
     const std::optional<QDateTime> &silentSince() const { return m_silentSince; }
 
     void setScope(const Scope &scope);
-    const Scope &scope() const { return m_arrangement.scope(); }
-    void setFilter(const InstanceFilter &filter);
-    void setStateFilter(StateFilter state);
-    StateCounts scopeCounts() const { return m_arrangement.scopeCounts(); } ///< before the filters
-    const QList<ServiceCounts> &services() const { return m_arrangement.services(); }
-    const Rows &allRows() const { return m_arrangement.rows(); } ///< in the order of services()
+    const Scope &scope() const { return m_scope; }
+    StateCounts scopeCounts() const { return m_source.counts(m_scope); } ///< before the filters
+    const QList<ServiceCounts> &services() const { return m_source.services(); }
     const RegistryTitles &titles() const { return m_titles; }
-    const Arrangement &arrangement() const { return m_arrangement; }
-    std::vector<int> matching() const { return m_arrangement.matching(); } ///< see there
-    bool isWorking() const { return m_arrangement.isWorking(); } ///< other threads filter or sort
+    /// The matching rows of the scope in their order, as indexes into those of source(). Not while
+    /// that is changing.
+    std::vector<int> sourceIndexes() const;
+    /// Whether other threads filter or sort.
+    bool isWorking() const { return m_source.isFiltering() || m_sorter.isSorting(); }
 
     void setFields(const QStringList &fields); ///< duplicates don't count; new fields go to the end
     const QStringList &fields() const { return m_fields; }
     /// It follows the fields, because stored layouts refer to the other columns by index.
     int registryColumn() const { return FixedColumns + int(m_fields.size()); }
-    const RowOrder &order() const { return m_arrangement.order(); }
+    const RowOrder &order() const { return m_sorter.order(); }
 
     /// While held, rows keep their places even if the values that they are sorted by change.
-    void setHeld(bool held) { m_arrangement.setHeld(held); }
+    void setHeld(bool isHeld);
 
     /// While steady, instances that go leave their rows behind, so that no other row moves to where
     /// the user is pointing.
@@ -82,14 +83,20 @@ public:
     QVariant data(const QModelIndex &index, int role) const override;
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
     void sort(int column, Qt::SortOrder order) override;
+    static QStringList fixedTitles(); ///< by column
     /// A sentence for a column whose title does not say enough.
     static QString meaningOf(int column);
 
 Q_SIGNALS:
-    void arranged(); ///< the rows shown, or their order, may have changed
+    /// The rows shown, or their order, may have changed. It follows a finished change, so a view
+    /// may respond with requests.
+    void arranged();
 
 private:
+    void apply(const RowsUpdate &update);
     void arrange();
+    void setOrder(int column, Qt::SortOrder order);
+    void replaceFields(const QStringList &fields);
     void keepGone(const std::vector<int> &newIndexes);
     void takeBack(const std::vector<int> &added);
     void dropGone();
@@ -103,13 +110,17 @@ private:
     QVariant life(const PackedInstance &instance) const;
     double freshness(const Row &row) const;
 
-    Arrangement m_arrangement;
+    FilteredRows &m_source;
+    ChangeQueue &m_changes;
+    RowSorter m_sorter;
+    Scope m_scope;
     RegistryTitles m_titles;
-    /// Indexes of the arrangement's rows that are shown, by row; -1, -2, ...: the first, second,
+    /// Indexes of the sorter's rows that are shown, by row; -1, -2, ...: the first, second,
     /// ... of those in m_gone.
     std::vector<int> m_order;
     std::vector<Row> m_gone;
     bool m_steady = false;
+    bool m_isArranged = false; ///< arranged() is due
     Clock::time_point m_now;
     std::optional<QDateTime> m_silentSince;
     QStringList m_fields;

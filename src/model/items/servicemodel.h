@@ -2,7 +2,8 @@
 #pragma once
 
 #include "model/base/mergesorted.h"
-#include "model/rows/arrangement.h"
+#include "model/rows/row.h"
+#include "model/rows/scope.h"
 
 #include <QAbstractItemModel>
 
@@ -15,8 +16,9 @@ namespace EtcdRegistry {
 struct ServiceBranch;
 struct ServiceItem;
 
-/// A tree of registries, nested namespaces and services, with the number of their instances in each
-/// state. The first row stands for all services. A single registry has no row of its own.
+/// The items of RegistryModel: a tree of registries, nested namespaces and services, with the
+/// number of their instances in each state. The first row stands for all services. A single
+/// registry has no row of its own.
 ///
 /// The native registry comes first, and namespaces come before services; or the worst come first.
 /// The model never resets, and moves items without removing them, so that they stay selected and
@@ -40,25 +42,8 @@ public:
     explicit ServiceModel(QObject *parent = nullptr);
     ~ServiceModel() override;
 
-    /// `matching`: see Arrangement::matching(). While held, services that are there already keep
-    /// their places, whatever their states.
-    void setServices(const QList<ServiceCounts> &services, const std::vector<int> &matching = {},
-                     bool held = false);
-
-    // These take effect with the next setServices().
-    void setWorstFirst(bool worstFirst) { m_worstFirst = worstFirst; }
-    /// How long services that vanish stay, and those that come are new; zero at first.
-    void setLinger(std::chrono::milliseconds linger) { m_linger = linger; }
-    /// While the rows are steady, none goes, and new services wait.
-    void setSteady(bool steady) { m_steady = steady; }
-    /// Services with a paused registration of ours. They keep their rows after it has expired.
-    void setPaused(const QList<ServiceId> &services) { m_paused = services; }
-
-    int waiting() const { return m_waiting; }  ///< the number of new services that wait
-    bool hasNews() const { return m_hasNews; } ///< setServices() is to be called when they are old
-
+    int waiting() const { return m_waiting; } ///< the number of new services that wait
     /// Rows at the end that say what else is in the store. They can't be selected.
-    void setLabels(const QStringList &labels);
     const QStringList &labels() const { return m_labels; }
 
     /// Invalid: it has no row. That of a single registry is the row of all services.
@@ -72,6 +57,25 @@ public:
     int columnCount(const QModelIndex &parent = {}) const override;
     QVariant data(const QModelIndex &index, int role) const override;
     Qt::ItemFlags flags(const QModelIndex &index) const override;
+
+protected:
+    /// `matching`: see FilteredRows::matchCounts(). While held, services that are there already
+    /// keep their places, whatever their states.
+    void setServices(const QList<ServiceCounts> &services, const std::vector<int> &matching = {},
+                     bool held = false);
+
+    // These take effect with the next setServices().
+    void setWorstFirst(bool worstFirst) { m_worstFirst = worstFirst; }
+    /// How long services that vanish stay, and those that come are new; zero at first.
+    void setLinger(std::chrono::milliseconds linger) { m_linger = linger; }
+    /// While the rows are steady, none goes, and new services wait.
+    void setSteady(bool steady) { m_steady = steady; }
+    /// Services with a paused registration of ours. They keep their rows after it has expired.
+    void setPaused(const QList<ServiceId> &services) { m_paused = services; }
+    const QList<ServiceId> &paused() const { return m_paused; }
+
+    bool hasNews() const { return m_hasNews; } ///< setServices() is to be called when they are old
+    void setLabels(const QStringList &labels);
 
 private:
     using Items = std::vector<ServiceItem>;

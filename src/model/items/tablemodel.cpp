@@ -30,14 +30,24 @@ QString TableModel::spokenRow(int row) const
 
 void TableModel::setHeld(bool isHeld)
 {
-    if (std::exchange(m_isHeld, isHeld) && !isHeld)
-        sort(m_sortColumn, m_sortOrder);
+    m_changes.request([this, isHeld] {
+        if (std::exchange(m_isHeld, isHeld) && !isHeld)
+            sortRows();
+    });
 }
 
 void TableModel::sort(int column, Qt::SortOrder order)
 {
-    m_sortColumn = column;
-    m_sortOrder = order;
+    m_changes.request([this, column, order] {
+        m_sortColumn = column;
+        m_sortOrder = order;
+        sortRows();
+    });
+}
+
+void TableModel::sortRows()
+{
+    const int column = m_sortColumn;
     std::vector<int> items(m_order.size());
     std::iota(items.begin(), items.end(), 0);
     if (column >= 0) {
@@ -46,7 +56,7 @@ void TableModel::sort(int column, Qt::SortOrder order)
         std::ranges::stable_sort(items, [&](int a, int b) {
             if (keys[a].group != keys[b].group)
                 return keys[a].group < keys[b].group;
-            if (order == Qt::DescendingOrder)
+            if (m_sortOrder == Qt::DescendingOrder)
                 std::swap(a, b);
             return keys[a].number != keys[b].number
                        ? keys[a].number < keys[b].number
@@ -73,9 +83,15 @@ void TableModel::reorder(std::vector<int> order)
     Q_EMIT layoutChanged({}, VerticalSortHint);
 }
 
-/// Rows are removed and inserted at the end, because each range costs a view a layout.
 void TableModel::replaceItems(const std::vector<int> &newItems, qsizetype count,
                               const std::function<void()> &store)
+{
+    m_changes.run([&] { mergeItems(newItems, count, store); });
+}
+
+/// Rows are removed and inserted at the end, because each range costs a view a layout.
+void TableModel::mergeItems(const std::vector<int> &newItems, qsizetype count,
+                            const std::function<void()> &store)
 {
     std::vector<int> order = m_order;
     const auto stays = [&](int item) { return newItems[item] >= 0; };
@@ -101,7 +117,7 @@ void TableModel::replaceItems(const std::vector<int> &newItems, qsizetype count,
         endInsertRows();
     }
     if (!m_isHeld || m_sortColumn < 0 || kept == 0)
-        TableModel::sort(m_sortColumn, m_sortOrder);
+        sortRows();
     if (kept > 0)
         Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, columnCount() - 1));
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "model/base/changequeue.h"
+
 #include <QAbstractTableModel>
 
 #include <functional>
@@ -31,6 +33,7 @@ constexpr ColumnFormat registryFormat{.width = 16, .minWidth = 16, .dropOrder = 
 
 /// The part of ColumnModel that does not depend on the row type. An "item" is an index into the
 /// unsorted rows. The model never resets, so views keep their selection and scroll position.
+/// A view's request takes effect when the current change has finished; see ChangeQueue.
 class TableModel : public QAbstractTableModel
 {
     Q_OBJECT
@@ -64,10 +67,15 @@ protected:
     /// index of each present item, or -1 if it is removed.
     void replaceItems(const std::vector<int> &newItems, qsizetype count,
                       const std::function<void()> &store);
+    ChangeQueue &changes() { return m_changes; }
 
 private:
+    void mergeItems(const std::vector<int> &newItems, qsizetype count,
+                    const std::function<void()> &store);
+    void sortRows();
     void reorder(std::vector<int> order);
 
+    ChangeQueue m_changes;
     std::vector<int> m_order; ///< the item of each row
     int m_sortColumn = -1;
     Qt::SortOrder m_sortOrder = Qt::AscendingOrder;

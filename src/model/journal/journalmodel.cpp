@@ -181,25 +181,31 @@ void JournalModel::updateRows()
         if (m_isFolding && link.previous >= m_first)
             rows[link.previous - m_first] = rows[i];
     }
-    setRows(lines, newItems);
-    m_entries.erase(m_entries.begin(), m_entries.begin() + extra);
-    m_links.erase(m_links.begin(), m_links.begin() + extra);
-    m_first += extra;
+    changes().run([&] {
+        setRows(lines, newItems);
+        m_entries.erase(m_entries.begin(), m_entries.begin() + extra);
+        m_links.erase(m_links.begin(), m_links.begin() + extra);
+        m_first += extra;
+    });
 }
 
 void JournalModel::setFilter(const JournalFilter &filter)
 {
-    if (std::exchange(m_filter, filter) == filter)
-        return;
-    for (qsizetype i = 0; i < size(); ++i)
-        m_links[i].isShown = filter.matches(m_entries[i]);
-    updateRows();
+    changes().request([this, filter] {
+        if (std::exchange(m_filter, filter) == filter)
+            return;
+        for (qsizetype i = 0; i < size(); ++i)
+            m_links[i].isShown = filter.matches(m_entries[i]);
+        updateRows();
+    });
 }
 
 void JournalModel::setFolding(bool isFolding)
 {
-    m_isFolding = isFolding;
-    updateRows();
+    changes().request([this, isFolding] {
+        m_isFolding = isFolding;
+        updateRows();
+    });
 }
 
 QList<JournalEntry> JournalModel::shown() const

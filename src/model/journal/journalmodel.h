@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "model/base/timetext.h"
 #include "model/items/columnmodel.h"
 #include "model/journal/journalentry.h"
-#include "model/rows/arrangement.h"
+#include "model/rows/scope.h"
 
 #include <deque>
 

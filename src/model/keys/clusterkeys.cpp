@@ -35,8 +35,8 @@ QList<Api> ClusterKeys::apis() const
         return {*only};
     if (!m_session.cluster() || m_session.cluster()->api == Api::V3) // else v2 would be used
         return {Api::V3};
-    return m_session.mainRegistry().api() == Api::V2 ? QList{Api::V2, Api::V3}
-                                                     : QList{Api::V3, Api::V2};
+    return m_session.model().mainRegistry().api() == Api::V2 ? QList{Api::V2, Api::V3}
+                                                             : QList{Api::V3, Api::V2};
 }
 
 Keyspace &ClusterKeys::keyspace(Api api)

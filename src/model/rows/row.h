@@ -114,6 +114,12 @@ struct RowsUpdate
     QList<ServiceId> dismissed;          ///< services with a dismissal
     QList<ServiceCounts> unlisted;       ///< absent services that have a note, but no row
     QStringList ambiguities; ///< sentences about expected names that could not be resolved
+
+    /// Whether rows were added or removed, so that indexes have changed.
+    bool movesRows() const
+    {
+        return !added.empty() || std::cmp_not_equal(rows.size(), newIndexes.size());
+    }
 };
 using RowsUpdatePtr = std::shared_ptr<const RowsUpdate>;
 

@@ -127,7 +127,7 @@ void Alerts::checkRegistrations(const QList<Registration> &registrations)
             m_lostRegistrations.remove(each.id);
         } else if (!m_lostRegistrations.contains(each.id)) {
             m_lostRegistrations.insert(each.id);
-            raise(Alert::Kind::RegistrationLost, ServiceId::of(m_session.instanceOf(each)));
+            raise(Alert::Kind::RegistrationLost, ServiceId::of(m_session.model().instanceOf(each)));
         }
     }
 }

@@ -89,8 +89,9 @@ PreviousRegistrations::PreviousRegistrations(Session &session, const QString &se
     , m_running(m_path + m_owner)
 {
     connect(&session, &Session::guardsChanged, this, &PreviousRegistrations::changed);
-    connect(&session, &Session::registrationsChanged, this, &PreviousRegistrations::update);
-    connect(&session, &Session::leaving, this, [this] {
+    connect(&session.model(), &RegistryModel::registrationsChanged, this,
+            &PreviousRegistrations::update);
+    connect(&session.model(), &RegistryModel::leaving, this, [this] {
         update();
         m_stored.clear(); // so that they stay in the file when they leave with the session
     });
@@ -150,7 +151,7 @@ void PreviousRegistrations::update()
 {
     using enum Registration::State;
     Records current;
-    for (const auto all = m_session.registrations(); const Registration &each : all) {
+    for (const auto all = m_session.model().registrations(); const Registration &each : all) {
         if (each.state != Joining && each.state != Leaving
             && (!each.service.restores || each.service.whenThere == WhenThere::Refuse))
             addPrevious(current, previousRecord(each, m_owner));
@@ -227,12 +228,12 @@ void PreviousRegistrations::restore(Consent consent)
     for (const QJsonObject &record : std::as_const(m_offered)) {
         Service service = previousService(record);
         // A key that is still on the earlier session's lease is not another client's.
-        if (const std::optional<Row> row = m_session.row(previousInstance(record));
+        if (const std::optional<Row> row = m_session.model().row(previousInstance(record));
             row && row->instance->document() == service.document
             && QString::number(row->instance->lease) == record["lease"_L1].toString())
             service.abandonedRevision = row->instance->modRevision;
-        const Batch *batch = m_session.join({service}, previousRegistry(record),
-                                            Session::Upkeep::Heartbeats, consent);
+        const Batch *batch = m_session.model().join({service}, previousRegistry(record),
+                                                    RegistryModel::Upkeep::Heartbeats, consent);
         const UserActionPtr action = undoStack.last();
         ++m_joining;
         connect(batch, &Batch::finished, this, [=, this] {

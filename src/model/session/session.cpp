@@ -10,6 +10,7 @@
 #include "model/history/journalfiles.h"
 #include "model/history/pastdetection.h"
 #include "model/journal/journal.h"
+#include "model/session/ownexits.h"
 #include "model/session/sessionedits.h"
 #include "model/session/storedname.h"
 
@@ -35,37 +36,29 @@ void moveTo(QThread &thread, QObject &object)
 
 Session::Session(const ConnectionString &connection, QObject *parent)
     : QObject(parent)
-    , m_registry(connection)
+    , m_writeGuard(connection.readOnly)
     , m_live(new LiveCluster(connection))
     , m_keeper(new RowKeeper)
     , m_journal(new Journal)
     , m_historyStore(new HistoryStore)
     , m_registries(connection, *m_live)
+    , m_model(connection, m_registries, m_writeGuard)
     , m_edits(std::make_unique<SessionEdits>(*this))
 {
     startLiveThread();
+    connectModel();
     connectHistory();
     connect(&m_writeGuard, &WriteGuard::aboutToWrite, this, &Session::aboutToWrite);
     connect(&m_writeGuard, &WriteGuard::changed, this, &Session::guardsChanged);
-    connect(&m_writeGuard, &WriteGuard::changed, this, &Session::updateRegistrations);
-    connect(&m_registry, &Registry::clusterReplaced, this, [this] {
+    connect(&registry(), &Registry::clusterReplaced, this, [this] {
         if (m_isIdentifying)
             identifyCluster();
     });
 
     m_tickTimer.setInterval(tickInterval);
-    m_registrationsTimer.setSingleShot(true);
-    m_registrationsTimer.setInterval(50ms); // many change at once when their lease is renewed
     connect(&m_tickTimer, &QTimer::timeout, this, &Session::tick);
     connect(&m_expectationsTimer, &QTimer::timeout, this, &Session::rereadExpectations);
-    connect(&m_registrationsTimer, &QTimer::timeout, this, &Session::updateRegistrations);
-    const auto later = [this] {
-        if (!m_registrationsTimer.isActive())
-            m_registrationsTimer.start();
-    };
-    connect(&m_registry, &Registry::registrationsChanged, this, later);
-    connect(&m_registry, &Registry::registrationRemoved, this, later);
-    connect(&m_registry, &Registry::nodesChanged, this, [this] {
+    connect(&registry(), &Registry::nodesChanged, this, [this] {
         for (const Node &node : nodes())
             Q_EMIT nodeSeen(node);
         Q_EMIT nodesChanged();
@@ -107,25 +100,6 @@ void Session::startLiveThread()
 
     connect(m_keeper, &RowKeeper::recorded, m_journal, &Journal::recordChanges);
     connect(m_keeper, &RowKeeper::late, m_journal, &Journal::recordLate);
-    connect(&m_registry, &Registry::registrationsChanged, this,
-            [this](const QList<Registration> &changed) {
-                const QList<Registration> ours = withRegistries(changed);
-                // Not left to the timer: a row offers its actions as soon as it is claimed.
-                for (const Registration &each : ours) {
-                    if (each.state == Registration::State::Joining)
-                        m_ours.insert(idOf(each), each.id);
-                    else if (each.state == Registration::State::Failed)
-                        m_ours.remove(idOf(each));
-                }
-                QMetaObject::invokeMethod(m_keeper, [this, ours] { m_keeper->claim(ours); });
-                QMetaObject::invokeMethod(m_journal,
-                                          [this, ours] { m_journal->recordRegistrations(ours); });
-            });
-    connect(&m_registry, &Registry::leftAgain, this, [this](const Registration &registration) {
-        QMetaObject::invokeMethod(m_journal, [this, ours = withRegistries({registration})] {
-            m_journal->recordLeftAgain(ours.first());
-        });
-    });
     connect(m_edits.get(), &SessionEdits::overlayChanged, m_keeper, &RowKeeper::setOverlay);
     connect(&m_edits->editor(), &Editor::overwritten, m_journal, [this](const Edit &edit) {
         m_journal->recordOverwritten(edit.instance, edit.isDrain);
@@ -138,6 +112,16 @@ void Session::startLiveThread()
             });
     m_journalThread.start();
     m_thread.start();
+}
+
+void Session::connectModel()
+{
+    m_model.setEdits(*m_edits);
+    connect(&m_model, &RegistryModel::registrationsChanged, m_keeper, &RowKeeper::setOurs);
+    connect(&m_model, &RegistryModel::registrationStatesChanged, m_keeper, &RowKeeper::claim);
+    connect(&m_model, &RegistryModel::registrationStatesChanged, m_journal,
+            &Journal::recordRegistrations);
+    connect(&m_model, &RegistryModel::leftAgain, m_journal, &Journal::recordLeftAgain);
 }
 
 void Session::connectHistory()
@@ -205,35 +189,6 @@ void Session::tick()
     Q_EMIT ticked();
 }
 
-std::optional<Row> Session::row(const Instance &instance) const
-{
-    const auto found = std::lower_bound(
-        rows().begin(), rows().end(), instance,
-        [](const Row &row, const Instance &i) { return clusterLess(*row.instance, i); });
-    return found == rows().end() || clusterLess(instance, *found->instance) ? std::nullopt
-                                                                            : std::optional(*found);
-}
-
-// ---- registries and services
-
-ConnectionString Session::connectionOf(RegistryId registry) const
-{
-    return connectionFor(registry.isNull() ? m_registries.own() : registry, connection());
-}
-
-RegistryId Session::mainRegistry() const
-{
-    QMap<RegistryId, int> sizes;
-    for (const ServiceCounts &service : services())
-        sizes[service.registry] += service.counts.rows();
-    RegistryId largest = m_registries.own();
-    for (auto each = sizes.cbegin(); each != sizes.cend(); ++each) {
-        if (*each > sizes.value(largest) && checkWritable({.layout = each.key().layout()}))
-            largest = each.key();
-    }
-    return largest;
-}
-
 void Session::storeServicesIn(const QString &folder, ServiceFile::Access access)
 {
     m_stored = Stored::Waiting;
@@ -241,6 +196,12 @@ void Session::storeServicesIn(const QString &folder, ServiceFile::Access access)
     m_serviceFile = new ServiceFile(folder, access);
     moveTo(m_journalThread, *m_serviceFile);
     connect(m_keeper, &RowKeeper::recordsChanged, m_serviceFile, &ServiceFile::store);
+    connect(&m_model, &RegistryModel::aboutToLeave, this, [this](const QList<Instance> &instances) {
+        QMetaObject::invokeMethod(m_serviceFile, [file = m_serviceFile, instances,
+                                                  now = QDateTime::currentMSecsSinceEpoch()] {
+            std::ignore = addOwnExits(file->folder(), instances, now); // they become questions
+        });
+    });
     connect(m_serviceFile, &ServiceFile::loaded, this, &Session::restore);
     connect(m_serviceFile, &ServiceFile::errorChanged, this, [this](const QString &error) {
         m_storeError = error;
@@ -253,7 +214,7 @@ void Session::identifyCluster()
     m_isIdentifying = true;
     if (m_serviceFile)
         m_stored = Stored::Loading;
-    m_registry.members() | then(this, [this](const Result<QList<Node>> &members) {
+    registry().members() | then(this, [this](const Result<QList<Node>> &members) {
         if (!members && members.error().retryable()) // the ID names the file
             QTimer::singleShot(nodesInterval, this, &Session::identifyCluster);
         const ClusterIdentity cluster = ClusterIdentity::of(members);
@@ -287,61 +248,14 @@ QStringList Session::errors() const
     if (!m_expectations.error.isEmpty())
         errors.append(
             tr("The expected services could not be loaded. %1").arg(m_expectations.error));
-    return errors + m_update->ambiguities;
-}
-
-// ---- what we hold
-
-RegistryId Session::registryOf(const Service &service) const
-{
-    if (service.api && !service.layout.isEmpty())
-        return layoutOf(RegistryId(*service.api, service.layout, service.root)).id(*service.api);
-    const ConnectionString its = connectionFor(service, connection());
-    return layoutOf(its).id(its.api.value_or(m_registries.own().api()));
-}
-
-QList<Registration> Session::withRegistries(QList<Registration> registrations) const
-{
-    for (Registration &each : registrations)
-        assignRegistry(each.service, registryOf(each.service));
-    return registrations;
-}
-
-QList<Registration> Session::registrations() const
-{
-    return withRegistries(m_registry.registrations());
-}
-
-QSet<InstanceId> Session::ourInstances() const
-{
-    return {m_ours.keyBegin(), m_ours.keyEnd()};
-}
-
-bool Session::isAnyBeatPaused(const QList<InstanceId> &ids) const
-{
-    if (ids.isEmpty()) // as mostly: there may be thousands of registrations
-        return false;
-    const QSet<InstanceId> wanted(ids.begin(), ids.end());
-    return std::ranges::any_of(registrations(), [&](const Registration &each) {
-        return each.state == Registration::State::Paused && wanted.contains(idOf(each));
-    });
-}
-
-Instance Session::instanceOf(const Registration &registration) const
-{
-    const Entry entry{.key = registration.key,
-                      .value = registration.document,
-                      .lease = registration.lease,
-                      .hasTtl = true};
-    const RegistryId registry = registryOf(registration.service);
-    return layoutOf(registry).decode(entry, registry.api(), now());
+    return errors + update()->ambiguities;
 }
 
 void Session::start(const RegistryList::Choices &choices)
 {
     // Nodes can be asked once the connection knows how: by which tunnel, with which key.
-    m_registry.open() | then(this, [this](const Result<Cluster> &) {
-        m_registry.setNodesInterval(nodesInterval);
+    registry().open() | then(this, [this](const Result<Cluster> &) {
+        registry().setNodesInterval(nodesInterval);
     });
     m_tickTimer.start();
     m_registries.start(choices);
@@ -351,32 +265,19 @@ void Session::refresh()
 {
     if (!layoutFileErrors().isEmpty())
         reloadLayouts();
-    m_registry.setNodesInterval(nodesInterval); // asks them now
+    registry().setNodesInterval(nodesInterval); // asks them now
     QMetaObject::invokeMethod(m_live, &LiveCluster::refresh);
 }
 
 void Session::apply(const RowsUpdatePtr &update)
 {
-    const bool hasOtherErrors = m_update->ambiguities != update->ambiguities;
-    m_update = update;
-    Q_EMIT updated(update);
+    const bool hasOtherErrors = m_model.update()->ambiguities != update->ambiguities;
+    m_model.apply(update);
     if (hasOtherErrors)
         Q_EMIT freshnessChanged();
     Q_EMIT servicesAssessed(update);
     // The timer fires after all that this update makes the window do, painting included.
     QTimer::singleShot(0, this, [this] { QMetaObject::invokeMethod(m_keeper, &RowKeeper::taken); });
-}
-
-std::optional<Change::Kind> Session::howItWent(const Instance &instance) const
-{
-    using enum Change::Kind;
-    const QList<Lifetime> departures = m_update->pasts.value(ServiceId::of(instance)).departures;
-    const auto last =
-        std::find_if(departures.rbegin(), departures.rend(),
-                     [&](const Lifetime &each) { return each.instance->key() == instance.key; });
-    if (last == departures.rend())
-        return std::nullopt;
-    return last->exit == Exit::Clean ? Left : last->exit == Exit::Expired ? Expired : Gone;
 }
 
 void Session::updateStatus()
@@ -385,7 +286,7 @@ void Session::updateStatus()
     const bool isTrouble = status.error && !m_status.error;
     m_status = status;
     if (isTrouble && freshness() != Freshness::Connecting)
-        m_registry.setNodesInterval(nodesInterval); // asks them now who is away
+        registry().setNodesInterval(nodesInterval); // asks them now who is away
     if (freshness() != Freshness::Connecting && !m_isIdentifying
         && (m_serviceFile || m_history->isEnabled()))
         identifyCluster();
@@ -404,7 +305,7 @@ void Session::updateStatus()
 void Session::lookElsewhere()
 {
     m_lookedElsewhere = true;
-    m_registry.elsewhere() | then(this, [this](const QStringList &found) {
+    registry().elsewhere() | then(this, [this](const QStringList &found) {
         m_elsewhere = found.join(u'\n');
         Q_EMIT freshnessChanged();
     });
@@ -427,19 +328,6 @@ void Session::setPaused(bool paused)
     m_waitingChanges = 0;
     QMetaObject::invokeMethod(m_keeper, [this, paused] { m_keeper->setPaused(paused); });
     Q_EMIT freshnessChanged();
-}
-
-void Session::updateRegistrations()
-{
-    m_ours.clear();
-    const QList<Registration> all = registrations();
-    for (const Registration &registration : all) {
-        m_ours.insert(idOf(registration), registration.id);
-        if (isReadOnly() && registration.state != Registration::State::Paused)
-            m_registry.pause(registration.id);
-    }
-    QMetaObject::invokeMethod(m_keeper, [this, all] { m_keeper->setOurs(all); });
-    Q_EMIT registrationsChanged();
 }
 
 void Session::setOnScreen(const QList<InstanceId> &instances)

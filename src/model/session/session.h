@@ -7,10 +7,9 @@
 #include "model/rows/row.h"
 #include "model/session/expectationsfile.h"
 #include "model/session/registrylist.h"
+#include "model/session/registrymodel.h"
 #include "model/session/servicefile.h"
-#include "registry.h"
 
-#include <QHash>
 #include <QThread>
 #include <QTimer>
 
@@ -18,7 +17,6 @@
 
 namespace EtcdRegistry {
 
-class Batch;
 class History;
 class HistoryStore;
 class Journal;
@@ -26,9 +24,9 @@ class PastDetection;
 class RowKeeper;
 class SessionEdits;
 
-/// An open connection to a cluster: the registry client, which holds our own registrations, and a
-/// LiveCluster in a thread of its own, whose rows are kept here. When no node answers, the rows
-/// stay and the session goes on trying. Needs an event loop; uses no network before start().
+/// An open connection to a cluster. It owns the RegistryModel and the threads, and feeds the model
+/// from a LiveCluster. When no node answers, the rows stay and the session goes on trying. Needs an
+/// event loop; uses no network before start().
 class Session : public QObject
 {
     Q_OBJECT
@@ -39,16 +37,21 @@ public:
     explicit Session(const ConnectionString &connection, QObject *parent = nullptr);
     ~Session() override; ///< waits for its threads
 
-    Registry &registry() { return m_registry; }
-    const ConnectionString &connection() const { return m_registry.connection(); }
-    const QList<Node> &nodes() const { return m_registry.nodes(); }
+    RegistryModel &model() { return m_model; }
+    const RegistryModel &model() const { return m_model; }
+
+    // Shorthands for what the model has.
+    Registry &registry() { return m_model.client(); }
+    const ConnectionString &connection() const { return m_model.client().connection(); }
+    const QList<Node> &nodes() const { return m_model.client().nodes(); }
+    const RowsUpdatePtr &update() const { return m_model.update(); } ///< the last update
+    /// The registered instances; update() also has the last instances of down services.
+    const Rows &rows() const { return update()->registered; }
+    const StateCounts &counts() const { return update()->counts; }
+    const QList<ServiceCounts> &services() const { return update()->services; }
 
     RegistryList &registries() { return m_registries; }
     const RegistryList &registries() const { return m_registries; }
-    ConnectionString connectionOf(RegistryId registry) const; ///< null: the connection's own
-    /// The registry that new instances belong in by default: the writable one with the most
-    /// instances, else the connection's own.
-    RegistryId mainRegistry() const;
 
     /// Loads down services and minimums from a folder and, unless read-only, keeps them there.
     /// Edits and drains are stored below it in any case. Call it before start().
@@ -83,14 +86,6 @@ public:
     /// Sentences about what is missing or out of date although the session is live.
     QStringList errors() const;
 
-    /// The registered instances; update() also has the last instances of down services.
-    const Rows &rows() const { return m_update->registered; }
-    const StateCounts &counts() const { return m_update->counts; }
-    const QList<ServiceCounts> &services() const { return m_update->services; }
-    const RowsUpdatePtr &update() const { return m_update; } ///< the last update
-    /// The current row of this instance; no value: it has gone.
-    std::optional<Row> row(const Instance &instance) const;
-
     const LiveStatus &status() const { return m_status; }
     Freshness freshness() const { return m_status.freshness; }
     const std::optional<Cluster> &cluster() const { return m_status.cluster; }
@@ -101,8 +96,6 @@ public:
     std::optional<QDateTime> silentSince() const;
     bool isSilent() const { return m_isSilent; } ///< whether it had a value when it last ticked
 
-    /// How the instance went last; no value: it has not gone, or too long ago.
-    std::optional<Change::Kind> howItWent(const Instance &instance) const;
     /// If nothing is registered here: sentences that say where else something is.
     const QString &elsewhere() const { return m_elsewhere; }
 
@@ -110,16 +103,6 @@ public:
     History &history() const { return *m_history; }
     LiveCluster &live() const { return *m_live; } ///< in another thread
     JournalModel &journal() { return m_journalModel; }
-
-    /// Those of registry(), each of whose services names its layout, root and store.
-    QList<Registration> registrations() const;
-    QSet<InstanceId> ourInstances() const;
-    bool isAnyBeatPaused(const QList<InstanceId> &ids) const; ///< of our registrations among them
-    /// Resumes the beats of our registrations among these if one is paused, else pauses them.
-    void toggleBeats(const QList<InstanceId> &ids);
-
-    /// Our registration as a listing would show it, whether or not its key is there at this moment.
-    Instance instanceOf(const Registration &registration) const;
 
     void start(const RegistryList::Choices &choices = {});
     void refresh(); ///< lists everything now, or tries again to reach a node; asks all nodes
@@ -140,37 +123,17 @@ public:
     void setGuards(const Guards &guards) { m_writeGuard.setGuards(guards); }
     bool isReadOnly() const { return m_writeGuard.isReadOnly(); }
     QString accessRefusal() const { return m_writeGuard.refusal(); }
-    /// Why the registry (null: the connection's own) can't be changed, for the user; empty: it can.
-    QString writeRefusal(RegistryId registry = {}) const;
-    QString layoutRefusal(RegistryId registry = {}) const; ///< the same by its layout alone
 
     SessionEdits &edits() const { return *m_edits; }
 
-    enum class Upkeep { Heartbeats, None }; ///< None: written once, and left in place
-    Batch *join(QList<Service> services, RegistryId registry = {},
-                Upkeep upkeep = Upkeep::Heartbeats, Consent consent = Consent::Ordinary);
-    /// Leaves those instances that are our registrations, and deletes the others as they were seen,
-    /// after storing what is needed to undo that.
-    Batch *leave(const QList<Instance> &instances, Consent consent = Consent::Ordinary);
-    /// Leaves all our registrations, unless it is read-only. Emits leftAll(), or leavingFailed()
-    /// at the latest when the cluster has confirmed nothing for three seconds.
-    void leaveAll();
-
 Q_SIGNALS:
-    void leaving();      ///< leaveAll() begins: join nothing from now on
     void aboutToWrite(); ///< the last moment for setGuards()
     void guardsChanged();
-    void cannotUndo(const QString &reason); ///< of a leave(), which goes on
-    void tookOver(const QString &warning);  ///< join() moved a key from another client's lease
-    void leftAll();
-    void leavingFailed(const QString &message); ///< which services remain, and what becomes of them
-    void updated(const EtcdRegistry::RowsUpdatePtr &update); ///< rows have changed
-    void ticked();                                           ///< only now() has changed
+    void ticked(); ///< only now() has changed
     /// The current state of the services, also while the view is paused.
     void servicesAssessed(const EtcdRegistry::RowsUpdatePtr &update);
     void freshnessChanged();            ///< or the registries, isComplete() or errors()
     void silenceChanged(bool isSilent); ///< see isSilent()
-    void registrationsChanged();
     void nodesChanged();
     void nodeSeen(const EtcdRegistry::Node &node); ///< for each node, when one has changed
 
@@ -178,6 +141,7 @@ private:
     enum class Stored { Unused, Waiting, Loading, Loaded };
 
     void startLiveThread();
+    void connectModel();
     void connectHistory();
     void loadPast();
     void noteKnownInstances(const RowsUpdatePtr &update);
@@ -185,18 +149,14 @@ private:
     void rereadExpectations();
     void applyExpectations();
     void tick();
-    RegistryId registryOf(const Service &service) const;
-    QList<Registration> withRegistries(QList<Registration> registrations) const;
     void identifyCluster();
     void restore(ServiceRecords records);
     void apply(const RowsUpdatePtr &update);
     void updateStatus();
     void lookElsewhere();
     void setWaiting(int changes);
-    void updateRegistrations();
 
-    Registry m_registry;
-    WriteGuard m_writeGuard{connection().readOnly};
+    WriteGuard m_writeGuard;
     JournalModel m_journalModel;
     QThread m_thread;
     QThread m_journalThread; ///< the journal's own, as it waits for the disk
@@ -207,6 +167,7 @@ private:
     std::unique_ptr<History> m_history;
     ServiceFile *m_serviceFile = nullptr; ///< in m_journalThread
     RegistryList m_registries;
+    RegistryModel m_model;
     std::unique_ptr<SessionEdits> m_edits;
     Stored m_stored = Stored::Unused;
     bool m_isIdentifying = false; ///< it stays set when that has succeeded
@@ -216,7 +177,6 @@ private:
     bool m_awaitsExpectations = false;
     QTimer m_expectationsTimer;
 
-    RowsUpdatePtr m_update = std::make_shared<const RowsUpdate>();
     LiveStatus m_status;
     Stored m_past = Stored::Waiting;
     Stored m_pastRegistries = Stored::Waiting;
@@ -225,13 +185,11 @@ private:
     std::vector<std::unique_ptr<PastDetection>> m_detections;
     QString m_elsewhere;
     bool m_lookedElsewhere = false;
-    QHash<InstanceId, qint64> m_ours;
     Clock::time_point m_pausedAt;
     int m_waitingChanges = 0;
     bool m_paused = false;
     bool m_isSilent = false;
     QTimer m_tickTimer;
-    QTimer m_registrationsTimer;
 };
 
 } // namespace EtcdRegistry

@@ -69,7 +69,7 @@ QString SessionEdits::refusal(Edit::Action action, const Rows &rows) const
 
 EditRequest SessionEdits::completed(EditRequest request) const
 {
-    request.ours = m_session.ourInstances();
+    request.ours = m_session.model().ourInstances();
     for (const auto pending = m_undoStack.pendingLeaves(); const Instance &each : pending)
         request.leaving.insert(each.id());
     request.countsTraffic = true;
@@ -115,7 +115,7 @@ EditRequest SessionEdits::undoRequest(const Edit &edit) const
             continue;
         listed.insert(each.instance.id());
         // An instance that was drained before the change is stored without its address.
-        const std::optional<Row> row = m_session.row(each.instance);
+        const std::optional<Row> row = m_session.model().row(each.instance);
         request.instances += row ? withAddressOf(each.instance, *row->instance) : each.instance;
     }
     return request;
@@ -143,7 +143,7 @@ std::optional<Edit> SessionEdits::editOf(const JournalEntry &entry) const
 
 void SessionEdits::showProbes(const QList<ProbeResult> &results)
 {
-    m_probed.removeIf([this](auto each) { return !m_session.row(*each.value().instance); });
+    m_probed.removeIf([this](auto each) { return !m_session.model().row(*each.value().instance); });
     for (const ProbeResult &result : results) {
         Row row{LiveInstance{.instance = result.instance}};
         row.reach = result.reach;

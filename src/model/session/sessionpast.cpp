@@ -154,7 +154,7 @@ void Session::applyExpectations()
         return;
     QList<RegistryId> unseen = m_registries.shown() + m_registries.choices().keys(false);
     unseen.removeIf([&](RegistryId each) { return readable.contains(each); });
-    const QList<RegistryId> homes = QList{mainRegistry()} + readable;
+    const QList<RegistryId> homes = QList{m_model.mainRegistry()} + readable;
     ExpectedServices entries = m_expectations.entries;
     for (ExpectedService &entry : entries) {
         const auto fits = [&](RegistryId each) { return entry.fits(each); };
@@ -203,7 +203,7 @@ QFuture<Result<void>> Session::detectAt(qint64 revision)
         return ready(Result<void>());
     PastDetection *detection = m_detections
                                    .emplace_back(std::make_unique<PastDetection>(
-                                       RegistryAccess::connectionTo(m_registry, {})))
+                                       RegistryAccess::connectionTo(registry(), {})))
                                    .get();
     return detection->run(revision) | then(this, [this, detection](const Result<void> &result) {
                for (const RegistryId registry : detection->found())

@@ -104,10 +104,10 @@ void UndoStack::undoHeartbeats(const UserActionPtr &action)
     Registry &registry = m_session.registry();
     const bool resumes = !action->paused.isEmpty();
     QList<Instance> instances;
-    for (const auto all = m_session.registrations(); const Registration &each : all) {
+    for (const auto all = m_session.model().registrations(); const Registration &each : all) {
         if ((resumes ? action->paused : action->resumed).contains(each.id)) {
             resumes ? registry.resume(each.id) : registry.pause(each.id);
-            instances += m_session.instanceOf(each);
+            instances += m_session.model().instanceOf(each);
         }
     }
     if (instances.isEmpty())
@@ -121,9 +121,9 @@ void UndoStack::undoHeartbeats(const UserActionPtr &action)
 void UndoStack::undoJoin(const UserActionPtr &action, Consent consent)
 {
     QList<Instance> instances;
-    for (const auto all = m_session.registrations(); const Registration &each : all) {
+    for (const auto all = m_session.model().registrations(); const Registration &each : all) {
         if (action->joined.contains(each.id))
-            instances += m_session.instanceOf(each);
+            instances += m_session.model().instanceOf(each);
     }
     const QString title = instancesTitle(instances);
     if (instances.isEmpty()) {
@@ -133,7 +133,7 @@ void UndoStack::undoJoin(const UserActionPtr &action, Consent consent)
                              m_session.edits().leavePlan(instances));
     } else {
         const QScopedValueRollback unrecorded(m_target, std::make_shared<UserAction>());
-        follow(action, m_session.leave(instances, consent),
+        follow(action, m_session.model().leave(instances, consent),
                [=, this] { finish(action, tr("Undid Join: %1 left.").arg(title)); });
     }
 }
@@ -161,7 +161,8 @@ void UndoStack::undoLeave(const UserActionPtr &action, Consent consent)
         service.document = before.document;
     }
     const QScopedValueRollback unrecorded(m_target, std::make_shared<UserAction>());
-    Batch *batch = m_session.join({service}, registry, Session::Upkeep::Heartbeats, consent);
+    Batch *batch =
+        m_session.model().join({service}, registry, RegistryModel::Upkeep::Heartbeats, consent);
     follow(action, batch, [=, this, result = m_target] {
         if (result->joined.isEmpty()) {
             Q_EMIT refused(action, tr("Another client has registered that key meanwhile."));
@@ -225,12 +226,13 @@ Batch *UndoStack::move(const Instance &from, const Service &service, Consent con
 {
     const UserActionPtr action = add();
     const QScopedValueRollback inPlace(m_target, action);
-    Batch *batch = m_session.join({service}, from.registry, Session::Upkeep::Heartbeats, consent);
+    Batch *batch = m_session.model().join({service}, from.registry,
+                                          RegistryModel::Upkeep::Heartbeats, consent);
     connect(batch, &Batch::finished, this, [=, this] {
         if (action->joined.isEmpty() || m_isUndoing)
             return;
         const QScopedValueRollback sameAction(m_target, action);
-        Q_EMIT leaveStarted(m_session.leave({from}, consent), {from}, consent);
+        Q_EMIT leaveStarted(m_session.model().leave({from}, consent), {from}, consent);
     });
     return batch;
 }
@@ -249,7 +251,7 @@ void UndoStack::startPendingLeaves()
         if (const QList<Instance> instances = std::exchange(action->pending, {});
             !instances.isEmpty()) {
             const QScopedValueRollback inPlace(m_target, action);
-            Q_EMIT leaveStarted(m_session.leave(instances, action->consent), instances,
+            Q_EMIT leaveStarted(m_session.model().leave(instances, action->consent), instances,
                                 action->consent);
         }
     }

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: MIT
-// The members of Session that change the cluster.
+// The members of RegistryModel that change the cluster.
 #include "base/continuation.h"
 #include "base/ready.h"
 #include "layout/editrules.h"
-#include "model/journal/journal.h"
 #include "model/session/batch.h"
-#include "model/session/ownexits.h"
-#include "model/session/session.h"
+#include "model/session/registrylist.h"
+#include "model/session/registrymodel.h"
 #include "model/session/sessionedits.h"
 
 namespace EtcdRegistry {
@@ -27,12 +26,12 @@ void recordJoin(UserAction &action, const Registration &joined, const QList<Regi
     action.joined += joined.id;
     if (joined.found || joined.takenLease != 0
         || std::ranges::count(earlier, joined.id, &Registration::id) > 0)
-        action.obstacle = Session::tr("Join replaced an existing registration.");
+        action.obstacle = RegistryModel::tr("Join replaced an existing registration.");
 }
 
 void recordJoin(UserAction &action, const Registry::WrittenOnce &, const QList<Registration> &)
 {
-    action.obstacle = Session::tr(
+    action.obstacle = RegistryModel::tr(
         "The instance was registered without heartbeats. To remove it, select it and press Leave.");
 }
 
@@ -58,20 +57,21 @@ QFuture<void> showAndList(RegistryList &registries, RegistryId registry)
 
 } // namespace
 
-QString Session::layoutRefusal(RegistryId registry) const
+QString RegistryModel::layoutRefusal(RegistryId registry) const
 {
-    return editRefusal(registry.isNull() ? RegistryId(Api::V3, connection().layout) : registry);
+    return editRefusal(registry.isNull() ? RegistryId(Api::V3, m_client.connection().layout)
+                                         : registry);
 }
 
-QString Session::writeRefusal(RegistryId registry) const
+QString RegistryModel::writeRefusal(RegistryId registry) const
 {
     return m_writeGuard.refusal(layoutRefusal(registry));
 }
 
-void Session::toggleBeats(const QList<InstanceId> &ids)
+void RegistryModel::toggleBeats(const QList<InstanceId> &ids)
 {
-    Q_EMIT aboutToWrite();
-    if (isReadOnly())
+    m_writeGuard.announceWrite();
+    if (m_writeGuard.isReadOnly())
         return;
     const bool isPaused = isAnyBeatPaused(ids);
     const QSet<InstanceId> wanted(ids.begin(), ids.end());
@@ -79,22 +79,23 @@ void Session::toggleBeats(const QList<InstanceId> &ids)
     for (const auto all = registrations(); const Registration &each : all) {
         if (wanted.contains(idOf(each))
             && (each.state == Registration::State::Paused) == isPaused) {
-            isPaused ? m_registry.resume(each.id) : m_registry.pause(each.id);
+            isPaused ? m_client.resume(each.id) : m_client.pause(each.id);
             (isPaused ? action->resumed : action->paused) += each.id;
         }
     }
 }
 
-Batch *Session::join(QList<Service> services, RegistryId registry, Upkeep upkeep, Consent consent)
+Batch *RegistryModel::join(QList<Service> services, RegistryId registry, Upkeep upkeep,
+                           Consent consent)
 {
     const bool isOwn = registry.isNull() || registry == m_registries.own();
     if (!isOwn) {
         for (Service &service : services)
             assignRegistry(service, registry);
     }
-    Registry &client = isOwn ? m_registry : m_registry.beside(connectionOf(registry));
+    Registry &client = isOwn ? m_client : m_client.beside(connectionOf(registry));
     const UserActionPtr action = m_edits->undoStack().add();
-    const auto write = [=, this, &client, earlier = m_registry.registrations()](int i) {
+    const auto write = [=, this, &client, earlier = m_client.registrations()](int i) {
         if (const Result<void> allowed = m_writeGuard.check(consent, layoutRefusal(registry));
             !allowed)
             return ready(allowed);
@@ -119,7 +120,7 @@ Batch *Session::join(QList<Service> services, RegistryId registry, Upkeep upkeep
     return action->batch;
 }
 
-Batch *Session::leave(const QList<Instance> &instances, Consent consent)
+Batch *RegistryModel::leave(const QList<Instance> &instances, Consent consent)
 {
     struct Deletions
     {
@@ -139,7 +140,7 @@ Batch *Session::leave(const QList<Instance> &instances, Consent consent)
             return ready(allowed);
         if (ours.contains(instance.id())) // its heartbeat stops even if the deletion fails
             action->left += ours.value(instance.id());
-        return m_registry.remove(instance)
+        return m_client.remove(instance)
                | then(this, [deletions, action, id = instance.id()](const Result<bool> &removed) {
                      Edits &records = deletions->records;
                      if (records.value(deletions->done).instance.id()
@@ -159,11 +160,7 @@ Batch *Session::leave(const QList<Instance> &instances, Consent consent)
     const auto step = [this, instances, consent, remove, deletions](int i) {
         if (i > 0 || !m_writeGuard.check(consent))
             return remove(instances[i]);
-        if (m_serviceFile)
-            QMetaObject::invokeMethod(m_serviceFile, [file = m_serviceFile, instances,
-                                                      now = QDateTime::currentMSecsSinceEpoch()] {
-                std::ignore = addOwnExits(file->folder(), instances, now); // they become questions
-            });
+        Q_EMIT aboutToLeave(instances);
         const QString actionId = newActionId();
         for (const Instance &each : instances) {
             if (!m_ours.contains(each.id()) && writeRefusal(each.registry).isEmpty())
@@ -189,13 +186,13 @@ Batch *Session::leave(const QList<Instance> &instances, Consent consent)
     return batch;
 }
 
-void Session::leaveAll()
+void RegistryModel::leaveAll()
 {
     Q_EMIT leaving();
-    Q_EMIT aboutToWrite();
-    if (isReadOnly())
-        return QTimer::singleShot(0, this, &Session::leftAll);
-    m_registry.shutDownFully() | then(this, [this](const QList<Registration> &notLeft) {
+    m_writeGuard.announceWrite();
+    if (m_writeGuard.isReadOnly())
+        return QTimer::singleShot(0, this, &RegistryModel::leftAll);
+    m_client.shutDownFully() | then(this, [this](const QList<Registration> &notLeft) {
         if (notLeft.isEmpty()) {
             Q_EMIT leftAll();
             return;

@@ -1,0 +1,189 @@
+// SPDX-License-Identifier: MIT
+// The members of RegistryModel for its rows and its tree.
+#include "model/session/registrymodel.h"
+
+#include "layout/layouts.h"
+#include "model/rows/registrytitles.h"
+#include "model/session/registrylist.h"
+
+#include <algorithm>
+
+namespace EtcdRegistry {
+
+using namespace std::chrono_literals;
+
+constexpr auto newsDuration = 4s;
+
+RegistryModel::RegistryModel(const ConnectionString &connection, RegistryList &registries,
+                             WriteGuard &writeGuard)
+    : m_client(connection)
+    , m_registries(registries)
+    , m_writeGuard(writeGuard)
+{
+    connect(&m_rows, &FilteredRows::updated, this, [this] { m_hasNewRows = true; });
+    connect(&m_rows.changes(), &ChangeQueue::finished, this, &RegistryModel::announceChange);
+    connectClient();
+}
+
+void RegistryModel::apply(const RowsUpdatePtr &update)
+{
+    m_rows.apply(update);
+}
+
+void RegistryModel::announceChange()
+{
+    if (std::exchange(m_hasTreeChanged, false))
+        Q_EMIT treeChanged();
+    if (std::exchange(m_hasNewRows, false))
+        Q_EMIT updated(update());
+}
+
+std::optional<Row> RegistryModel::row(const Instance &instance) const
+{
+    const Rows &rows = update()->registered;
+    const auto found =
+        std::lower_bound(rows.begin(), rows.end(), instance, [](const Row &row, const Instance &i) {
+            return clusterLess(*row.instance, i);
+        });
+    return found == rows.end() || clusterLess(instance, *found->instance) ? std::nullopt
+                                                                          : std::optional(*found);
+}
+
+std::optional<Change::Kind> RegistryModel::howItWent(const Instance &instance) const
+{
+    using enum Change::Kind;
+    const QList<Lifetime> departures = update()->pasts.value(ServiceId::of(instance)).departures;
+    const auto last =
+        std::find_if(departures.rbegin(), departures.rend(),
+                     [&](const Lifetime &each) { return each.instance->key() == instance.key; });
+    if (last == departures.rend())
+        return std::nullopt;
+    return last->exit == Exit::Clean ? Left : last->exit == Exit::Expired ? Expired : Gone;
+}
+
+ConnectionString RegistryModel::connectionOf(RegistryId registry) const
+{
+    return connectionFor(registry.isNull() ? m_registries.own() : registry, m_client.connection());
+}
+
+RegistryId RegistryModel::mainRegistry() const
+{
+    QMap<RegistryId, int> sizes;
+    for (const ServiceCounts &service : m_rows.services())
+        sizes[service.registry] += service.counts.rows();
+    RegistryId largest = m_registries.own();
+    for (auto each = sizes.cbegin(); each != sizes.cend(); ++each) {
+        if (*each > sizes.value(largest) && checkWritable({.layout = each.key().layout()}))
+            largest = each.key();
+    }
+    return largest;
+}
+
+void RegistryModel::enableTree()
+{
+    if (std::exchange(m_hasTree, true))
+        return;
+    m_newsTimer.setSingleShot(true);
+    m_newsTimer.setInterval(newsDuration);
+    m_orderPause.setSingleShot(true);
+    m_orderPause.setInterval(1s);
+    connect(&m_newsTimer, &QTimer::timeout, this, [this] {
+        m_rows.changes().request([this] { showServices(m_isOrderHeld, m_isHovered); });
+    });
+    connect(&m_orderPause, &QTimer::timeout, this, &RegistryModel::releaseTree);
+    connect(&m_rows, &FilteredRows::updated, this, &RegistryModel::updateTree);
+    connect(&m_rows, &FilteredRows::matchesChanged, this, &RegistryModel::updateTree);
+    connect(&m_registries, &RegistryList::changed, this, &RegistryModel::showNotes);
+    connect(this, &RegistryModel::registrationsChanged, this, &RegistryModel::showPausedServices);
+    m_rows.changes().request([this] { updateTree(); });
+    showNotes();
+}
+
+void RegistryModel::sortWorstFirst(bool isWorstFirst)
+{
+    m_rows.changes().request([this, isWorstFirst] {
+        setWorstFirst(isWorstFirst);
+        showServices(false, false);
+    });
+}
+
+void RegistryModel::setHovered(bool isHovered)
+{
+    m_isHovered = isHovered;
+    releaseTree();
+}
+
+void RegistryModel::showWaiting()
+{
+    m_rows.changes().request([this] { showServices(m_isOrderHeld, false); });
+}
+
+void RegistryModel::releaseTree()
+{
+    m_rows.changes().request([this] {
+        if (!m_isHovered && (std::exchange(m_isOrderHeld, false) || waiting() > 0))
+            showServices(false, false);
+    });
+}
+
+void RegistryModel::updateTree()
+{
+    const QList<ServiceCounts> &services = m_rows.services();
+    std::vector<int> matchCounts = m_rows.matchCounts();
+    if (services == m_treeServices && matchCounts == m_matchCounts)
+        return;
+    const auto significance = [](const QList<ServiceCounts> &all) {
+        return std::pair(RegistryTitles(all).registries().size(),
+                         std::ranges::count_if(all, [](const ServiceCounts &each) {
+                             return each.counts.downServices > 0;
+                         }));
+    };
+    const bool isUrgent = services.size() > m_treeServices.size()
+                          && significance(services) > significance(m_treeServices);
+    m_treeServices = services;
+    m_matchCounts = std::move(matchCounts);
+    m_isOrderHeld = m_orderPause.isActive() || m_isHovered;
+    setLinger(isUrgent ? 0s : newsDuration);
+    showServices(m_isOrderHeld, m_isHovered && !isUrgent);
+}
+
+/// `isHeld`: services keep their order. `isSteady`: see setSteady().
+void RegistryModel::showServices(bool isHeld, bool isSteady)
+{
+    setSteady(isSteady);
+    setServices(m_treeServices, m_matchCounts, isHeld);
+    m_hasTreeChanged = true;
+    if (!isHeld)
+        m_orderPause.start();
+    if (hasNews() && !m_newsTimer.isActive())
+        m_newsTimer.start();
+}
+
+void RegistryModel::showNotes()
+{
+    QStringList notes = m_registries.notes();
+    if (const qsizetype hidden = m_registries.choices().keys(false).size())
+        notes +=
+            hidden == 1 ? tr("1 registry is hidden") : tr("%L1 registries are hidden").arg(hidden);
+    m_rows.changes().request([this, notes] { setLabels(notes); });
+}
+
+void RegistryModel::showPausedServices(const QList<Registration> &all)
+{
+    QList<ServiceId> services;
+    for (const Registration &each : all) {
+        if (each.state != Registration::State::Paused)
+            continue;
+        const ServiceId id = ServiceId::of(instanceOf(each));
+        if (!services.contains(id) && m_registries.isShown(id.registry))
+            services += id;
+    }
+    m_rows.changes().request([this, services] {
+        if (paused() == services)
+            return;
+        setPaused(services);
+        showServices(m_isOrderHeld, m_isHovered);
+    });
+}
+
+} // namespace EtcdRegistry
