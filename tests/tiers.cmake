@@ -10,6 +10,7 @@
 set(long_tst_cliedit MOVED survivesRandomKills onTheReferenceCluster survivesBeingKilled)
 set(long_tst_killeddemo WHOLE)
 set(long_tst_livesoak WHOLE)
+set(long_tst_monkey WHOLE)
 set(long_tst_network WHOLE)
 
 # Volume
@@ -76,6 +77,12 @@ set(long_tst_tabs FIRST actsOnTheVisibleClusterOnly notifiesOfLostQuorumAndRegis
     savesTheOpenConnection)
 set(long_tst_undo FIRST takesBackTheLastActionOrSaysWhy)
 
+# The label "guards": the part of the second tier that .ci/run keeps. These classes protect a
+# cluster from the user's mistakes, or the user from a hidden outage.
+set(guard_tests
+    tst_windowguards tst_confirmations tst_drains tst_rotation tst_verdict tst_healthinvariants
+    tst_scopes_long tst_selection_long tst_ownregistrations_long)
+
 # These compute and have no deadlines. They run at a low priority, so as not to delay heartbeats.
 set(computing_tests tst_hostilemodels tst_hostiletexts tst_simulation)
 
@@ -112,7 +119,7 @@ set(test_seconds
     tst_nodechanges=70 tst_npmlife=70 tst_npmreadme=80 tst_overview_long=50 tst_ownregistrations=40
     tst_ownregistrations_long=80 tst_paging=70 tst_problems=40 tst_problems_long=40
     tst_program_long=30 tst_quiet=100 tst_reach=40 tst_referencecli=50 tst_referencewindow=70
-    tst_registries=80 tst_registry=40 tst_releasedcommands=100 tst_replace_long=170 tst_replay=120
+    tst_registries=80 tst_registry=40 tst_releasedcommands=100 tst_releasedstores=50 tst_replace_long=170 tst_replay=120
     tst_restore=50 tst_restore_long=160 tst_run=80 tst_scopes=50 tst_scopes_long=90 tst_secure=90
     tst_selection_long=50 tst_sharedstore=150 tst_siblings=40 tst_simulation=210 tst_stress=50
     tst_tabs=60 tst_tabs_long=120 tst_tour=60 tst_tour_long=70 tst_undo_long=40 tst_valuerules=40

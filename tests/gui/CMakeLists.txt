@@ -61,6 +61,7 @@ etcd_registry_tests(gui
 )
 
 etcd_registry_label(debian start)
+add_subdirectory(monkey)
 
 add_executable(pictures EXCLUDE_FROM_ALL pictures.cpp everywindow.cpp pseudolanguage.cpp) # see tests/pictures.sh
 target_link_libraries(pictures PRIVATE EtcdRegistry::Gui testsupport)

@@ -15,7 +15,7 @@ etcd_registry_tests(integration
     DEPENDS documentation etcd-registry localetcdholder
     SOURCES commandfixture.h doccommands.cpp doccommands.h docpage.cpp docpage.h holdingfixture.h
         keysfixture.h
-    LONG_SOURCES churn.cpp churn.h docpage.cpp
+    LONG_SOURCES docpage.cpp
     CLASSES
         apply
         change

@@ -41,6 +41,7 @@ endif()
 # What starts servers, or otherwise needs Linux
 target_sources(testsupport PRIVATE
     apitest.cpp apitest.h
+    churn.cpp churn.h
     cli.h
     conditions.cpp conditions.h
     demoshow.cpp demoshow.h

@@ -5,13 +5,17 @@
 
 namespace EtcdRegistry {
 
-/// Its seed is 1, or the value of the environment variable SEED, and is printed.
+/// 1, or the value of the environment variable SEED.
+inline quint32 testSeed()
+{
+    return qEnvironmentVariableIsSet("SEED") ? qEnvironmentVariable("SEED").toUInt() : 1;
+}
+
+/// It has testSeed(), which is printed.
 inline QRandomGenerator seededRandom()
 {
-    const quint32 seed =
-        qEnvironmentVariableIsSet("SEED") ? qEnvironmentVariable("SEED").toUInt() : 1;
-    qInfo("SEED=%u", seed);
-    return QRandomGenerator(seed);
+    qInfo("SEED=%u", testSeed());
+    return QRandomGenerator(testSeed());
 }
 
 /// The longest random pause between two demo effects, in milliseconds. The environment variable

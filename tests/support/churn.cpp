@@ -14,7 +14,6 @@ using namespace std::chrono_literals;
 
 namespace {
 
-constexpr qsizetype membersAtMost = 300;
 constexpr int underWayAtMost = 60; ///< more wait already than nodes in trouble answer in time
 
 QByteArray json(const QJsonObject &object)
@@ -58,7 +57,7 @@ void Churn::turn()
         return;
     ++m_operations;
     const int dice = m_random.bounded(100);
-    if (m_members.isEmpty() || (dice < 40 && m_members.size() < membersAtMost))
+    if (m_members.isEmpty() || (dice < 40 && m_members.size() < m_maxMembers))
         return join();
     std::swap(m_members[m_random.bounded(m_members.size())], m_members.last());
     if (dice < 70)

@@ -25,6 +25,7 @@ public:
     Churn(Api api, const QList<QUrl> &endpoints, quint32 seed, QObject *parent = nullptr);
 
     void setPaused(bool paused) { m_paused = paused; } ///< those that live beat on
+    void setMaxMembers(qsizetype count) { m_maxMembers = count; }
     /// So many join, and then all expire at once: more than a v2 stream holds.
     void massCrash(int count);
 
@@ -63,6 +64,7 @@ private:
     QNetworkAccessManager m_network;
     QTimer m_timer;
     QList<Member> m_members;
+    qsizetype m_maxMembers = 300;
     int m_joined = 0;
     int m_operations = 0;
     int m_unanswered = 0;
