@@ -1,21 +1,23 @@
 #!/bin/bash
 # SPDX-License-Identifier: MIT
 # Runs clang-tidy and clazy's level 1 on the lines of src and tests that changed since a commit, by
-# default the last one before these checks. The dev preset must be built.
+# default the last release. The dev preset must be built.
 #   tests/lint.sh [commit]
 # A file that has passed is remembered by its content, in the cache, and is not checked again.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 installer/setup.sh --lint
 . installer/environment.sh
+. tests/support/lastrelease.sh
 
-base=$(git rev-parse --verify "${1-056c473}^{commit}")
+base=$(git rev-parse --verify "${1-$last_release}^{commit}")
 commands=build/dev/compile_commands.json
 [ -f $commands ] || {
     echo "$commands is missing: build the dev preset first." >&2
     exit 2
 }
 work=build/lint
+exec 9>$work.lock && flock 9 # .ci/run starts a run ahead of time
 rm -rf $work
 mkdir -p $work "$cache/lint"
 

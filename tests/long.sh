@@ -1,22 +1,29 @@
 #!/bin/bash
 # SPDX-License-Identifier: MIT
-# What takes too long for every change, and must pass before a release, in addition to .ci/run:
+# What takes too long for every change, and so is not in .ci/run:
 #   tests/long.sh [STEP...]       all steps, unless some are named
+#   tests/long.sh gate            the steps that must pass before packages are published
 # A failed step does not stop the others.
 set -euo pipefail
 cd "$(dirname "$0")/.."
+. tests/support/steps.sh
 
 export SEED=${SEED-$RANDOM} # other runs use a fixed seed
 export SOAK_SEED=$SEED
 echo "SEED=$SEED"
 
-steps=(release sanitizers fuzz stress etcds chaos packages windows tools quick chinese minimal trixie qt)
+script=tests/long.sh
+gate=(release slow optimised sanitizers threads fuzz stress etcds chaos packages)
+steps=("${gate[@]}" windows quick chinese minimal trixie qt)
 
 step_release() { tests/comparerelease.sh; }
+step_slow() { CI=true tests/run.sh dev -L long -LE 'guards|monkey'; }
+step_optimised() { build ci all; } # gcc finds some faults only when it optimises
 step_sanitizers() {
     tests/peers.sh
     CI=true DEMO_PAUSE_MS=4000 tests/run.sh asan -L .
 }
+step_threads() { tests/tsan.sh; }
 step_fuzz() { tests/fuzz.sh; }
 step_stress() { tests/stress.sh; }
 step_etcds() {
@@ -29,7 +36,6 @@ step_chaos() {
 }
 step_packages() { tests/package.sh; }
 step_windows() { tests/windows.sh; }
-step_tools() { build dev tests/bench/all pictures soak; }
 step_quick() { build quick all; } # finds the includes that unity builds hide
 step_chinese() { tests/chinese.sh build/pictures; }
 step_minimal() {
@@ -52,33 +58,9 @@ build() { # PRESET TARGET...
     cmake --build --preset "$1" --target "${@:2}"
 }
 
-for step; do
-    declare -F "step_$step" >/dev/null || {
-        echo "tests/long.sh: unknown step '$step'. The steps are: ${steps[*]}" >&2
-        exit 2
-    }
-done
+[ "$*" != gate ] || set -- "${gate[@]}"
+check_step_names "$@"
 [ $# -gt 0 ] || set -- "${steps[@]}"
-
-. tests/support/phases.sh
-phase "set-up"
 installer/setup.sh --tests --packaging
 . installer/environment.sh
-
-failed=
-for step; do
-    phase "$step"
-    # Not `( ... ) ||`, which would turn off -e inside the step.
-    set +e
-    (
-        set -e
-        "step_$step"
-    )
-    [ $? -eq 0 ] || failed+=" $step" phase_name+=": FAILED"
-    set -e
-done
-phase
-[ -z "$failed" ] || {
-    echo "To repeat what failed: SEED=$SEED tests/long.sh$failed" >&2
-    exit 1
-}
+run_steps "$@"

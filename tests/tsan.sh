@@ -7,13 +7,18 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-tests=(tst_stores tst_watch tst_instancemodel tst_servicemodel tst_manyrows tst_presence tst_rowkeeper)
 installer/setup.sh --tests --sanitizers
+. installer/environment.sh
 cmake -S . -B build/tsan -G Ninja -DCMAKE_BUILD_TYPE=Debug -DCMAKE_CXX_COMPILER=clang++ \
+    -DETCD_REGISTRY_GUI=OFF \
     -DCMAKE_CXX_FLAGS="-fsanitize=thread -DTHREAD_SANITIZED -O1 -g1" \
     -DCMAKE_EXE_LINKER_FLAGS=-fsanitize=thread >/dev/null
-cmake --build build/tsan --target unit_tests
+cmake --build build/tsan --target thread_tests
 export TSAN_OPTIONS="ignore_noninstrumented_modules=1 suppressions=$PWD/tests/tsan.supp"
-for test in "${tests[@]}"; do
-    build/tsan/bin/unit_tests "$test" -silent
+program=build/tsan/bin/thread_tests
+classes=$($program 2>&1 | grep -o 'tst_.*' || true) # its usage lists them
+status=0
+for class in ${classes:?"$program names no test class"}; do
+    $program "$class" -silent || status=1
 done
+exit $status

@@ -26,9 +26,29 @@ jobs:
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: .ci/run
 
+  gate:
+    if: github.ref_type == 'tag'
+    runs-on: ubuntu-latest
+    container:
+      image: debian:12
+      options: --init --privileged # packages are installed in Debian trees, which need mounts
+    timeout-minutes: 360
+    steps:
+      - name: Install what the actions need
+        run: apt-get update && apt-get install --yes --no-install-recommends bzip2 ca-certificates git
+      - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0 # the last release is built for comparison
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
+      - run: tests/long.sh gate
+
   release:
     if: github.ref_type == 'tag'
-    needs: check
+    needs: [check, gate]
     runs-on: ubuntu-latest
     container: debian:12
     timeout-minutes: 360

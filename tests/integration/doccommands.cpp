@@ -69,6 +69,7 @@ QMap<QString, QString> DocCommands::exemptions()
             {u"./installer/setup.sh"_s, u"installs packages"_s},
             {u"./tests/bench.sh"_s, u"builds and runs benchmarks"_s},
             {u"./tests/run.sh"_s, u"runs this test"_s},
+            {u"SEED=7 MONKEY_SECONDS=300 ./tests/run.sh "_s, u"runs other tests"_s},
             {u"build/dev/bin/docpictures "_s, u"overwrites files in the checkout"_s},
             {u"build/dev/bin/unit_tests "_s, u"runs other tests"_s},
             {u"cmake --build --preset "_s, u"builds"_s},

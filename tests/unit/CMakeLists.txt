@@ -93,6 +93,13 @@ if(NOT WIN32)
     target_link_libraries(unit_tests PRIVATE util) # forkpty(), before glibc 2.34
 endif()
 
+# The classes that tests/tsan.sh runs, in a program that is quick to build
+add_executable(thread_tests EXCLUDE_FROM_ALL
+    tst_instancemodel.cpp tst_manyrows.cpp tst_rowkeeper.cpp tst_servicemodel.cpp tst_stores.cpp
+    tst_watch.cpp)
+target_link_libraries(thread_tests PRIVATE testmain testoptions testsupport)
+target_precompile_headers(thread_tests REUSE_FROM pch-tests)
+
 # Which room may include which; and that a wrong include is seen.
 set(layers ${PROJECT_SOURCE_DIR}/tests/layers.cmake)
 add_test(NAME layers COMMAND ${CMAKE_COMMAND} -DSOURCES=${PROJECT_SOURCE_DIR}/src -P ${layers})
