@@ -170,6 +170,14 @@ static bool isMentioned(const ServiceCounts &service)
     return service.departed > 0 || Observer::hasAlarm(service);
 }
 
+/// Neither a job, nor a preview, nor retired.
+static bool isPermanent(const SimulatedFleet &fleet, const QString &name)
+{
+    return !fleet.retired.contains(name) && std::ranges::any_of(fleet.keys, [&](const auto &key) {
+        return key.service < fleet.services && key.instance->service == name;
+    });
+}
+
 /// A narrower place counts if it has all the victims, as nothing could tell the two apart.
 /// Crash loops are named separately.
 static bool names(const SimulatedFleet &fleet, const Cause &cause, int fault)
@@ -239,11 +247,13 @@ class TestSimulation : public QObject
         count("wrong cause", wrong.isEmpty() ? QString() : wrong.first().evidence());
     }
 
-    /// Allows for two standard deviations of a sample of this size.
+    /// Allows for two standard deviations of a sample of this size. False too if the check could
+    /// not fail, because this kind was never counted or the limit covers the whole sample.
     bool isAtMost(const char *kind, double percent) const
     {
         const double expected = m_incidents * percent / 100;
-        return m_errors[kind] <= expected + 2 * std::sqrt(expected * (1 - percent / 100));
+        const double limit = expected + 2 * std::sqrt(expected * (1 - percent / 100));
+        return m_errors.contains(kind) && limit < m_incidents && m_errors[kind] <= limit;
     }
 
 private Q_SLOTS:
@@ -280,23 +290,29 @@ private Q_SLOTS:
     {
         QTest::addColumn<int>("kept");
         QTest::addColumn<bool>("isReturn");
-        QTest::addColumn<double>("needlessPercent");
-        const auto rows = [](const char *name, int kept, double first, double onReturn) {
-            QTest::addRow("%s, first visit", name) << kept << false << first;
-            QTest::addRow("%s, return", name) << kept << true << onReturn;
+        QTest::addColumn<QByteArray>("limited"); // the kind of error; others are only reported
+        QTest::addColumn<double>("percent");
+        const auto row = [](const char *name, int kept, bool isReturn, double percent,
+                            const QByteArray &limited = "needless question") {
+            QTest::addRow("%s, %s", name, isReturn ? "return" : "first visit")
+                << kept << isReturn << limited << percent;
         };
-        rows("all", 40 * SimulatedFleet::day, 1, 1);
-        rows("week", 7 * SimulatedFleet::day, 1, 1);
-        rows("day", SimulatedFleet::day, 100,
-             60); // too short a past to recognise jobs and previews
-        rows("hour", SimulatedFleet::hour, 30, 78);
+        for (const bool isReturn : {false, true}) {
+            row("all", 40 * SimulatedFleet::day, isReturn, 1);
+            row("week", 7 * SimulatedFleet::day, isReturn, 1);
+            row("hour", SimulatedFleet::hour, isReturn, isReturn ? 78 : 30);
+        }
+        // A day is too short to recognise jobs and previews, so every first visit asks about them.
+        row("day", SimulatedFleet::day, false, 6, "question about a permanent service");
+        row("day", SimulatedFleet::day, true, 60);
     }
 
     void judgesVisits()
     {
         QFETCH(int, kept);
         QFETCH(bool, isReturn);
-        QFETCH(double, needlessPercent);
+        QFETCH(QByteArray, limited);
+        QFETCH(double, percent);
         QRandomGenerator random = seededRandom();
         for (int i = 0; i < m_incidents; ++i) {
             const SimulatedFleet fleet(random.generate(), SimulatedFleet::Span::Month);
@@ -315,6 +331,10 @@ private Q_SLOTS:
                                  && fleet.retired.contains(each.service) == isRetired;
                       }));
             }
+            count("question about a permanent service",
+                  calm.firstService([&](const ServiceCounts &each) {
+                      return each.counts.questions > 0 && isPermanent(fleet, each.service);
+                  }));
             hit.visit(fleet.end, kept);
             count("unmentioned outage", missedOutage(fleet, hit, isMentioned));
             count("absence that is only a note",
@@ -325,7 +345,7 @@ private Q_SLOTS:
         QVERIFY(isAtMost("unmentioned outage", 0));
         QVERIFY(isAtMost("alarm from churn", 0));
         QVERIFY(isAtMost("absence that is only a note", 0));
-        QVERIFY(isAtMost("needless question", needlessPercent));
+        QVERIFY(isAtMost(limited.constData(), percent));
     }
 
     void reportsDeadServices_data()
