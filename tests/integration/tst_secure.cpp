@@ -8,6 +8,7 @@
 #include "http/transport.h"
 #include "registry.h"
 #include "seen.h"
+#include "silencingrelay.h"
 #include "testmain.h"
 #include "waiting.h"
 
@@ -33,6 +34,7 @@ private Q_SLOTS:
     void certificates();
     void takesEd25519Keys_data() { stores(); }
     void takesEd25519Keys();
+    void sharesConnectionsOverTls_data();
     void sharesConnectionsOverTls();
     void trustsOneCertificate_data();
     void trustsOneCertificate();
@@ -112,27 +114,48 @@ void TestSecure::takesEd25519Keys()
     joinListLeave(QString(text).replace(u"client."_s, u"ed."_s));
 }
 
+void TestSecure::sharesConnectionsOverTls_data()
+{
+    QTest::addColumn<qsizetype>("registrations");
+    QTest::newRow("Qt's client") << Channels::maxManagedRegistrations;
+    QTest::newRow("own client") << Channels::maxManagedRegistrations + 1;
+}
+
+/// Later bursts of heartbeats use the connections of the first, and so need no handshake.
 void TestSecure::sharesConnectionsOverTls()
 {
+    QFETCH(qsizetype, registrations);
+    constexpr int bursts = 20;
+    constexpr int burstSize = 5;
     EtcdCluster etcd({.tls = true});
     QVERIFY2(etcd.start(), qPrintable(etcd.error()));
-    const auto write = [](Transport &transport, int key) {
-        transport.countRegistrations(Channels::maxManagedRegistrations + 1); // for our own client
-        return await(
-            transport.send({.method = "POST",
-                            .path = "/v3/kv/put",
-                            .body = "{\"key\":\"" + QByteArray::number(key).toBase64() + "\"}",
-                            .frequent = true}));
-    };
-    Transport transport(*ConnectionString::parse(etcd.connectionString()));
-    for (int key = 0; key < 16; ++key) {
-        const auto reply = write(transport, key);
-        QVERIFY(reply && reply->status == 200);
+    const QUrl node = etcd.endpoints().constFirst();
+    SilencingRelay relay(node);
+    const QSignalSpy connections(&relay, &QTcpServer::newConnection);
+    const HttpRequest write{
+        .method = "POST", .path = "/v3/kv/put", .body = R"({"key":"YQ=="})", .frequent = true};
+    // After a timeout on a busy machine, the transport would replace its connections.
+    Transport transport(*ConnectionString::parse(
+        etcd.connectionString(u"?timeout=60000"_s).replace(node.authority(), relay.host())));
+    transport.countRegistrations(registrations);
+    for (int burst = 0; burst < bursts; ++burst) {
+        std::array<QFuture<Result<HttpReply>>, burstSize> replies;
+        std::ranges::generate(replies, [&] { return transport.send(write); });
+        for (const auto &each : replies) {
+            const auto reply = await(each);
+            QVERIFY2(reply, qPrintable(reply ? QString() : reply.error().message()));
+            QCOMPARE(reply->status, 200);
+        }
     }
+    QCOMPARE_GT(connections.size(), 0);
+    QCOMPARE_LE(connections.size(), 2 * burstSize); // a slow node is also pinged
 
     // The system knows no such CA.
-    Transport stranger(*ConnectionString::parse(etcd.endpoints().constFirst().toString()));
-    QCOMPARE(write(stranger, 0).error().code, Error::Code::Tls);
+    Transport stranger(*ConnectionString::parse(node.toString()));
+    stranger.countRegistrations(registrations);
+    const auto refused = await(stranger.send(write));
+    QVERIFY(!refused);
+    QCOMPARE(refused.error().code, Error::Code::Tls);
 }
 
 void TestSecure::trustsOneCertificate_data()
@@ -470,6 +493,9 @@ void TestSecure::saysOnceThatARightIsGone()
         states += each.state;
         QCOMPARE(each.lastError->code, Error::Code::PermissionDenied);
     }
+    // Some versions of etcd renew a lease without the right to write its keys.
+    QCOMPARE(states.isEmpty(),
+             etcd.get(Api::V3, registry.registrations().constFirst().key).has_value());
     // etcd may report the end of the lease just before our own timer does.
     if (!states.isEmpty() && states != QList{State::Late, State::Rejoining, State::Lost})
         QCOMPARE(states, (QList{State::Late, State::Lost, State::Rejoining, State::Lost}));
