@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "etcdcluster.h"
 #include "gui/browser/detailspanel.h"
 #include "gui/browser/inspectdialog.h"
 #include "gui/browser/leavedialog.h"
@@ -203,6 +204,38 @@ private Q_SLOTS:
         QVERIFY(child<DocumentView>(*dialog, u"document"_s)->toPlainText().contains(u"8082"));
         dialog->close();
         QTRY_VERIFY(!dialog);
+    }
+
+    void inspectCountsDown()
+    {
+        EtcdCluster etcd({.v2 = false});
+        QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+        const Instance instance = instanceOf(u"web"_s, 8081);
+        QVERIFY(etcd.put(Api::V3, instance.key, instance.document, 59)); // shown in seconds
+        Session session(connectionTo(etcd.connectionString(u"?api=v3"_s)));
+        session.start();
+        QTRY_COMPARE(session.rows().size(), 1);
+        InspectDialog dialog(session, session.rows().at(0));
+        dialog.setAttribute(Qt::WA_DeleteOnClose, false);
+        dialog.show();
+        child<QAbstractButton>(dialog, u"more"_s)->click();
+        const auto secondsLeft = [facts = child<FactsView>(dialog, u"facts"_s)] {
+            static const QRegularExpression fact(u"Expires in\n([\\d.]+) s"_s);
+            return fact.match(facts->toPlainText()).captured(1).toDouble(); // 0: no countdown
+        };
+        double first = 0;
+        QTRY_VERIFY((first = secondsLeft()) > 0);
+        // Without updates from etcd, only the passing of time can change the text.
+        QVERIFY(disconnect(&session.model(), &RegistryModel::updated, dialog.details(), nullptr));
+        QTRY_VERIFY(secondsLeft() > 0 && secondsLeft() < first);
+
+        QVERIFY(etcd.remove(Api::V3, instance.key));
+        QTRY_VERIFY(
+            child<QLabel>(dialog, u"state"_s)->text().endsWith(u"Showing last known value."));
+        const double last = secondsLeft();
+        advanceBootClock(2s);
+        Q_EMIT session.ticked();
+        QCOMPARE(secondsLeft(), last);
     }
 
     void closeAsksBeforeDisconnecting()
