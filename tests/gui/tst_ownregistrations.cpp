@@ -151,7 +151,7 @@ private Q_SLOTS:
         QVERIFY(!last().found);
 
         QCOMPARE(apply(action), QString());
-        m_etcd.remove(*last().service.api, last().key);
+        QCOMPARE(m_etcd.remove(*last().service.api, last().key), changed.has_value());
         QVERIFY(awaitHeartbeats());
         QCOMPARE(stored(last()), changed);
         QCOMPARE(apply(action == Action::Drain ? Action::Undrain : Action::Undo), QString());
@@ -258,9 +258,12 @@ private Q_SLOTS:
             QCOMPARE(stored(each), each.document);
     }
 
+    void keepsToItsOwn_data() { stores(); }
     void keepsToItsOwn()
     {
-        QVERIFY(reopen(u"?api=v3"_s));
+        QFETCH(Api, api);
+        const QString options = api == Api::V2 ? u"?api=v2"_s : u"?api=v3"_s;
+        QVERIFY(reopen(options));
         QVERIFY(join(u"etcd-registry"_s, u"taken"_s));
         const Registration ours = last();
         const QString folder = m_window->settings().servicesFolder();
@@ -278,7 +281,7 @@ private Q_SLOTS:
                        : u"timeout"_s;
         };
         QCOMPARE(offerToAnother(), QString()); // its session is still open
-        QVERIFY(reopen(u"?api=v3"_s));         // without leaving
+        QVERIFY(reopen(options));              // without leaving
         QTRY_VERIFY(previous().isOffering() && session().rows().size() == 1);
         previous().restore(Consent::Ordinary);
         QTRY_COMPARE(session().model().registrations().size(), 1);
@@ -286,28 +289,32 @@ private Q_SLOTS:
         QCOMPARE(last().takenLease, 0);
         QVERIFY(leaveWithSession());
 
-        // Its real owner has started meanwhile, with an equal document.
-        QVERIFY(m_etcd.put(Api::V3, ours.key, ours.document, 600));
-        QVERIFY(reopen());
-        QTRY_VERIFY(previous().isOffering() && session().rows().size() == 1);
-        const qint64 ownersLease = session().rows().at(0).instance->lease;
-        previous().restore(Consent::Ordinary);
-        QTRY_VERIFY2(previous().text().contains("taken was skipped"_L1),
-                     qPrintable(previous().text()));
-        QVERIFY(session().model().registrations().isEmpty()
-                && !session().edits().undoStack().last());
-        QVERIFY(reopen());
-        QTRY_COMPARE(session().rows().size(), 1);
-        QCOMPARE(session().rows().at(0).instance->lease, ownersLease);
+        // Its real owner has started meanwhile, with an equal document. Only the lease shows that,
+        // and v2 has none.
+        if (api == Api::V3) {
+            QVERIFY(m_etcd.put(api, ours.key, ours.document, 600));
+            QVERIFY(reopen(options));
+            QTRY_VERIFY(previous().isOffering() && session().rows().size() == 1);
+            const qint64 ownersLease = session().rows().at(0).instance->lease;
+            previous().restore(Consent::Ordinary);
+            QTRY_VERIFY2(previous().text().contains("taken was skipped"_L1),
+                         qPrintable(previous().text()));
+            QVERIFY(session().model().registrations().isEmpty()
+                    && !session().edits().undoStack().last());
+            QVERIFY(reopen(options));
+            QTRY_COMPARE(session().rows().size(), 1);
+            QCOMPARE(session().rows().at(0).instance->lease, ownersLease);
+        }
 
-        QVERIFY(m_etcd.put(Api::V3, ours.key, "{}"));
-        QVERIFY(reopen());
+        QVERIFY(m_etcd.put(api, ours.key, "{}"));
+        QVERIFY(reopen(options));
         QTRY_VERIFY(previous().isOffering());
         button(m_window->page(), u"Register again"_s)->click();
         QTRY_VERIFY(previous().text().contains("Could not register taken"_L1));
         QCOMPARE(stored(ours), QByteArray("{}"));
+        QVERIFY(m_etcd.remove(api, ours.key));
         button(m_window->page(), u"Forget"_s)->click();
-        QVERIFY(reopen());
+        QVERIFY(reopen(options));
         QCOMPARE(offerToAnother(), QString());
 
         QCOMPARE(saveFile(file.filePath(), R"({"version":2})"), QString());
