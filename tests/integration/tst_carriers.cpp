@@ -133,7 +133,7 @@ private Q_SLOTS:
               u"history"_s, u"wait web"_s, u"edit web --field a=b --dry-run"_s,
               u"join other --write-only"_s}) {
             Cli cli(QStringList{u"-e"_s, connection} + line.split(u' '));
-            QVERIFY2(cli.runAside().status() == 0 || cli.status() == 1, line.toUtf8() + cli.error);
+            QVERIFY2(isZeroOrOne(cli.runAside().status()), line.toUtf8() + cli.error);
         }
         QVERIFY(await(registry.leaveAll()));
 

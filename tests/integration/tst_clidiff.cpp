@@ -218,7 +218,7 @@ void TestCliDiff::comparesRevisions()
 
 void TestCliDiff::comparesWithARecordedMoment()
 {
-    QVERIFY2(run(u"-e REFERENCE history"_s) <= 1, said());
+    QVERIFY2(isZeroOrOne(run(u"-e REFERENCE history"_s)), said());
     const qint64 before = RawKeys::revision(m_cluster.etcd());
     QVERIFY(m_cluster.stopInstance(0));
     QVERIFY(RawKeys::compact(m_cluster.etcd()));

@@ -196,7 +196,7 @@ void TestCliFailures::masksSecrets()
           "watch --layout all --until joined", "drain Kratos/cart --dry-run",
           "edit cart --field metadata.token=MARK3 --dry-run",
           "leave cart --layout kratos --url x --yes"}) {
-        QVERIFY2(f.run(line) <= 1 && !f.printed.contains("MARK")
+        QVERIFY2(isZeroOrOne(f.run(line)) && !f.printed.contains("MARK")
                      && !f.printed.contains("no events"),
                  QByteArray(line + f.printed));
     }
@@ -204,7 +204,8 @@ void TestCliFailures::masksSecrets()
          {"lookup cart --layout kratos", "lookup cart --layout all",
           "lookup cart --layout kratos --output table", "export --layout all",
           "copy-as etcdctl cart --layout kratos", "history --json", "diff rev:3 now --json"})
-        QVERIFY2(f.run(line) <= 1 && f.printed.count("MARK2") >= 2, QByteArray(line + f.printed));
+        QVERIFY2(isZeroOrOne(f.run(line)) && f.printed.count("MARK2") >= 2,
+                 QByteArray(line + f.printed));
 }
 
 QTEST_GUILESS_MAIN(TestCliFailures)

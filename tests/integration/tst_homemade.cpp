@@ -145,7 +145,8 @@ private Q_SLOTS:
                        && run(u"dismiss task"_s) == 0;
             },
             [&] {
-                return start(u"cart"_s, 5) && stop(u"cart"_s, 1) && run(u"status --record"_s) < 2;
+                return start(u"cart"_s, 5) && stop(u"cart"_s, 1)
+                       && isZeroOrOne(run(u"status --record"_s));
             },
             compacts};
         QRandomGenerator random = seededRandom();

@@ -127,7 +127,7 @@ private Q_SLOTS:
                                        u"doctor --layout go-zero"_s}) {
             const double before = sent();
             const auto cli = run(command);
-            QVERIFY2(cli->status() < 2
+            QVERIFY2(isZeroOrOne(cli->status())
                          && (command.startsWith(u"doctor") || cli->output.contains("cart.rpc")),
                      cli->output + cli->error);
             QCOMPARE_LT(sent() - before, count * size / 10.0);

@@ -13,6 +13,13 @@
 
 namespace EtcdRegistry {
 
+/// Whether Cli::status() says that the command ran to its end, with or without a finding. A crash
+/// gives a negative status, which a mere upper limit would accept.
+inline bool isZeroOrOne(int status)
+{
+    return status == 0 || status == 1;
+}
+
 /// The command etcd-registry as a process. It is killed at the end.
 class Cli : public QProcess
 {
