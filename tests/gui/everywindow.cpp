@@ -234,7 +234,8 @@ const QList<Step> &firstSteps()
          [](MainWindow &window) {
              QSignalSpy failed(&window, &MainWindow::connectingFailed);
              window.connectTo(u"127.0.0.1:1"_s);
-             failed.wait(hangLimit);
+             if (!failed.wait(hangLimit))
+                 qFatal("Connecting to a closed port did not fail");
          }},
         {"profile",
          [](MainWindow &window) {

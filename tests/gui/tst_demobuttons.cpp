@@ -110,6 +110,7 @@ private Q_SLOTS:
     void allFit()
     {
         const auto buttons = m_demo->panel().findChildren<QPushButton *>();
+        QVERIFY(!buttons.isEmpty());
         for (const QPushButton *button : buttons) {
             QTRY_COMPARE(button->visibleRegion().boundingRect(), button->rect());
             QVERIFY(button->width() >= button->sizeHint().width());

@@ -210,16 +210,19 @@ void TestHostileWindow::staysInItsCell()
     QStyleOptionViewItem option;
     option.initFrom(&view);
     option.rect = QRect(100, 100, 60, 28);
+    bool hasPainted = false;
     for (int column = 0; column < model.columnCount(); ++column) {
         QImage image(300, 300, QImage::Format_RGB32);
         image.fill(Qt::white);
         const QImage blank = image;
         QPainter painter(&image);
         delegate.paint(&painter, option, model.index(0, column));
+        hasPainted = hasPainted || image != blank;
         painter.fillRect(option.rect, Qt::white);
         painter.end();
         QVERIFY2(image == blank, qPrintable(u"column %1"_s.arg(column)));
     }
+    QVERIFY(hasPainted);
 }
 
 namespace {

@@ -332,6 +332,7 @@ void TestWindowGuards::guardScenarios()
         return each.state == Registration::State::Paused;
     };
     QTRY_VERIFY(std::ranges::all_of(session().registry().registrations(), isPaused));
+    QVERIFY(!session().registry().registrations().isEmpty());
 }
 
 QTEST_MAIN(TestWindowGuards)

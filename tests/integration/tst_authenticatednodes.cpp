@@ -105,7 +105,7 @@ void TestAuthenticatedNodes::refusalDoesNotSelectAnotherCluster()
     const QString text = u"%1%2,%3?refresh=true"_s.arg(credentials, ours(0), stray());
     Registry registry(*ConnectionString::parse(text));
     registry.setNodesInterval(100ms); // the monitor must not choose a cluster either
-    QTRY_VERIFY(std::ranges::all_of(registry.nodes(), &Node::asked));
+    QTRY_COMPARE(std::ranges::count_if(registry.nodes(), &Node::asked), 2);
     const auto listed = await(registry.list());
     QVERIFY(!listed);
     QTEST(listed.error().code, "code");

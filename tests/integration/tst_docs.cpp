@@ -310,12 +310,14 @@ void TestDocs::benchmarks()
 void TestDocs::inlineCommandsExist()
 {
     const QString browserManual = sourceText(u"installer/etcd-registry-browser.1"_s).remove(u'\\');
+    int checked = 0;
     for (const auto pages = DocPage::all(); const DocPage &page : pages) {
         const QStringList mentions =
             capturesOf(page.codeSpans().join(u'\n'), u"^(etcd-registry(?:-browser)? .*)"_s);
         for (const QString &mention : mentions) {
             if (DocCommands::shownIn(page).contains(mention))
                 continue;
+            ++checked;
             QString help = browserManual;
             if (mention.startsWith("etcd-registry "_L1)) {
                 Cli cli(QStringList(u"help"_s) + capturesOf(mention, u"^\\S+ ([a-z][a-z-]+)"_s));
@@ -327,6 +329,7 @@ void TestDocs::inlineCommandsExist()
                 QVERIFY2(capturesOf(help, flag).contains(each), qPrintable(mention));
         }
     }
+    QCOMPARE_GT(checked, 0);
 }
 
 static QString exemptionOf(const QString &command)

@@ -223,7 +223,9 @@ private Q_SLOTS:
         const QDir threads(u"/proc/%1/task"_s.arg(cluster.member(0).pid()));
         for (int i = 0; i < 50; ++i) {
             cluster.suspend(0);
-            for (const QString &thread : threads.entryList(QDir::Dirs | QDir::NoDotAndDotDot)) {
+            const QStringList ids = threads.entryList(QDir::Dirs | QDir::NoDotAndDotDot);
+            QVERIFY(!ids.isEmpty());
+            for (const QString &thread : ids) {
                 QFile stat(threads.filePath(thread + u"/stat"_s));
                 QVERIFY(stat.open(QIODevice::ReadOnly));
                 QVERIFY(stat.readAll().contains(") T "));

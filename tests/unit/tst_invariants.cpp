@@ -103,6 +103,7 @@ private Q_SLOTS:
             bool hasShrunk = false; ///< its newest or last process went, and none has come since
         };
         std::array<Truth, services> truths;
+        int checked = 0;
         const auto check = [&](const HealthStory &story, const QString &word) {
             const int n = QStringView(word).sliced(1).toInt();
             if (word[0] == u'j' || word[0] == u'n')
@@ -113,12 +114,15 @@ private Q_SLOTS:
                 truths.at(n / 100).hasShrunk |=
                     truths.at(n / 100).newest == n || countOf(story, n / 100) == 0;
             for (int service = 0; service < services && story.isWatched; ++service) {
+                if (!truths.at(service).hasShrunk)
+                    continue;
+                ++checked;
                 const ServiceCounts *verdict = story.verdict(service);
-                QVERIFY2(!truths.at(service).hasShrunk || (verdict && verdict->departed > 0),
-                         qPrintable(verdicts(story)));
+                QVERIFY2(verdict && verdict->departed > 0, qPrintable(verdicts(story)));
             }
         };
         playStories({u"z1"_s}, check, [&] { truths = {}; });
+        QCOMPARE_GT(checked, m_stories);
     }
 
     void unrelatedWritesChangeNothing()
@@ -146,6 +150,7 @@ private Q_SLOTS:
             QDateTime upSince{};
         };
         std::array<Truth, services> truths;
+        int checked = 0;
         const auto check = [&](const HealthStory &story, const QString &word) {
             if (word[0] == u'k')
                 truths.at(QStringView(word).sliced(1).toInt()) = {};
@@ -162,6 +167,7 @@ private Q_SLOTS:
                 if (verdict && verdict->reasons.testFlag(Reason::Unchecked))
                     continue; // it may be restarting
                 const bool isDown = verdict && releasedStateOf(*verdict) == ServiceState::Down;
+                checked += truth.isAlarm ? 1 : 0;
                 QVERIFY2(!truth.isAlarm || (isDown && !(*truth.isAlarm && isQuestion(*verdict))),
                          qPrintable(verdicts(story)));
                 if (isDown)
@@ -169,19 +175,22 @@ private Q_SLOTS:
             }
         };
         playStories({u"z0"_s, u"z1"_s}, check, [&] { truths = {}; });
+        QCOMPARE_GT(checked, m_stories);
     }
 
     void eachVerdictHasEvidenceAndAddsNone()
     {
-        const auto check = [](const HealthStory &story, const QString &) {
+        int checked = 0;
+        const auto check = [&checked](const HealthStory &story, const QString &) {
             static const QRegularExpression change(u"was|down|Restarting|inished"_s);
             if (!story.isWatched)
                 return;
             for (int service = 0; service < services; ++service) {
                 const ServiceCounts *verdict = story.verdict(service);
-                QVERIFY2(!verdict || !story.outcome(service).contains(change)
-                             || !evidenceText(*verdict).isEmpty(),
-                         qPrintable(verdicts(story)));
+                if (!verdict || !story.outcome(service).contains(change))
+                    continue;
+                ++checked;
+                QVERIFY2(!evidenceText(*verdict).isEmpty(), qPrintable(verdicts(story)));
             }
             HealthStory again = story;
             again.tracker.invalidate();
@@ -189,6 +198,7 @@ private Q_SLOTS:
             QCOMPARE(verdicts(again), verdicts(story));
         };
         playStories({u"z0"_s, u"z1"_s}, check, [] {});
+        QCOMPARE_GT(checked, m_stories);
     }
 };
 

@@ -440,9 +440,11 @@ void TestModelValues::tellsWhatBecameOfRows()
 /// In other frameworks' registries the document has parts of the service that are new in the next.
 void TestModelValues::joinsOneMoreElsewhere()
 {
+    int writable = 0;
     for (const LayoutDescription &each : describedLayouts()) {
         if (each.written.isEmpty())
             continue;
+        ++writable;
         ConnectionString connection;
         connection.layout = each.name;
         const Layout &layout = layoutOf(connection);
@@ -457,6 +459,7 @@ void TestModelValues::joinsOneMoreElsewhere()
         QCOMPARE(layout.decode({.key = second->key, .value = second->value}, Api::V3, {}).host,
                  u"h:81"_s);
     }
+    QCOMPARE_GT(writable, 0);
 }
 
 /// A value that is no JSON may be anything: where code stands it would be carried out.

@@ -58,6 +58,7 @@ void TestPacer::beatsEachOncePerInterval()
             pacer.done(each, now + 3ms);
         }
     }
+    QCOMPARE(beats.size(), 20);
     for (const QList<Time> &times : std::as_const(beats)) {
         QCOMPARE(times.size(), 10);
         for (qsizetype i = 1; i < times.size(); ++i)
