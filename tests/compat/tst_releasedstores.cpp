@@ -3,11 +3,16 @@
 #include "cli.h"
 #include "etcdcluster.h"
 #include "files.h"
+#include "layout/layouts.h"
+#include "model/base/savefile.h"
 #include "model/connections/profiles.h"
 #include "model/edit/editlog.h"
 #include "model/history/historyfile.h"
 #include "model/history/journaltable.h"
 #include "model/history/report.h"
+#include "model/items/instanceexport.h"
+#include "model/rows/instancecolumn.h"
+#include "model/session/ownexits.h"
 #include "model/session/previousregistrations.h"
 #include "model/session/session.h"
 #include "model/session/settings.h"
@@ -23,23 +28,36 @@
 #include <QTest>
 #include <QTimer>
 #include <QUuid>
+#include <QVersionNumber>
+
+#include <numeric>
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 
 namespace ReleasedStoresTests {
 
+/// A missing sample ends the test program, because an empty one would pass most comparisons.
 static QString sample(const char *name, const char *release = "1.0.0")
 {
-    return sourcePath("tests/compat/") + QLatin1StringView(release) + u'/'
-           + QLatin1StringView(name);
+    QString path =
+        sourcePath("tests/compat/") + QLatin1StringView(release) + u'/' + QLatin1StringView(name);
+    if (!QFile::exists(path))
+        qFatal("Cannot find %s", qPrintable(path));
+    return path;
 }
 
-/// A release's etcd store, with its history and services file in a new home folder.
+static QJsonArray arrayIn(const QString &path, QStringView field)
+{
+    return QJsonDocument::fromJson(bytesInFile(path)).object().value(field).toArray();
+}
+
+/// A release's etcd store, with the files that belong to it in a new home folder.
 struct ReleasedHome
 {
-    bool restore(const char *release)
+    bool restore(const char *version)
     {
+        release = version;
         qputenv("XDG_DATA_HOME", home.path().toUtf8());
         const QString script =
             uR"(cd "$0" && zcat "$1" >db && etcdctl snapshot restore db --data-dir etcd)"_s;
@@ -55,19 +73,31 @@ struct ReleasedHome
                    QCryptographicHash::hash(address.toUtf8(), QCryptographicHash::Sha1)
                        .toHex()
                        .first(12));
-        history = data.filePath(u"etcd-registry-browser/journal/%1.sqlite"_s.arg(name));
-        if (QFile::exists(sample("acme.json", release))
-            && !(data.mkpath(u"layouts"_s) && data.mkpath(u"services"_s)
-                 && QFile::copy(sample("acme.json", release), data.filePath(u"layouts/acme.json"_s))
-                 && QFile::copy(sample("own-exits.json", release),
-                                data.filePath(u"services/own-exits.json"_s))))
-            return false;
-        return data.mkpath(u"services/edits"_s) && data.mkpath(u"etcd-registry-browser/journal"_s)
-               && QFile::copy(sample("history.sqlite", release), history)
-               && QFile::copy(sample("services.json", release),
-                              data.filePath(u"services/%1.json"_s.arg(name)));
+        if (QVersionNumber::fromString(QLatin1StringView(release)) >= QVersionNumber(1, 2)) {
+            install("acme.json", u"layouts/acme.json"_s);
+            install("own-exits.json", u"services/own-exits.json"_s);
+        }
+        history = install("history.sqlite", u"etcd-registry-browser/journal/%1.sqlite"_s.arg(name));
+        services = install("services.json", u"services/%1.json"_s.arg(name));
+        install("edits.json", u"services/edits/%1.json"_s.arg(name));
+        return true;
     }
 
+    /// Copies a sample into the data folder, and returns the path of the copy.
+    QString install(const char *file, const QString &to) const
+    {
+        QString path = data.filePath(to);
+        if (!QDir().mkpath(QFileInfo(path).path()) || !QFile::copy(sample(file, release), path))
+            qFatal("Cannot create %s", qPrintable(path));
+        return path;
+    }
+
+    Edits edits() const
+    {
+        return *EditLog(data.filePath(u"services/edits"_s), id, {address}).read();
+    }
+
+    const char *release = nullptr;
     QTemporaryDir home;
     QDir data{home.filePath(u"etcd-registry-browser"_s)};
     EtcdCluster etcd{{.v2 = false, .arguments = {u"--data-dir"_s, home.filePath(u"etcd"_s)}}};
@@ -75,6 +105,7 @@ struct ReleasedHome
     QString address;
     QString name;
     QString history;
+    QString services;
 };
 
 static QByteArray run(const EtcdCluster &etcd, const QString &words)
@@ -82,6 +113,46 @@ static QByteArray run(const EtcdCluster &etcd, const QString &words)
     Cli cli(QStringList{u"-e"_s, etcd.connectionString()} + words.split(u' '));
     cli.runAside();
     return cli.output + cli.error;
+}
+
+/// The numbers of all events in the history, of each of these kinds, and of those with a time.
+static QList<qsizetype> eventCounts(const EtcdCluster &etcd, const QByteArrayList &kinds)
+{
+    const QByteArray events = run(etcd, u"history --json"_s);
+    const QByteArray field = "\"event\":\""; // as raw strings, these two would confuse moc
+    QList<qsizetype> counts{events.count(field)};
+    for (const QByteArray &kind : kinds)
+        counts += events.count(QByteArray(field + kind));
+    return counts << events.count("{\"time\":\"");
+}
+
+static QJsonArray statusOf(const EtcdCluster &etcd, const QStringList &more = {})
+{
+    Cli status(QStringList{u"-e"_s, etcd.connectionString(), u"status"_s, u"--json"_s} + more);
+    return QJsonDocument::fromJson(status.run().output).array();
+}
+
+/// Such as "chat degraded,payment down".
+static QString troubled(const EtcdCluster &etcd, const QStringList &more = {})
+{
+    QStringList found;
+    for (const QJsonArray all = statusOf(etcd, more); const auto &each : all) {
+        if (each[u"state"] != "healthy"_L1)
+            found += each[u"name"].toString() + u' ' + each[u"state"].toString();
+    }
+    found.sort();
+    return found.join(u',');
+}
+
+/// What is lost when the entries of a journal export are read and exported again.
+static QString journalExportLoss(const char *release)
+{
+    const QByteArray journal = bytesInFile(sample("journal-export.jsonl", release));
+    QList<JournalEntry> entries;
+    for (const QByteArrayList lines = journal.trimmed().split('\n'); const QByteArray &line : lines)
+        entries += JournalEntry::fromJson(line).value();
+    return Released::loss(Released::values(journal),
+                          Released::values(journalAs(u"jsonl"_s, entries, Secrets::Shown)));
 }
 
 /// The files of earlier releases open whole, beside the etcd store that they belong to.
@@ -94,8 +165,14 @@ private Q_SLOTS:
     void keepsTheMetricsAndDrainsOfRelease110();
     void opensTheExportsOfRelease110();
     void opensTheVerdictsOfRelease120();
-    void keepsTheMetricsAndDrainsOfRelease120();
-    void opensTheOtherFilesOfRelease120();
+    void opensTheVerdictsOfRelease130();
+    void keepsTheMetricsDrainsAndLayout_data();
+    void keepsTheMetricsDrainsAndLayout();
+    void opensTheOtherFiles_data();
+    void opensTheOtherFiles();
+    void opensTheHistoryAndExitsOfRelease130();
+    void opensTheQuietConnectionAndViewOfRelease130();
+    void keepsTheExportsOfRelease130();
     void importsExportsAndScenarios();
     void opensSettingsAndConnections();
     void keepsEveryOption();
@@ -106,10 +183,6 @@ void TestReleasedStores::opensHistoryServicesAndDrains()
     ReleasedHome released;
     EtcdCluster &etcd = released.etcd;
     QVERIFY2(released.restore("1.0.0"), qPrintable(etcd.error()));
-    const QDir &data = released.data;
-    QVERIFY(QFile::copy(sample("edits.json"),
-                        data.filePath(u"services/edits/%1.json"_s.arg(released.name))));
-
     Database database(released.history, Database::Mode::ReadOnly);
     const QList<JournalEntry> entries = JournalTable().last(database, 1000);
     QCOMPARE(entries.size(), 199);
@@ -117,18 +190,13 @@ void TestReleasedStores::opensHistoryServicesAndDrains()
         Released::loss(Released::values(bytesInFile(sample("journal-export.jsonl"))) << u"<more>"_s,
                        Released::values(journalAs(u"jsonl"_s, entries))),
         QString());
-    const Edits edits =
-        *EditLog(data.filePath(u"services/edits"_s), released.id, {released.address}).read();
+    const Edits edits = released.edits();
     QCOMPARE(edits.size(), 8);
     QCOMPARE(std::ranges::count_if(edits, &Edit::isOpenDrain), 3);
 
-    const QByteArray events = run(etcd, u"history --json"_s);
-    const auto count = [&events](const QByteArray &word) {
-        return events.count(R"("event":")" + word);
-    };
-    QCOMPARE((QList{count(""), count("joined"), count("left"), count("changed"), count("gone"),
-                    events.count(R"({"time":")")}),
+    QCOMPARE(eventCounts(etcd, {"joined", "left", "changed", "gone"}),
              (QList<qsizetype>{230, 107, 92, 27, 4, 184}));
+    const QByteArray events = run(etcd, u"history --json"_s);
     QVERIFY2(events.count("Gap ") == 1 && events.contains("revisions 197 to 201"),
              events.right(900));
     QCOMPARE(run(etcd, u"list --layout kratos --at rev:100"_s).simplified(),
@@ -163,12 +231,7 @@ void TestReleasedStores::opensTheVerdictsOfRelease110()
     ReleasedHome released;
     const EtcdCluster &etcd = released.etcd;
     QVERIFY2(released.restore("1.1.0"), qPrintable(etcd.error()));
-    const QByteArray events = run(etcd, u"history --json"_s);
-    const auto count = [&events](const QByteArray &word) {
-        return events.count(R"("event":")" + word);
-    };
-    QCOMPARE((QList{count(""), count("joined"), count("changed"), count("expired"), count("left"),
-                    events.count(R"({"time":")")}),
+    QCOMPARE(eventCounts(etcd, {"joined", "changed", "expired", "left"}),
              (QList<qsizetype>{25, 14, 5, 4, 2, 11}));
     QCOMPARE(run(etcd, u"list --layout all --at rev:15"_s).count('\n'), 14);
     for (const QString &words :
@@ -183,12 +246,12 @@ void TestReleasedStores::opensTheVerdictsOfRelease110()
     }
 }
 
-static void compareMetrics(const ReleasedHome &released, const char *release, const char *endpoint,
-                           qsizetype lineCount)
+/// `finished`: services whose series remain only in a watch that saw them end.
+static void compareMetrics(const ReleasedHome &released, const QByteArray &endpoint,
+                           qsizetype lineCount, const QByteArrayList &finished = {})
 {
     const EtcdCluster &etcd = released.etcd;
-    QVERIFY(QFile::copy(sample("edits.json", release),
-                        released.data.filePath(u"services/edits/%1.json"_s.arg(released.name))));
+    const char *release = released.release;
     const QString metrics = released.home.filePath(u"m.prom"_s);
     const QString targets = released.home.filePath(u"t.json"_s);
     Cli watch({u"-e"_s, etcd.connectionString(), u"watch"_s, u"--metrics"_s, metrics,
@@ -201,6 +264,11 @@ static void compareMetrics(const ReleasedHome &released, const char *release, co
             .split('\n');
     QCOMPARE(lines.size(), lineCount);
     for (const QByteArray &line : lines) {
+        const auto isAbout = [&line](const QByteArray &service) {
+            return line.contains(QByteArray("service=\"" + service + '"'));
+        };
+        if (std::ranges::any_of(finished, isAbout))
+            continue;
         // Many values depend on the time since the sample was made.
         const QByteArray kept = line.startsWith("# TYPE") || line.contains("in_traffic{")
                                     ? line
@@ -217,7 +285,7 @@ void TestReleasedStores::keepsTheMetricsAndDrainsOfRelease110()
     ReleasedHome released;
     const EtcdCluster &etcd = released.etcd;
     QVERIFY2(released.restore("1.1.0"), qPrintable(etcd.error()));
-    compareMetrics(released, "1.1.0", "127.0.0.1:55019", 2 * 9 + 57);
+    compareMetrics(released, "127.0.0.1:55019", 2 * 9 + 57);
     for (const QString &service : {u"web"_s, u"front"_s, u"greeter --url 127.9.3.1:80"_s}) {
         const QByteArray result = run(etcd, u"undrain --yes --json "_s + service);
         QVERIFY2(result.count(R"("result":"done")") == 1, result);
@@ -235,13 +303,7 @@ void TestReleasedStores::opensTheExportsOfRelease110()
         QCOMPARE(cli.run().status(), 0);
         QCOMPARE(cli.output.count('\n'), count);
     }
-    const QByteArray journal = bytesInFile(sample("journal-export.jsonl", "1.1.0"));
-    QList<JournalEntry> entries;
-    for (const QByteArrayList lines = journal.trimmed().split('\n'); const QByteArray &line : lines)
-        entries += JournalEntry::fromJson(line).value();
-    QCOMPARE(
-        Released::loss(Released::values(journal), Released::values(journalAs(u"jsonl"_s, entries))),
-        QString());
+    QCOMPARE(journalExportLoss("1.1.0"), QString());
 }
 
 void TestReleasedStores::opensTheVerdictsOfRelease120()
@@ -251,91 +313,248 @@ void TestReleasedStores::opensTheVerdictsOfRelease120()
     QVERIFY2(released.restore("1.2.0"), qPrintable(etcd.error()));
     Database database(released.history, Database::Mode::ReadOnly);
     QCOMPARE(JournalTable().last(database, 1000).size(), 19);
-    const QByteArray events = run(etcd, u"history --json"_s);
-    const auto count = [&events](const QByteArray &word) {
-        return events.count(R"("event":")" + word);
-    };
-    QCOMPARE((QList{count(""), count("joined"), count("left"), count("changed"), count("gone"),
-                    count("expired"), events.count(R"({"time":")")}),
+    QCOMPARE(eventCounts(etcd, {"joined", "left", "changed", "gone", "expired"}),
              (QList<qsizetype>{30, 18, 5, 3, 2, 2, 16}));
     QCOMPARE(run(etcd, u"list --layout all --at rev:15"_s).count('\n'), 14);
-    const auto troubled = [&etcd](const QString &more) {
-        Cli status(QStringList{u"-e"_s, etcd.connectionString(), u"status"_s, u"--json"_s}
-                   + more.split(u' ', Qt::SkipEmptyParts));
-        QStringList found;
-        for (const auto all = QJsonDocument::fromJson(status.run().output).array();
-             const auto &each : all) {
-            if (each[u"state"] != "healthy"_L1)
-                found += each[u"name"].toString() + u' ' + each[u"state"].toString();
-        }
-        found.sort();
-        return found.join(u',');
-    };
     for (int i = 0; i < 2; ++i) {
-        QCOMPARE(troubled({}), u"chat degraded,payment down"_s);
-        QCOMPARE(troubled("--expect "_L1 + sample("expectations.json", "1.2.0")),
+        QCOMPARE(troubled(etcd), u"chat degraded,payment down"_s);
+        QCOMPARE(troubled(etcd, {u"--expect"_s, sample("expectations.json", "1.2.0")}),
                  u"chat degraded,payment down"_s);
-        QCOMPARE(troubled("--expect "_L1 + sample("expectations-patterns.json", "1.2.0")),
+        QCOMPARE(troubled(etcd, {u"--expect"_s, sample("expectations-patterns.json", "1.2.0")}),
                  u"chat degraded,orders degraded"_s);
         QVERIFY(run(etcd, u"history payment --json"_s).contains(":09.7")); // in any time zone
         run(etcd, u"detect /corp/ --save corp"_s); // which changes none of that
     }
     QVERIFY(run(etcd, u"status chat --json"_s).contains(R"("corp")"));
     run(etcd, u"dismiss legacy --undo"_s);
-    QCOMPARE(troubled({}), u"chat degraded,legacy down,payment down"_s);
+    QCOMPARE(troubled(etcd), u"chat degraded,legacy down,payment down"_s);
 }
 
-void TestReleasedStores::keepsTheMetricsAndDrainsOfRelease120()
+void TestReleasedStores::opensTheVerdictsOfRelease130()
 {
     ReleasedHome released;
+    EtcdCluster &etcd = released.etcd;
+    QVERIFY2(released.restore("1.3.0"), qPrintable(etcd.error()));
+    const auto verdicts = [&etcd](const QStringList &more) {
+        QStringList found;
+        for (const QJsonArray all = statusOf(etcd, more); const auto &each : all)
+            found += u"%1 %2 %3/%4"_s.arg(each[u"name"].toString(), each[u"state"].toString())
+                         .arg(each[u"instances"].toInt())
+                         .arg(each[u"expected"].toInt());
+        found.sort();
+        return found.join(u", ");
+    };
+    QCOMPARE(verdicts({}), u"chat degraded 2/3, feed healthy 1/1, orders healthy 1/1, "
+                           "payment down 0/2, stock healthy 2/2, web healthy 2/2"_s);
+    const QString expectations = sample("expectations.json", "1.3.0");
+    QCOMPARE(verdicts({u"--expect"_s, expectations}),
+             u"chat degraded 2/3, feed healthy 1/1, orders healthy 1/1, "
+             "payment down 0/1, stock healthy 2/2, web healthy 2/1"_s);
+    Cli print({u"-e"_s, etcd.connectionString(), u"expect"_s, u"--print"_s});
+    QCOMPARE(Released::loss(Released::values(bytesInFile(expectations)),
+                            Released::values(print.run().output)),
+             QString());
+
+    // Rewriting the services file keeps every entry, with all its fields.
+    const QJsonArray entries = arrayIn(sample("services.json", "1.3.0"), u"services");
+    QCOMPARE(entries.size(), 7);
+    run(etcd, u"expect web --min 1"_s);
+    const QJsonArray rewritten = arrayIn(released.services, u"services");
+    QCOMPARE(rewritten.size(), 8);
+    QCOMPARE(Released::loss(QJsonArray(entries) << u"<more>"_s, rewritten), QString());
+
+    // Two services end alike, but one fits the stored pattern of optional ones.
+    for (const QString &name : {u"pr-new"_s, u"search"_s}) {
+        const QString key = u"/microservices/%1/1"_s.arg(name);
+        const QString value = uR"({"id":"1","name":"%1","endpoints":["grpc://127.9.0.9:1"]})"_s;
+        QVERIFY(etcd.put(Api::V3, key, value.arg(name).toUtf8(), 600) && etcd.remove(Api::V3, key));
+    }
+    QCOMPARE(troubled(etcd), u"chat degraded,payment down,search down"_s);
+    run(etcd, u"dismiss legacy --undo"_s);
+    QCOMPARE(troubled(etcd), u"chat degraded,legacy down,payment down,search down"_s);
+}
+
+void TestReleasedStores::keepsTheMetricsDrainsAndLayout_data()
+{
+    QTest::addColumn<QByteArray>("endpoint");
+    QTest::addColumn<int>("series");
+    QTest::addColumn<QByteArrayList>("finished");
+    QTest::addColumn<int>("editCount");
+    QTest::addColumn<QByteArray>("written"); // the end of a document in the saved layout
+    QTest::newRow("1.2.0") << "127.0.0.1:60845"_ba << 63 << QByteArrayList() << 2
+                           << R"({"ip":"127.9.7.9","port":81,"zone":"b"})"_ba;
+    QTest::newRow("1.3.0") << "127.0.0.1:43265"_ba << 93
+                           << QByteArrayList{"billing", "pr-17", "scratch"} << 3
+                           << R"(","ip":"127.9.7.9","port":81,"zone":"c"})"_ba;
+}
+
+void TestReleasedStores::keepsTheMetricsDrainsAndLayout()
+{
+    QFETCH(QByteArray, endpoint);
+    QFETCH(int, series);
+    QFETCH(QByteArrayList, finished);
+    QFETCH(int, editCount);
+    QFETCH(QByteArray, written);
+    ReleasedHome released;
     const EtcdCluster &etcd = released.etcd;
-    QVERIFY2(released.restore("1.2.0"), qPrintable(etcd.error()));
-    compareMetrics(released, "1.2.0", "127.0.0.1:60845", 2 * 10 + 63);
+    QVERIFY2(released.restore(QTest::currentDataTag()), qPrintable(etcd.error()));
+    const Edits edits = released.edits();
+    QCOMPARE(edits.size(), editCount);
+    QCOMPARE(std::ranges::count_if(edits, &Edit::isOpenDrain), 1);
+    compareMetrics(released, endpoint, 2 * 10 + series, finished);
     const QByteArray result = run(etcd, u"undrain --yes --json web"_s);
     QVERIFY2(result.count(R"("result":"done")") == 1, result);
     run(etcd, u"join x -h 127.9.7.9 -p 81 --layout acme --write-only"_s);
     const QByteArray exported = run(etcd, u"export --layout all"_s);
-    QVERIFY2(exported.contains("grpc://127.9.0.2:9000")
-                 && exported.contains(R"({"ip":"127.9.7.9","port":81,"zone":"b"})"),
-             exported);
+    QVERIFY2(exported.contains("grpc://127.9.0.2:9000") && exported.contains(written), exported);
 }
 
-void TestReleasedStores::opensTheOtherFilesOfRelease120()
+void TestReleasedStores::opensTheOtherFiles_data()
 {
+    QTest::addColumn<int>("imported");
+    QTest::addColumn<bool>("isQuiet");
+    QTest::newRow("1.2.0") << 6 << false;
+    QTest::newRow("1.3.0") << 5 << true;
+}
+
+void TestReleasedStores::opensTheOtherFiles()
+{
+    QFETCH(int, imported);
+    QFETCH(bool, isQuiet);
+    const char *release = QTest::currentDataTag();
     ReleasedHome released;
-    QVERIFY2(released.restore("1.2.0"), qPrintable(released.etcd.error()));
+    QVERIFY2(released.restore(release), qPrintable(released.etcd.error()));
     EtcdCluster empty({.v2 = false});
     QVERIFY2(empty.start(), qPrintable(empty.error()));
-    Cli import({u"import"_s, sample("export-all.jsonl", "1.2.0"), u"--write-only"_s, u"-e"_s,
-                empty.connectionString()});
+    const QString exportFile = sample("export-all.jsonl", release);
+    Cli import({u"import"_s, exportFile, u"--write-only"_s, u"-e"_s, empty.connectionString()});
     QCOMPARE(import.run().status(), 0);
-    QCOMPARE(import.output.count('\n'), 6);
-    const QByteArrayList lines =
-        bytesInFile(sample("journal-export.jsonl", "1.2.0")).trimmed().split('\n');
-    QCOMPARE(std::ranges::count_if(
-                 lines, [](const auto &line) { return JournalEntry::fromJson(line).has_value(); }),
-             16);
-    const auto copyOf = [&released](const char *name, const QString &to) {
-        QString path = released.data.filePath(to);
-        QDir().mkpath(QFileInfo(path).path());
-        QFile::copy(sample(name, "1.2.0"), path);
-        return path;
-    };
-    Profiles profiles(copyOf("connections.json", u"connections.json"_s));
+    QCOMPARE(import.output.count('\n'), imported);
+    const QByteArray exported = run(empty, u"export --layout all"_s);
+    for (const QByteArrayList all = bytesInFile(exportFile).trimmed().split('\n');
+         const QByteArray &line : all)
+        QVERIFY2(exported.contains(line) != line.contains("inferred"), line); // a read-only layout
+    QCOMPARE(journalExportLoss(release), QString());
+
+    Profiles profiles(released.install("connections.json", u"connections.json"_s));
     QCOMPARE(profiles.load(), QString());
-    QVERIFY(!profiles.find(u"Shop"_s)->isQuiet);
-    const Settings settings(copyOf("etcd-registry-browser.conf", u"settings.conf"_s));
+    QCOMPARE(profiles.find(u"Shop"_s).value().isQuiet, isQuiet);
+    const Settings settings(released.install("etcd-registry-browser.conf", u"settings.conf"_s));
     QCOMPARE(settings.problems(), QStringList());
     QCOMPARE(settings.tabs.value(), QStringList{u"profile:Shop"_s});
 
     const QString id = QUuid::createUuidV5(QUuid(), released.address + u'/').toString(QUuid::Id128);
-    copyOf("registrations.json", u"services/registrations/%1.json"_s.arg(id));
+    released.install("registrations.json", u"services/registrations/%1.json"_s.arg(id));
     Session session(*ConnectionString::parse(released.etcd.connectionString()));
-    const PreviousRegistrations previous(session, released.data.filePath(u"services"_s), nullptr);
+    PreviousRegistrations previous(session, released.data.filePath(u"services"_s), nullptr);
     QTRY_VERIFY2(previous.names().contains(u"127.9.2.1:8080")
                      && previous.names().contains(u"127.9.2.2:2525"),
                  qPrintable(previous.text()));
     QVERIFY(session.model().registrations().isEmpty());
+    session.start();
+    previous.restore(Consent::Ordinary);
+    const QJsonArray records = arrayIn(sample("registrations.json", release), u"registrations");
+    QCOMPARE(records.size(), 2);
+    for (const auto &record : records)
+        QTRY_COMPARE(released.etcd.get(Api::V3, record[u"key"].toString()).value_or(QByteArray()),
+                     record[u"value"].toString().toUtf8());
+}
+
+void TestReleasedStores::opensTheHistoryAndExitsOfRelease130()
+{
+    ReleasedHome released;
+    EtcdCluster &etcd = released.etcd;
+    QVERIFY2(released.restore("1.3.0"), qPrintable(etcd.error()));
+    QVERIFY(RawKeys::compact(etcd)); // so that only the file has the past
+    Database database(released.history, Database::Mode::ReadOnly);
+    const QList<JournalEntry> entries = JournalTable().last(database, 1000);
+    QCOMPARE(entries.size(), 18);
+    QCOMPARE(eventCounts(etcd, {"joined", "left", "changed", "gone", "expired"}),
+             (QList<qsizetype>{27, 16, 4, 3, 2, 2, 14}));
+    const QByteArray past = run(etcd, u"list --layout all --at rev:15"_s).simplified();
+    QVERIFY2(past.startsWith("billing stock stock chat chat feed payment web web orders"), past);
+    QVERIFY(run(etcd, u"history payment --json"_s).contains(":57.603")); // in any time zone
+
+    const Result<OwnExits> exits = readOwnExits(released.data.filePath(u"services"_s));
+    QVERIFY(exits);
+    QCOMPARE(exits->size(), 2);
+    QCOMPARE(exits->value(u"/acme/svc/billing/pod-3"_s),
+             (OwnExit{4646767906631168006, 1798695592653, false}));
+    QCOMPARE(exits->value(u"services/scratch/a70cb8bed88eb0f1f21e340d9f6673078cb5a540"_s),
+             (OwnExit{6018944994214570777, 1798695592548, true}));
+}
+
+void TestReleasedStores::opensTheQuietConnectionAndViewOfRelease130()
+{
+    ReleasedHome released;
+    const EtcdCluster &etcd = released.etcd;
+    QVERIFY2(released.restore("1.3.0"), qPrintable(etcd.error()));
+    const QString original = u"http://127.0.0.1:43265"_s;
+    QByteArray connections = bytesInFile(sample("connections.json", "1.3.0"));
+    connections.replace(original.toUtf8(), etcd.connectionString().toUtf8());
+    const QString config = released.home.filePath(u"config"_s);
+    const QDir folder(config + "/etcd-registry-browser"_L1);
+    QVERIFY(folder.mkpath(u"."_s));
+    QCOMPARE(saveFile(folder.filePath(u"connections.json"_s), connections), QString());
+    auto environment = QProcessEnvironment::systemEnvironment();
+    environment.insert(u"XDG_CONFIG_HOME"_s, config);
+    Cli quiet({u"--profile"_s, u"Shop"_s, u"status"_s, u"payment"_s, u"--json"_s});
+    quiet.setProcessEnvironment(environment);
+    QVERIFY2(quiet.run().output.contains(R"("confirmed":false)"), quiet.output + quiet.error);
+    QVERIFY(run(etcd, u"status payment --json"_s).contains(R"("confirmed":true)"));
+
+    Settings settings(released.install("etcd-registry-browser.conf", u"settings.conf"_s));
+    QCOMPARE(settings.recent.value(), QStringList{original});
+    QCOMPARE(settings.currentTab.value(), u"profile:Shop"_s);
+    const ViewSettings view = settings.view(Settings::viewName(*ConnectionString::parse(original)));
+    QCOMPARE(view.collapsed.value(), QStringList{u"v3:native shop"_s});
+    QCOMPARE(view.expanded.value(), QStringList());
+    QCOMPARE(view.panels.value().join(u' '), u"services details tabs tabsOpen"_s);
+    QCOMPARE(view.instanceFields.value().join(u' '), u"version zone"_s);
+    for (const auto &saved :
+         {settings.windowGeometry, view.columns, view.side, view.stack, view.instanceColumns})
+        QVERIFY(!saved.value().isEmpty());
+}
+
+void TestReleasedStores::keepsTheExportsOfRelease130()
+{
+    ReleasedHome released;
+    const EtcdCluster &etcd = released.etcd;
+    QVERIFY2(released.restore("1.3.0"), qPrintable(etcd.error()));
+    const QJsonArray records = arrayIn(sample("registrations.json", "1.3.0"), u"registrations");
+    QCOMPARE(records.size(), 2);
+    Cli apply({u"-e"_s, etcd.connectionString(), u"apply"_s, sample("scenario-saved.json", "1.3.0"),
+               u"--dry-run"_s});
+    QCOMPARE(apply.run().output.count('\n'), records.size());
+    for (const auto &record : records)
+        QVERIFY2(apply.output.contains(record[u"key"].toString().toUtf8())
+                     && apply.output.contains(record[u"value"].toString().toUtf8()),
+                 apply.output);
+
+    // The table, without its three columns of times
+    const auto timeless = [](const QByteArray &csv) {
+        QStringList lines = QString::fromUtf8(csv).remove(u'\r').trimmed().split(u'\n');
+        for (qsizetype i = 1; i < lines.size(); ++i)
+            lines[i] = lines[i].section(u',', 0, 5) + u',' + lines[i].section(u',', 9);
+        return lines;
+    };
+    QStringList table = timeless(bytesInFile(sample("table.csv", "1.3.0")));
+    // The store no longer has the window's own registrations.
+    table.removeIf([](const QString &line) { return line.contains("127.9.2."_L1); });
+    QCOMPARE(table.size(), 1 + 10);
+    reloadLayouts();
+    Session session(*ConnectionString::parse(etcd.connectionString()));
+    session.storeServicesIn(released.data.filePath(u"services"_s), ServiceFile::Access::ReadWrite);
+    session.start();
+    InstanceTable now{.columns = std::vector<int>(InstanceColumn::FixedColumns + 2),
+                      .fields = {u"version"_s, u"zone"_s}};
+    std::iota(now.columns.begin(), now.columns.end(), 0);
+    const auto exported = [&] {
+        now.rows = session.update()->rows;
+        now.now = session.now();
+        return timeless(instancesAs(u"csv"_s, now));
+    };
+    QTRY_COMPARE(exported(), table);
 }
 
 void TestReleasedStores::importsExportsAndScenarios()
@@ -397,6 +616,7 @@ void TestReleasedStores::keepsEveryOption()
 {
     const QByteArrayList lines = bytesInFile(sample("options.txt"))
                                      .append(bytesInFile(sample("options.txt", "1.1.0")))
+                                     .append(bytesInFile(sample("options.txt", "1.3.0")))
                                      .trimmed()
                                      .split('\n');
     QVERIFY(lines.size() > 20);

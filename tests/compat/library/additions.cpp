@@ -16,6 +16,9 @@ static_assert(std::same_as<decltype(ConnectionString::hasTimeout), bool>);
 static_assert(std::same_as<decltype(ConnectionString::hasDeadline), bool>);
 static_assert(std::same_as<decltype(ConnectionString::path), QString>);
 static_assert(std::same_as<decltype(ConnectionString::portlessHosts), QStringList>);
+static_assert(std::same_as<decltype(ConnectionString::kubeContext), QString>);
+static_assert(std::same_as<decltype(ConnectionString::kubeNamespace), QString>);
+static_assert(std::same_as<decltype(ConnectionString::kubeTarget), QString>);
 static_assert(std::same_as<decltype(ConnectionString::legacyPort), const int>);
 static_assert(std::same_as<decltype(ConnectionString::standardPort), const int>);
 static_assert(std::same_as<decltype(CertificateValidity::from), QDateTime>);
@@ -82,4 +85,11 @@ void useAdditions(Registry &registry, const ConnectionString &text, const Instan
     are<QFuture<QList<int>>>(whenAll(QList{replaced}, &registry));
     QObject::connect(&registry, &Registry::leasesQueried, &registry, [](qsizetype, qsizetype) {});
     QObject::connect(&registry, &Registry::listedPartially, &registry, [] {});
+    are<bool>(text.usesKubernetes(), Error().isTokenRejected());
+    are<QString>(text.kubeName());
+    Registry fromLiteral("127.0.0.1:2379");
+    Registry fromString(name, &registry);
+    are<QFuture<Result<Registration>>>(fromLiteral.join("web", {{"port", 80}}),
+                                       fromString.join(name, QJsonObject()));
+    registry.leaveOnQuit();
 }
