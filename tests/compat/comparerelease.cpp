@@ -34,15 +34,15 @@ public:
         : m_cluster(scenario.kind)
     {
         require(m_home.isValid() && m_cluster.start(), "start etcd");
-        write(
-            u"config/etcd-registry-browser/connections.json"_s,
-            R"({"version":1,"profiles":[{"name":"Shop","environment":"development","connection":")"
-                + m_cluster.connection().toUtf8() + R"("}]})");
+        write(u"config/etcd-registry-browser/connections.json"_s,
+              R"({"version":3,"profiles":[{"name":"Shop","quiet":true,"connection":")"
+                  + m_cluster.connection().toUtf8() + R"("}]})");
         write(u"scenario.json"_s,
               R"({"registrations":[{"name":"job","count":2,"port":80,"hostname":"127.72.9.3"}]})");
         if (scenario.isRecorded) {
             if (scenario.kind == Kind::HomeMade)
-                execute(previous, "detect --save acme --writable"); // not in every release
+                require(execute(previous, "detect --save acme --writable").status == 0,
+                        "save a layout");
             require(execute(previous, "watch --record --for 2").status == 0, "record");
         }
         write(u"before.jsonl"_s, execute(previous, "export --layout all").output);

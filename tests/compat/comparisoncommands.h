@@ -88,14 +88,7 @@ struct Correction
     const char *difference; ///< a regular expression for the start of the reported line
 };
 
-inline const QList<Correction> corrections{
-    // A plain name returned the service of another namespace.
-    {"1.2.0", R"(\S+ dead(, recorded)?: (list|lookup|export|copy-as etcd-registry) db( --json)?: )"
-              R"((status 0 became 1|output\S* has 0 elements))"},
-    // A dead service that was newer than its neighbours had no row, or was said never to have run.
-    {"1.2.0", R"(\S+ dead(, recorded)?: (status[^:]* --json|expect --print): output\S* has [45] )"},
-    {"1.2.0", R"(\S+ dead(, recorded)?: doctor[^:]*: output\S* has 2 elements)"},
-    {"1.2.0", R"(\S+ dead(, recorded)?: status (payment|--expect)[^:]*: \S+(confirmed|reasons))"},
-};
+/// Empty this list after each release.
+inline const QList<Correction> corrections{};
 
 } // namespace EtcdRegistry::Comparison
