@@ -22,6 +22,7 @@ etcd_registry_library(client
         base/pastedconnection.cpp base/pastedconnection.h
         base/pastedsettings.cpp base/pastedsettings.h
         base/percent.h
+        base/perthread.h
         base/plaintext.cpp base/plaintext.h
         base/secrets.cpp base/secrets.h
         base/typedtext.cpp base/typedtext.h

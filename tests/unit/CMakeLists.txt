@@ -124,3 +124,11 @@ add_test(NAME futures_wrong COMMAND
 set_tests_properties(futures_wrong PROPERTIES PASS_REGULAR_EXPRESSION
     "instead of .then...unwrap...cancel...QtFuture::whenAll")
 set_tests_properties(futures futures_wrong PROPERTIES LABELS unit)
+
+set(lifetimes ${PROJECT_SOURCE_DIR}/tests/lifetimes.cmake)
+add_test(NAME lifetimes COMMAND ${CMAKE_COMMAND} -DSOURCES=${PROJECT_SOURCE_DIR}/src -P ${lifetimes})
+add_test(NAME lifetimes_wrong COMMAND
+    ${CMAKE_COMMAND} -DSOURCES=${CMAKE_CURRENT_SOURCE_DIR}/data/lifetimes -P ${lifetimes})
+set_tests_properties(lifetimes_wrong PROPERTIES PASS_REGULAR_EXPRESSION
+    "application: thread_local QString text.std::thread")
+set_tests_properties(lifetimes lifetimes_wrong PROPERTIES LABELS unit)

@@ -2,6 +2,7 @@
 #include "layout/layout.h"
 
 #include "base/parallel.h"
+#include "base/perthread.h"
 #include "layout/lockkeys.h"
 #include "layout/siblingkeys.h"
 #include "layout/snapshot.h"
@@ -81,13 +82,20 @@ Instance Layout::instanceOf(const Entry &entry, Api api, Instance::Clock::time_p
 
 void Layout::setPlace(Instance &instance, QStringView service, QStringView nameSpace)
 {
-    thread_local QString lastService, lastNameSpace;
-    if (lastService != service)
-        lastService = service.toString();
-    if (lastNameSpace != nameSpace)
-        lastNameSpace = nameSpace.toString();
-    instance.service = lastService;
-    instance.nameSpace = lastNameSpace;
+    struct Place
+    {
+        QString service;
+        QString nameSpace;
+    };
+    static PerThread<Place> places;
+    places.use([&](Place &last) {
+        if (last.service != service)
+            last.service = service.toString();
+        if (last.nameSpace != nameSpace)
+            last.nameSpace = nameSpace.toString();
+        instance.service = last.service;
+        instance.nameSpace = last.nameSpace;
+    });
 }
 
 QString Layout::addressOf(const QString &hostname, const QString &port)

@@ -3,6 +3,7 @@
 
 #include "base/json.h"
 #include "base/localaddress.h"
+#include "base/perthread.h"
 #include "base/secrets.h"
 #include "layout/lockkeys.h"
 
@@ -103,18 +104,25 @@ using Hash = std::array<char16_t, hashLength>;
 
 Hash hash(const QString &name, const QString &url)
 {
-    thread_local QCryptographicHash sha1(QCryptographicHash::Sha1);
-    sha1.reset();
-    sha1.addData(name.toUtf8());
-    sha1.addData("-");
-    sha1.addData(url.toUtf8());
-    Hash hex;
-    auto *to = hex.data();
-    for (const uchar byte : sha1.resultView()) {
-        *to++ = u"0123456789abcdef"[byte >> 4];
-        *to++ = u"0123456789abcdef"[byte & 15];
-    }
-    return hex;
+    struct Hasher
+    {
+        QCryptographicHash sha1{QCryptographicHash::Sha1};
+    };
+    static PerThread<Hasher> hashers; // creating one is slow if Qt hashes with OpenSSL
+    return hashers.use([&](Hasher &hasher) {
+        QCryptographicHash &sha1 = hasher.sha1;
+        sha1.reset();
+        sha1.addData(name.toUtf8());
+        sha1.addData("-");
+        sha1.addData(url.toUtf8());
+        Hash hex;
+        auto *to = hex.data();
+        for (const uchar byte : sha1.resultView()) {
+            *to++ = u"0123456789abcdef"[byte >> 4];
+            *to++ = u"0123456789abcdef"[byte & 15];
+        }
+        return hex;
+    });
 }
 
 bool isHash(QStringView segment)

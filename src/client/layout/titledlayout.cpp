@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "layout/titledlayout.h"
 
+#include "base/perthread.h"
+
 #include <QCoreApplication>
 
 namespace EtcdRegistry {
@@ -53,10 +55,12 @@ Instance TitledLayout::decode(const Entry &entry, Api api,
         instance.nameSpace = m_title;
         return instance;
     }
-    thread_local QString last; // shared by neighbours, as setPlace() does
-    if (const QString place = m_title + u'/' + instance.nameSpace; place != last)
-        last = place;
-    instance.nameSpace = last;
+    static PerThread<QString> places; // shared by neighbours, as setPlace() does
+    places.use([&](QString &last) {
+        if (const QString place = m_title + u'/' + instance.nameSpace; place != last)
+            last = place;
+        instance.nameSpace = last;
+    });
     return instance;
 }
 

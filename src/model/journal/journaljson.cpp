@@ -2,6 +2,7 @@
 #include "model/journal/journalentry.h"
 
 #include "base/json.h"
+#include "base/perthread.h"
 #include "base/secrets.h"
 
 #include <QJsonArray>
@@ -202,13 +203,18 @@ Difference differenceOf(const QJsonObject &entry)
 /// QDateTime::toString(Qt::ISODateWithMs) for a time in UTC, in a quarter of the time.
 QByteArray isoTime(const QDateTime &utc)
 {
-    thread_local qint64 second = -1;
-    thread_local QByteArray text;
+    struct Second
+    {
+        qint64 number = -1;
+        QByteArray text;
+    };
+    static PerThread<Second> seconds;
     const qint64 ms = utc.toMSecsSinceEpoch();
-    if (ms / 1000 != second) {
-        second = ms / 1000;
-        text = utc.toString("yyyy-MM-ddTHH:mm:ss"_L1).toLatin1();
-    }
+    const QByteArray text = seconds.use([&](Second &last) {
+        if (ms / 1000 != last.number)
+            last = {ms / 1000, utc.toString("yyyy-MM-ddTHH:mm:ss"_L1).toLatin1()};
+        return last.text;
+    });
     return text + '.' + QByteArray::number(1000 + ms % 1000).sliced(1) + 'Z';
 }
 
