@@ -11237,6 +11237,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>%1 未能注销，将会过期。</translation>
     </message>
     <message>
+        <source>This Registry is closed, because its thread or the application has ended.</source>
+        <translation>此 Registry 已关闭，因为它所在的线程或应用程序已结束。</translation>
+    </message>
+    <message>
         <source>A Registry works only in the thread that created it. Create it in the thread that uses it, instead of moving it there.</source>
         <translation>Registry 只能在创建它的线程中使用。请在使用它的线程中创建，不要把它移到该线程。</translation>
     </message>

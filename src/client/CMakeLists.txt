@@ -11,6 +11,7 @@ etcd_registry_library(client
         base/credentials.h
         base/duration.cpp base/duration.h
         base/error.cpp base/error.h
+        base/exithook.cpp base/exithook.h
         base/json.cpp base/json.h
         base/jsonedit.cpp base/jsonedit.h
         base/jsonparser.h

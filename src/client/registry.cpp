@@ -2,6 +2,7 @@
 #include "registry.h"
 
 #include "base/continuation.h"
+#include "base/exithook.h"
 #include "base/log.h"
 #include "base/ready.h"
 #include "base/workers.h"
@@ -78,6 +79,7 @@ public:
     QSet<QUrl> strangers; ///< nodes for which strangerFound() was emitted
     /// Clients of the cluster's other registries, for services that name one; made when needed.
     std::vector<std::unique_ptr<Registry>> others;
+    ExitHook exitHook{[this] { q->closeAtExit(); }};
 };
 
 Registry::Registry(const ConnectionString &connection, QObject *parent)
@@ -102,9 +104,27 @@ Registry::Registry(QObject *parent, const Result<ConnectionString> &parsed)
         qCWarning(logRegistry).noquote() << warning;
 }
 
+/// Does the destructor's work, but leaves an object that refuses every operation.
+void Registry::closeAtExit()
+{
+    m_closedConnection = connection();
+    // These have closed already, and the caller of beside() may still refer to them.
+    for (std::unique_ptr<Registry> &other : d->others)
+        other.release()->setParent(this);
+    d.reset();
+    qDeleteAll(findChildren<Elsewhere *>(Qt::FindDirectChildrenOnly));
+    Detail::abandonTasks(this);
+}
+
 /// moveToThread() leaves the sockets and timers behind, so that no heartbeat would be sent.
 std::optional<Error> Registry::threadError() const
 {
+    if (!d) {
+        const QString reason =
+            tr("This Registry is closed, because its thread or the application has ended.");
+        qWarning().noquote() << reason; // our logging category may have been destroyed
+        return Error{.code = Error::Code::InvalidArgument, .detail = reason};
+    }
     const QThread *home = d->connection.thread();
     if (QThread::currentThread() == home && thread() == home)
         return {};
@@ -153,7 +173,7 @@ Registry::~Registry() = default;
 
 const ConnectionString &Registry::connection() const
 {
-    return d->connection.text();
+    return d ? d->connection.text() : *m_closedConnection;
 }
 
 Service Registry::makeService(const QString &name) const

@@ -40,6 +40,10 @@ namespace EtcdRegistry {
 /// shutDown(), or the registrations expire with their TTL. It also cancels pending futures, which
 /// skips their continuations. With Qt's own `.then()`, attach only one, let its context outlive the
 /// future or the registry, and end the registry from it with deleteLater().
+///
+/// It may be static, or never destroyed. When the application is destroyed, std::exit() is called
+/// or its thread ends, it closes as its destructor would. After that, calls fail as those from
+/// another thread do. Call std::exit() only in the main thread.
 class Registry : public QObject
 {
     Q_OBJECT
@@ -202,11 +206,13 @@ private:
     Registry(const ConnectionString &connection, Registry &first);
     Registry(QObject *parent, const Result<ConnectionString> &parsed);
 
-    /// Logs and returns an error if the caller must not use this object from its thread.
+    /// Logs and returns an error if this object is closed, or the caller is in another thread.
     std::optional<Error> threadError() const;
+    void closeAtExit();
 
     class Private;
-    std::unique_ptr<Private> d;
+    std::unique_ptr<Private> d; ///< null after closeAtExit()
+    std::optional<ConnectionString> m_closedConnection;
 };
 
 } // namespace EtcdRegistry

@@ -12,7 +12,7 @@ endif()
 etcd_registry_tests(integration
     PRECOMPILED tests
     LIBRARIES EtcdRegistry::Doctor EtcdRegistry::Model
-    DEPENDS documentation etcd-registry localetcdholder
+    DEPENDS documentation etcd-registry exitingservice localetcdholder
     SOURCES commandfixture.h doccommands.cpp doccommands.h docpage.cpp docpage.h holdingfixture.h
         keysfixture.h
     LONG_SOURCES docpage.cpp
@@ -95,6 +95,7 @@ etcd_registry_tests(integration
         carriers
         shortapi
         scopes
+        exits
 )
 
 etcd_registry_label(peers gopeer) # it needs what tests/peers.sh installs

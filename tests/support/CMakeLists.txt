@@ -66,5 +66,9 @@ target_sources(testsupport PRIVATE
 add_executable(localetcdholder localetcdholder.cpp)
 target_link_libraries(localetcdholder PRIVATE EtcdRegistry::Demo)
 
+# To be run by tst_exits
+add_executable(exitingservice exitingservice.cpp)
+target_link_libraries(exitingservice PRIVATE EtcdRegistry::Client)
+
 add_executable(reference-cluster referenceclustermain.cpp)
 target_link_libraries(reference-cluster PRIVATE testsupport)

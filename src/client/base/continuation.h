@@ -44,6 +44,8 @@ std::unique_ptr<Task> makeTask(Function function)
 /// is cancelled, or the context is destroyed first, the task is only destroyed.
 void whenFinished(const QFuture<void> &future, QObject *context, std::unique_ptr<Task> task);
 void whenAllFinished(QList<QFuture<void>> futures, QObject *context, std::unique_ptr<Task> task);
+/// Destroys the tasks that wait with this context, as destroying the context would.
+void abandonTasks(QObject *context);
 
 template <typename T>
 struct Unwrapped

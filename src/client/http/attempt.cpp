@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "http/attempt.h"
 
+#include "base/exithook.h"
 #include "http/grpc.h"
 
 #include <QCoreApplication>
@@ -135,7 +136,7 @@ void Attempt::finish()
     m_isUncertain |= m_exchange->isUncertain();
     if (!isGivenUp && m_exchange->isUntouched() && m_sends < sendsAtMost) {
         m_exchange->disconnect(this);
-        m_exchange.release()->deleteLater(); // as it is what called us
+        deleteOrphan(m_exchange.release()); // as it is what called us
         return send();
     }
     m_timer.stop();

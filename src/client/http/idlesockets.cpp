@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "http/idlesockets.h"
 
-#include <QAbstractEventDispatcher>
+#include "base/exithook.h"
+
 #include <QSslSocket>
 
 namespace EtcdRegistry {
@@ -13,9 +14,7 @@ void SocketCloser::operator()(QTcpSocket *socket) const
         secure->abort(); // not virtual
     else
         socket->abort();
-    // The parent deletes it if the event loop never runs again.
-    socket->setParent(QAbstractEventDispatcher::instance());
-    socket->deleteLater();
+    deleteOrphan(socket);
 }
 
 IdleSockets::IdleSockets()

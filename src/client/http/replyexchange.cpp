@@ -2,11 +2,10 @@
 #include "http/replyexchange.h"
 
 #include "base/continuation.h"
+#include "base/exithook.h"
 #include "http/brokenconnection.h"
 #include "http/dialer.h"
 #include "http/http1request.h"
-
-#include <QAbstractEventDispatcher>
 
 #include <algorithm>
 
@@ -335,9 +334,7 @@ void ReplyExchange::discard()
     release();
     if (!m_call->isEmitting)
         return m_call.reset();
-    // The parent deletes it if the event loop never runs again.
-    m_call->setParent(QAbstractEventDispatcher::instance());
-    m_call.release()->deleteLater();
+    deleteOrphan(m_call.release());
 }
 
 void ReplyExchange::abort()

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "http/stream.h"
 
+#include "base/exithook.h"
 #include "http/http.h"
 
 #include <QCoreApplication>
@@ -79,7 +80,7 @@ void Stream::finish()
     if (!m_timedOut && !m_objected && !m_opened && m_exchange->isUntouched()
         && m_sends < sendsAtMost) {
         m_exchange->disconnect(this);
-        m_exchange.release()->deleteLater(); // as it is what called us
+        deleteOrphan(m_exchange.release()); // as it is what called us
         m_timer.start(m_timeout);
         return send();
     }

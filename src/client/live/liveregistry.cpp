@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "live/liveregistry.h"
 
+#include "base/exithook.h"
 #include "live/livecluster.h"
 
 namespace EtcdRegistry {
@@ -16,6 +17,7 @@ void LiveRegistry::start()
 {
     m_connection.isNativeOnly = true; // no key is left to another registry
     m_cluster = std::make_unique<LiveCluster>(m_connection);
+    new ExitHook([this] { m_cluster.reset(); }, m_cluster.get());
     m_cluster->setCheckInterval(m_checkInterval);
     const LiveCluster *cluster = m_cluster.get();
     connect(cluster, &LiveCluster::openFailed, this,

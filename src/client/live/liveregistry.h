@@ -21,6 +21,8 @@ class LiveCluster;
 /// Has its own connection, so that it can live in its own thread, away from heartbeats and from the
 /// GUI: move it there before start(), which makes that connection, and then use it from there only.
 /// Signals come from the event loop, in the order of what happened.
+///
+/// It may be static, or never destroyed: it stops when a Registry in its thread would close.
 class LiveRegistry : public QObject
 {
     Q_OBJECT
@@ -53,7 +55,7 @@ private:
     std::chrono::milliseconds m_checkInterval{0}; ///< 0: the default
     RegistryId m_registry;                        ///< null until the connection is open
     QStringList m_onScreen;
-    std::unique_ptr<LiveCluster> m_cluster; ///< null until start()
+    std::unique_ptr<LiveCluster> m_cluster; ///< null until start(), and once it has stopped
 };
 
 } // namespace EtcdRegistry
