@@ -1227,6 +1227,10 @@ With fewer in traffic, it raises an alarm. 0 removes the minimum.</source>
         <source>A service that has already gone may have left no trace. Add --record to remember what is registered, or list what must run with --expect.</source>
         <translation>已经消失的服务可能没有留下痕迹。请加上 --record 记住已注册的内容，或用 --expect 列出必须运行的服务。</translation>
     </message>
+    <message>
+        <source>The current state could not be recorded.</source>
+        <translation>未能记录当前状态。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Cli::SurveyCommand</name>

@@ -39,6 +39,7 @@ class TestCliFailures : public QObject
 private Q_SLOTS:
     void recorderFails_data();
     void recorderFails();
+    void statusCannotRecordWithoutQuorum();
     void quietRegistryHasNoGap();
     void reportsAnOutage();
     void printsTheOldJournal();
@@ -92,6 +93,7 @@ void TestCliFailures::recorderFails()
         return cli->status();
     };
     QVERIFY2(run("watch --record") == 3 && f.printed.toLower().contains(message), f.printed);
+    QVERIFY2(run("status --record") == 3 && f.printed.toLower().contains(message), f.printed);
     if (fault == "read-only") {
         QVERIFY2(run("list --layout all --at rev:2") == 0 && f.printed.startsWith("cart\n")
                      && !f.printed.contains("mail"),
@@ -100,6 +102,16 @@ void TestCliFailures::recorderFails()
     } else if (fault != "full") {
         QVERIFY2(run("diff rev:2 now") == 3 && f.printed.contains(message), f.printed);
     }
+}
+
+void TestCliFailures::statusCannotRecordWithoutQuorum()
+{
+    CommandFixture f{.etcd = EtcdCluster({.members = 2, .v2 = false, .program = newestEtcd()})};
+    QVERIFY(f.etcd.start() && putKratos(f, "cart") && f.etcd.kill(1));
+    QTRY_VERIFY2(f.run("status") == 1 && f.printed.contains("no leader"), f.printed);
+    QCOMPARE(f.run("status --record"), 3);
+    QVERIFY2(f.printed.contains("no leader") && f.printed.contains("could not be recorded"),
+             f.printed);
 }
 
 void TestCliFailures::quietRegistryHasNoGap()

@@ -3,10 +3,13 @@
 #include "etcdcluster.h"
 #include "isolatedtest.h"
 #include "layout/layouts.h"
+#include "model/base/savefile.h"
+#include "model/session/settingsfile.h"
 #include "rawkeys.h"
 #include "testmain.h"
 #include "waiting.h"
 
+#include <QDir>
 #include <QJsonObject>
 #include <QTest>
 
@@ -95,6 +98,25 @@ private Q_SLOTS:
         QCOMPARE(run(u"status"_s), 1);
         QVERIFY(put(u"pay"_s, 1));
         QVERIFY2(run(u"status --record"_s) == 0, qPrintable(m_output));
+    }
+
+    void failsIfTheHistoryIsOff_data()
+    {
+        QTest::addColumn<QByteArray>("setting");
+        QTest::addColumn<QString>("reason");
+        QTest::newRow("switched off") << "kept=false"_ba << u"is switched off"_s;
+        QTest::newRow("mistyped") << "days=7d"_ba << u"journal/days must be a whole number"_s;
+    }
+
+    void failsIfTheHistoryIsOff()
+    {
+        QFETCH(QByteArray, setting);
+        QFETCH(QString, reason);
+        const auto cleanUp = qScopeGuard([] { QFile::remove(settingsFile()); });
+        QVERIFY(put(u"web"_s, 1) && QDir().mkpath(QFileInfo(settingsFile()).path()));
+        QCOMPARE(saveFile(settingsFile(), "[journal]\n" + setting), QString());
+        QCOMPARE(run(u"status --record"_s), 3);
+        QVERIFY2(m_output.contains(reason) && m_output.contains(u"web 1"), qPrintable(m_output));
     }
 
     void answersPatterns()

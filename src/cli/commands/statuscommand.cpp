@@ -59,14 +59,24 @@ void StatusCommand::finishStored(ExitStatus status)
 {
     if (!m_options.records)
         return finish(status);
+    const auto conclude = [this, status, reported = m_session.errors() + m_session.pastProblems()](
+                              const QString &error) {
+        const History &history = m_session.history();
+        // The survey does not wait for the history during an outage.
+        const bool isSkipped = m_session.status().error && !history.isSettled();
+        if (error.isEmpty() && !isSkipped && !history.hasRecorderFailed())
+            return finish(status);
+        for (const QStringList all = history.problems() << error; const QString &each : all) {
+            if (!each.isEmpty() && !reported.contains(each))
+                complain(each);
+        }
+        complain(tr("The current state could not be recorded."));
+        finish(Failed);
+    };
     // A query comes after the changes that are still waiting.
     m_session.history().lastVersion({})
         | then(this, [this](const std::optional<Instance> &) { return m_session.saveServices(); })
-        | then(this, [this, status](const QString &error) {
-              if (!error.isEmpty())
-                  complain(error);
-              finish(error.isEmpty() && !m_session.history().hasStoreFailed() ? status : Failed);
-          });
+        | then(this, conclude);
 }
 
 void StatusCommand::surveyFailed(const Error &error)

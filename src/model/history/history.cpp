@@ -212,6 +212,13 @@ bool History::hasStoreFailed() const
                               }));
 }
 
+bool History::hasRecorderFailed() const
+{
+    return hasStoreFailed()
+           || std::ranges::count(m_statuses, RecorderStatus::State::Failed, &RecorderStatus::state)
+                  > 0;
+}
+
 QStringList History::problems() const
 {
     QStringList problems;

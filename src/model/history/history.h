@@ -35,6 +35,7 @@ public:
     bool isOpen() const { return m_isOpen; }
     bool isSettled() const;      ///< open, and no registry is waiting for a baseline or a backfill
     bool hasStoreFailed() const; ///< the events of some registry do not reach the disk
+    bool hasRecorderFailed() const; ///< the same, or a registry is waiting for another attempt
     const QStringList &warnings() const { return m_warnings; } ///< from opening it; sentences
     const QString &error() const { return m_error; }           ///< of the database; empty: none
     QStringList problems() const; ///< a sentence for each thing that is not recorded, error() first

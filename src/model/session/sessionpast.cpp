@@ -185,6 +185,8 @@ QFuture<void> Session::flush()
 
 QFuture<QString> Session::saveServices()
 {
+    if (!m_serviceFile)
+        return ready(QString());
     const auto promise = std::make_shared<QPromise<QString>>();
     promise->start();
     QMetaObject::invokeMethod(m_keeper, [file = m_serviceFile, promise] { // behind the changes
