@@ -4,6 +4,7 @@
 #include "fill.h"
 #include "historyrecords.h"
 #include "isolatedtest.h"
+#include "live/livecluster.h"
 #include "model/history/history.h"
 #include "model/rows/servicestate.h"
 #include "model/session/session.h"
@@ -13,6 +14,7 @@
 #include "testmain.h"
 #include "waiting.h"
 
+#include <QSemaphore>
 #include <QTemporaryDir>
 
 using namespace EtcdRegistry;
@@ -150,6 +152,28 @@ private Q_SLOTS:
         QVERIFY(again.settle());
         QTRY_VERIFY(again.knowsPast());
         QCOMPARE(again.downServices(), 0);
+    }
+
+    void answersIfARegistryIsHiddenMeanwhile()
+    {
+        ReferenceCluster cluster;
+        QVERIFY2(cluster.start(), qPrintable(cluster.error()));
+        const QTemporaryDir home;
+        Recording session(cluster.connectionString(), home);
+        QVERIFY(session.settle());
+        // go-zero has no root, so its keys are searched before they are listed.
+        const QList<RegistryId> shown = session.registries().shown();
+        const auto rootless = std::ranges::find(shown, u"go-zero"_s, &RegistryId::layout);
+        QVERIFY(rootless != shown.end());
+
+        QSemaphore queued; // the live thread gets both requests at once
+        QMetaObject::invokeMethod(&session.live(), [&queued] { queued.acquire(); });
+        const auto state = session.history().stateAt({.revision = 10});
+        session.registries().setShown(*rootless, false);
+        queued.release();
+        QTRY_VERIFY(state.isFinished());
+        QVERIFY(!state.isCanceled());
+        QVERIFY(state.result() && !state.result()->known.contains(*rootless));
     }
 
     void marksGaps_data()

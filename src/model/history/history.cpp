@@ -6,6 +6,8 @@
 #include "live/livecluster.h"
 #include "model/rows/registrytitles.h"
 
+#include <QScopeGuard>
+
 namespace EtcdRegistry {
 
 /// The part of a History that lives beside the LiveCluster, and is closed before it.
@@ -83,10 +85,15 @@ public:
         if (!replay)
             return finish(Error{.code = Error::Code::NotServed});
         replay->setParent(this);
-        replay->list(revision) | then(replay, [replay, finish](const Listed &listed) {
-            replay->deleteLater();
-            finish(listed);
-        });
+        // The listing is cancelled if its registry is hidden meanwhile.
+        auto unlisted = qScopeGuard([finish] { finish(Error{.code = Error::Code::NotServed}); });
+        replay->list(revision)
+            | then(replay,
+                   [replay, finish, unlisted = std::move(unlisted)](const Listed &listed) mutable {
+                       unlisted.dismiss();
+                       replay->deleteLater();
+                       finish(listed);
+                   });
     }
 
 private:
