@@ -96,9 +96,23 @@ Monkey::Monkey(QWidget &mainWindow, QRandomGenerator &random, StepLog &log)
     : m_mainWindow(mainWindow)
     , m_random(random)
     , m_log(log)
-{}
+{
+    // Qt shows some context menus in a nested event loop, so the step that opened one is blocked.
+    m_blockedTimer.setInterval(100);
+    m_blockedTimer.callOnTimeout(&m_blockedTimer, [this] {
+        if (QWidget *popup = QApplication::activePopupWidget())
+            usePopup(*popup);
+    });
+}
 
 void Monkey::step()
+{
+    m_blockedTimer.start();
+    takeStep();
+    m_blockedTimer.stop();
+}
+
+void Monkey::takeStep()
 {
     if (QWidget *popup = QApplication::activePopupWidget())
         return usePopup(*popup);

@@ -4,6 +4,7 @@
 #include <QRandomGenerator>
 #include <QSet>
 #include <QString>
+#include <QTimer>
 
 class QAbstractItemView;
 class QHeaderView;
@@ -25,6 +26,7 @@ public:
     const QSet<QByteArray> &usedWindows() const { return m_usedWindows; } ///< their classes
 
 private:
+    void takeStep();
     QWidget &chooseWindow();
     void usePopup(QWidget &popup);
     void useDialog(QWidget &dialog);
@@ -50,6 +52,7 @@ private:
     QRandomGenerator &m_random;
     StepLog &m_log;
     QSet<QByteArray> m_usedWindows;
+    QTimer m_blockedTimer;
 };
 
 } // namespace EtcdRegistry
