@@ -60,6 +60,7 @@ private Q_SLOTS:
     void initTestCase();
     void cleanupTestCase();
     void actsOnTheVisibleClusterOnly();
+    void closesOntoATabThatWasNeverShown();
     void watchesHiddenTabs();
     void notifiesOfLostQuorumAndRegistrations();
     void reopensInParallel();
@@ -156,6 +157,20 @@ void TestTabs::actsOnTheVisibleClusterOnly()
     QVERIFY(window.open(at(m_second))); // selects its tab
     QCOMPARE(window->tabs()->pages(), pages);
     QVERIFY(child<ScenarioDialog>(window.page(), {})->isVisible());
+}
+
+/// The Keys view is made when it is first shown, and reports its selection at once.
+void TestTabs::closesOntoATabThatWasNeverShown()
+{
+    const TestWindow window;
+    window->connectTo(at(m_first));
+    window->connectTo(at(m_second));
+    QTRY_COMPARE(window->tabs()->pages().size(), 2);
+    const SessionPage *hidden = window->tabs()->pages().constFirst();
+    hidden->browser()->setPage(Browser::Page::Keys);
+    window.trigger("disconnect");
+    QCOMPARE(&window.page(), hidden);
+    QVERIFY(child<QAction>(*window->window(), u"newKeyAction"_s)->isEnabled());
 }
 
 void TestTabs::watchesHiddenTabs()

@@ -68,20 +68,20 @@ void PageActions::setCurrent(SessionPage *page)
     panels->addActions(page->browser()->panels()->actions());
 }
 
-void PageActions::update()
+void PageActions::update(const SessionPage *page)
 {
-    const Selection selected = m_page ? m_page->selection() : Selection();
+    const Selection selected = page ? page->selection() : Selection();
     m_actions["notifyService"_L1]->setChecked(
         selected.services.size() == 1
-        && (m_page->alerts()->isEnabled()
-            || m_page->alerts()->isEnabled(selected.services.constFirst())));
+        && (page->alerts()->isEnabled()
+            || page->alerts()->isEnabled(selected.services.constFirst())));
     const bool isHeartbeatPaused = std::ranges::any_of(selected.rows, [](const Row &row) {
         return row.ours && row.state == InstanceState::Paused;
     });
     m_actions["beat"_L1]->setText(isHeartbeatPaused ? tr("Resume heart&beat")
                                                     : tr("Pause heart&beat"));
     m_actions["beat"_L1]->setIconText(Actions::nameOf(*m_actions["beat"_L1]));
-    const bool isPaused = m_page && m_page->session()->isPaused();
+    const bool isPaused = page && page->session()->isPaused();
     QAction *pause = m_actions["pause"_L1];
     pause->setChecked(isPaused);
     pause->setText(isPaused ? tr("&Resume the view") : tr("&Pause the view"));

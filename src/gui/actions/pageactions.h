@@ -24,7 +24,9 @@ public:
     void attach(SessionPage *page); ///< once for each page
     /// Sets the page to act on. Null: there is none, and no action may be triggered.
     void setCurrent(SessionPage *page);
-    void update(); ///< the texts and check marks that depend on the current page
+    /// Sets the texts and check marks that depend on the visible page; null: there is none. A tab
+    /// can ask for that as soon as it is shown, before setCurrent().
+    void update(const SessionPage *page);
 
 private:
     void on(QLatin1StringView id, auto slot);

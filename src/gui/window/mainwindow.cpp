@@ -245,7 +245,7 @@ void MainWindow::updateActions()
         menu->setToolTipsVisible(true); // they say why an action is disabled
     m_ui->scenarioMenu->setToolTipsVisible(!refusals.connection.isEmpty());
     m_ui->statusLine->setScenarioRunning(offers.testFlag(SessionPage::Offer::RunningScenario));
-    m_pageActions->update();
+    m_pageActions->update(page);
     const auto view = page ? page->browser()->page() : Browser::Page::Services;
     m_ui->keyMenu->menuAction()->setVisible(view == Browser::Page::Keys
                                             || view == Browser::Page::Leases);
