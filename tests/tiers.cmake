@@ -53,7 +53,8 @@ set(long_tst_tour MOVED isWalked KEPT isWalked:keyboard)
 set(long_tst_carriers FIRST qtCarriesEveryRequest appliesARepeatedWriteOnce)
 set(long_tst_clistatus FIRST reportsAHealthyCluster includesStoredOutages)
 set(long_tst_comparewindow FIRST comparesNameSpacesAndFiles comparesAMomentWithNow)
-set(long_tst_deadservices FIRST recordsUntilItReturns answersPatterns historyJudgesAsStatusDoes)
+set(long_tst_deadservices FIRST recordsUntilItReturns answersPatterns historyJudgesAsStatusDoes
+    failsIfTheHistoryIsOff)
 set(long_tst_demopanel FIRST presentsAnIncidentOnTheWall leavesNothingBehind asksForEtcd)
 set(long_tst_editwindow FIRST editsThroughAConflict drainsAndReportsItsEnd readOnlyChangesNothing)
 set(long_tst_gate FIRST judgesRolloutsAsDocumented)
@@ -81,7 +82,7 @@ set(long_tst_undo FIRST takesBackTheLastActionOrSaysWhy)
 # cluster from the user's mistakes, or the user from a hidden outage.
 set(guard_tests
     tst_windowguards tst_confirmations tst_drains tst_rotation tst_verdict tst_healthinvariants
-    tst_scopes_long tst_selection_long tst_ownregistrations_long)
+    tst_deadservices_long tst_scopes_long tst_selection_long tst_ownregistrations_long)
 
 # These compute and have no deadlines. They run at a low priority, so as not to delay heartbeats.
 set(computing_tests tst_hostilemodels tst_hostiletexts tst_simulation)
