@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: MIT
+// Its lambdas have a local event loop as their context.
+// clazy:excludeall=lambda-in-connect
 #include "windowbench.h"
 
 #include "beatwatch.h"

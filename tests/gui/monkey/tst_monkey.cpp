@@ -80,7 +80,7 @@ void TestMonkey::usesTheWindow()
     QRandomGenerator random = seededRandom();
     StepLog log(testSeed());
     std::vector<std::unique_ptr<Churn>> churns;
-    for (const Api api : QSet{Api::V3, m_etcd.api()}) {
+    for (const QSet apis{Api::V3, m_etcd.api()}; const Api api : apis) {
         churns.push_back(std::make_unique<Churn>(api, m_etcd.endpoints(), testSeed() + int(api)));
         churns.back()->setMaxMembers(maxChurning);
     }
