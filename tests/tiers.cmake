@@ -75,7 +75,7 @@ set(long_tst_restore FIRST leavesARunningOwner:gateway yieldsToAReturningOwner
 set(long_tst_scopes FIRST says aMissReadsNoWholeRegistry)
 set(long_tst_selection FIRST joinsMovesLeavesAndUndoes deletesNothingWhileItAsks opensTheManual)
 set(long_tst_tabs FIRST actsOnTheVisibleClusterOnly notifiesOfLostQuorumAndRegistrations
-    savesTheOpenConnection closesOntoATabThatWasNeverShown)
+    savesTheOpenConnection closesOntoATabThatWasNeverShown closesUnderAContextMenu)
 set(long_tst_undo FIRST takesBackTheLastActionOrSaysWhy)
 
 # The label "guards": the part of the second tier that .ci/run keeps. These classes protect a

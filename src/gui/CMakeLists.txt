@@ -22,6 +22,7 @@ etcd_registry_library(gui
         style/stylesheet.cpp style/stylesheet.h
         style/theme.cpp style/theme.h
         style/zoom.cpp style/zoom.h
+        widgets/actionmenu.cpp widgets/actionmenu.h
         widgets/chip.cpp widgets/chip.h
         widgets/columnfitter.cpp widgets/columnfitter.h
         widgets/documentview.cpp widgets/documentview.h

@@ -20,6 +20,7 @@
 #include "testmain.h"
 #include "testwindow.h"
 
+#include <QContextMenuEvent>
 #include <QDBusConnection>
 #include <QProcess>
 #include <QSignalSpy>
@@ -61,6 +62,7 @@ private Q_SLOTS:
     void cleanupTestCase();
     void actsOnTheVisibleClusterOnly();
     void closesOntoATabThatWasNeverShown();
+    void closesUnderAContextMenu();
     void watchesHiddenTabs();
     void notifiesOfLostQuorumAndRegistrations();
     void reopensInParallel();
@@ -171,6 +173,27 @@ void TestTabs::closesOntoATabThatWasNeverShown()
     window.trigger("disconnect");
     QCOMPARE(&window.page(), hidden);
     QVERIFY(child<QAction>(*window->window(), u"newKeyAction"_s)->isEnabled());
+}
+
+/// As when a tab closes once its registrations are removed.
+void TestTabs::closesUnderAContextMenu()
+{
+    const TestWindow window;
+    QVERIFY(window.open(at(m_first)));
+    window.trigger("showNodes");
+    const auto *table = child<QTreeView>(window.page(), u"nodes"_s);
+    const qsizetype actionCount = table->actions().size();
+    qsizetype menuEntries = -1;
+    QTimer::singleShot(0, window->window(), [&] {
+        if (const QWidget *menu = QApplication::activePopupWidget())
+            menuEntries = menu->actions().size();
+        window.trigger("disconnect");
+    });
+    QContextMenuEvent click(QContextMenuEvent::Mouse, {5, 5}, table->mapToGlobal(QPoint(5, 5)));
+    QCoreApplication::sendEvent(table->viewport(), &click);
+    QTRY_VERIFY(!window->session());
+    QCOMPARE(menuEntries, actionCount);
+    QVERIFY(!QApplication::activePopupWidget());
 }
 
 void TestTabs::watchesHiddenTabs()

@@ -18,6 +18,7 @@
 #include "gui/style/icons.h"
 #include "gui/style/measures.h"
 #include "gui/tour/tour.h"
+#include "gui/widgets/actionmenu.h"
 #include "gui/widgets/noticebar.h"
 #include "gui/widgets/tableview.h"
 #include "gui/window/aboutbox.h"
@@ -404,7 +405,7 @@ bool MainWindow::eventFilter(QObject *watched, QEvent *event)
             return true;
         }
     }
-    return QMainWindow::eventFilter(watched, event);
+    return popUpActionMenu(watched, event) || QMainWindow::eventFilter(watched, event);
 }
 
 } // namespace EtcdRegistry

@@ -97,7 +97,7 @@ Monkey::Monkey(QWidget &mainWindow, QRandomGenerator &random, StepLog &log)
     , m_random(random)
     , m_log(log)
 {
-    // Qt shows some context menus in a nested event loop, so the step that opened one is blocked.
+    // Qt shows the menu of a button in a nested event loop, which blocks the step that opened it.
     m_blockedTimer.setInterval(100);
     m_blockedTimer.callOnTimeout(&m_blockedTimer, [this] {
         if (QWidget *popup = QApplication::activePopupWidget())
