@@ -949,8 +949,8 @@ With fewer in traffic, it raises an alarm. 0 removes the minimum.</source>
 <context>
     <name>EtcdRegistry::Cli::HistoryCommand</name>
     <message>
-        <source>Nothing is saved, because keeping the history on disk is switched off in the settings of etcd-registry-browser.</source>
-        <translation>不会保存任何内容，因为 etcd-registry-browser 的设置中关闭了将历史记录保存到磁盘。</translation>
+        <source>Nothing is saved, because keeping the history on disk is switched off. Set kept=true under [journal] in %1.</source>
+        <translation>未保存任何内容，因为已关闭在磁盘上保留历史记录。请在 %1 的 [journal] 下设置 kept=true。</translation>
     </message>
     <message>
         <source>Only the last %1 events are printed. Select fewer with NAME or --since.</source>

@@ -14,6 +14,7 @@
 #include "model/history/report.h"
 #include "model/session/clusteridentity.h"
 #include "model/session/settings.h"
+#include "model/session/settingsfile.h"
 #include "process/terminal.h"
 
 #include <QDir>
@@ -27,7 +28,8 @@ void recordHistory(Session &session)
     const HistoryOptions options = Settings().historyOptions();
     if (options.folder.isEmpty())
         complain(HistoryCommand::tr("Nothing is saved, because keeping the history on disk is "
-                                    "switched off in the settings of etcd-registry-browser."));
+                                    "switched off. Set kept=true under [journal] in %1.")
+                     .arg(QDir::toNativeSeparators(settingsFile())));
     else // the window is to show the services that go down meanwhile
         session.storeServicesIn(ServiceFile::defaultFolder(), ServiceFile::Access::ReadWrite);
     History &history = session.history();
