@@ -132,6 +132,7 @@ private Q_SLOTS:
     void paintsColumnsWhereTheyAre();
     void hasTheColumnsOfALayout();
     void choosesAgainWhatComesBack();
+    void selectsAJoinedInstanceOnceItIsShown();
     void leadsBack();
     void copiesRowsAsTheyAreShown();
     void saysThatItIsFiltering();
@@ -602,6 +603,17 @@ void TestBrowser::hasTheColumnsOfALayout()
     QCOMPARE(fieldsOf(u"kratos"_s), QStringList({u"version"_s}));
     QCOMPARE(fieldsOf(u"kitex"_s), QStringList({u"weight"_s}));
     QCOMPARE(fieldsOf(u"native"_s), QStringList{u"version"_s});
+}
+
+void TestBrowser::selectsAJoinedInstanceOnceItIsShown()
+{
+    const Rows rows = makeRows({u"a/x/1"_s, u"a/x/2"_s});
+    show(rows);
+    m_browser->setFilter(InstanceFilter::parse(u"nowhere"_s).value());
+    m_browser->setScope({u"a"_s, u"x"_s});
+    m_browser->chooseJoined(*rows[1].instance);
+    m_browser->setFilter({});
+    QCOMPARE(keyAt(m_table->currentIndex()), u"services/a/x/2"_s);
 }
 
 void TestBrowser::choosesAgainWhatComesBack()

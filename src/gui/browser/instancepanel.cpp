@@ -406,7 +406,8 @@ void InstancePanel::summarize()
         m_nothingMatches->setText(tr("Invalid filter"), m_filterFault);
         m_stack->setCurrentWidget(m_nothingMatches);
     } else if (counts.rows() > 0) {
-        QString hint = tr("The filter hides %1.").arg(instancesText(counts.rows()));
+        const int hidden = counts.total() > 0 ? counts.total() : counts.rows(); // as in the heading
+        QString hint = tr("The filter hides %1.").arg(instancesText(hidden));
         const Rows searched = m_session.rows().size() <= fewDocuments ? m_session.rows() : Rows();
         hint = (QStringList{hint} + m_model.source().filter().hints(searched)).join(u' ');
         m_nothingMatches->setText(tr("Nothing matches the filter"), hint);
@@ -496,9 +497,13 @@ std::optional<Row> InstancePanel::currentRow() const
 
 void InstancePanel::select(const InstanceId &id)
 {
-    if (const int row = m_model.find(id); row >= 0 && showsInstances())
+    if (!showsInstances())
+        return;
+    if (const int row = m_model.find(id); row >= 0)
         m_table->selectionModel()->setCurrentIndex(
             m_model.index(row, 0), QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
+    else
+        m_awaited = id;
 }
 
 void InstancePanel::selectAll(const QSet<InstanceId> &ids)

@@ -51,7 +51,7 @@ public:
     QWidget *banner() const;         ///< for the browser to place above the table and the details
     SummaryView *hosts() const { return m_hosts; }
     std::optional<Row> currentRow() const;
-    void select(const InstanceId &id);           ///< if it is shown
+    void select(const InstanceId &id);           ///< now, or when the filter lets it through
     void selectAll(const QSet<InstanceId> &ids); ///< those that are shown
     void enter(); ///< gives the keyboard to the table, in which a row is then selected
 
