@@ -10,7 +10,6 @@ cd "$(dirname "$0")/.."
 
 export SEED=${SEED-$RANDOM} # other runs use a fixed seed
 export SOAK_SEED=$SEED
-echo "SEED=$SEED"
 
 script=tests/long.sh
 gate=(release slow optimised sanitizers threads fuzz stress etcds chaos packages)
@@ -61,6 +60,7 @@ build() { # PRESET TARGET...
 [ "$*" != gate ] || set -- "${gate[@]}"
 check_step_names "$@"
 [ $# -gt 0 ] || set -- "${steps[@]}"
+echo "SEED=$SEED"
 installer/setup.sh --tests --packaging
 . installer/environment.sh
 run_steps "$@"

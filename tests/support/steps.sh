@@ -5,7 +5,7 @@ check_step_names() { # STEP...
     local step
     for step; do
         declare -F "step_$step" >/dev/null && continue
-        echo "$script: unknown step '$step'. The steps are: ${steps[*]}" >&2
+        echo "$script: unknown step '$step'. The steps are: ${steps[*]}${gate:+; or gate alone}" >&2
         exit 2
     done
 }
