@@ -53,7 +53,7 @@ tell("pid:%d" % os.getpid())
 time.sleep(0.5)
 listen()
 while True:
-    time.sleep(100)
+    time.sleep(0.1) # a signal just before a sleep is handled only after it
 )";
 
 constexpr auto javaScript = R"(
@@ -201,6 +201,7 @@ QStringList TestRun::join(const QString &store, const QStringList &options,
                        u"join"_s, u"web"_s,
                        u"-h"_s,   u"127.0.0.1"_s,
                        u"-p"_s,   QString::number(m_port)}
+           + QStringList{u"--slack"_s, u"600000"_s} // a slow machine must not get the server killed
            + options + QStringList{u"--"_s} + command;
 }
 
