@@ -448,6 +448,31 @@ private Q_SLOTS:
                  1);
     }
 
+    void writesBesideAWriterThatNeverRests()
+    {
+        SKIP_ON_WINDOWS("fork()");
+        const QTemporaryDir folder;
+        Fork busy([&folder](const Fork::Report &report) {
+            OpenStore store({folder.path()});
+            const auto holdLock = [&report](const FeedWriter &) {
+                const bool isReported = report(0);
+                QThread::msleep(200);
+                return isReported ? Outcome::Written : Outcome::Failed;
+            };
+            while (store.write(source(), holdLock) == Outcome::Written) {
+            }
+            return false;
+        });
+        const bool hasLock = busy.nextReport().has_value();
+        OpenStore store({folder.path()});
+        const Outcome outcome = store.begin();
+        busy.kill();
+        QVERIFY(busy.wait() == Fork::End::Killed && hasLock);
+        QCOMPARE(store.error, QString());
+        QCOMPARE(outcome, Outcome::Written);
+        QCOMPARE(OpenStore({folder.path()}).lastRevision(), 1);
+    }
+
     void survivesAFullDisk()
     {
         SKIP_ON_WINDOWS("file size limit");

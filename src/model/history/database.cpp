@@ -7,9 +7,12 @@
 #include <QSqlError>
 #include <QUrl>
 
+#include <thread>
+
 namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
 
 struct DatabaseText
 {
@@ -196,7 +199,23 @@ Result<void> Database::transaction(const char *begin, const std::function<void()
 
 Result<void> Database::write(const std::function<void()> &work)
 {
-    return transaction("BEGIN IMMEDIATE", work);
+    // SQLite does not queue writers. One that waits retries every 100 ms and gives up after 10 s,
+    // so it needs a longer pause between our transactions to find the lock free.
+    constexpr auto maxLockTime = 2s;
+    constexpr auto pause = 150ms;
+    if (m_lockTime >= maxLockTime && !m_path.isEmpty())
+        std::this_thread::sleep_until(m_unlockedAt + pause);
+
+    Clock::time_point lockedAt = Clock::now();
+    Result<void> written = transaction("BEGIN IMMEDIATE", [&] {
+        lockedAt = Clock::now();
+        work();
+    });
+    if (lockedAt - m_unlockedAt >= pause)
+        m_lockTime = {};
+    m_unlockedAt = Clock::now();
+    m_lockTime += m_unlockedAt - lockedAt;
+    return written;
 }
 
 Result<void> Database::read(const std::function<void()> &work)

@@ -7,6 +7,7 @@
 #include <QSqlQuery>
 #include <QVariant>
 
+#include <chrono>
 #include <functional>
 #include <map>
 
@@ -65,6 +66,7 @@ public:
     void setPragma(const char *name, qint64 value);
 
     /// Commits all that `work` does, or nothing. Errors name the file and what to do.
+    /// After a long run of writes, it first pauses so that other processes get their turn.
     Result<void> write(const std::function<void()> &work);
     Result<void> read(const std::function<void()> &work); ///< on one snapshot
     Result<void> withoutTransaction(const std::function<void()> &work);
@@ -73,6 +75,8 @@ public:
     bool hasFailed() const { return !m_error.isEmpty(); }
 
 private:
+    using Clock = std::chrono::steady_clock;
+
     QSqlQuery *execute(const char *sql, Values values);
     Result<void> transaction(const char *begin, const std::function<void()> &work);
     void fail(const QSqlError &error);
@@ -83,6 +87,8 @@ private:
     std::map<const char *, QSqlQuery> m_statements;
     QString m_error;
     QString m_openError;
+    Clock::time_point m_unlockedAt; ///< the end of the last write()
+    Clock::duration m_lockTime{};   ///< spent in write() since the last pause
 };
 
 } // namespace EtcdRegistry
