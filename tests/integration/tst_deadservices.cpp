@@ -117,6 +117,7 @@ private Q_SLOTS:
         QCOMPARE(saveFile(settingsFile(), "[journal]\n" + setting), QString());
         QCOMPARE(run(u"status --record"_s), 3);
         QVERIFY2(m_output.contains(reason) && m_output.contains(u"web 1"), qPrintable(m_output));
+        QCOMPARE(m_output.contains(u"Set kept=true"), setting == "kept=false");
     }
 
     void answersPatterns()

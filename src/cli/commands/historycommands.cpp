@@ -25,13 +25,14 @@ namespace EtcdRegistry::Cli {
 
 void recordHistory(Session &session)
 {
-    const HistoryOptions options = Settings().historyOptions();
-    if (options.folder.isEmpty())
+    const Settings settings;
+    const HistoryOptions options = settings.historyOptions();
+    if (!options.folder.isEmpty()) // the window is to show the services that go down meanwhile
+        session.storeServicesIn(ServiceFile::defaultFolder(), ServiceFile::Access::ReadWrite);
+    else if (settings.problems().isEmpty()) // otherwise they were printed, and say what to fix
         complain(HistoryCommand::tr("Nothing is saved, because keeping the history on disk is "
                                     "switched off. Set kept=true under [journal] in %1.")
                      .arg(QDir::toNativeSeparators(settingsFile())));
-    else // the window is to show the services that go down meanwhile
-        session.storeServicesIn(ServiceFile::defaultFolder(), ServiceFile::Access::ReadWrite);
     History &history = session.history();
     QObject::connect(&history, &History::registriesFound, &history, [&history] {
         for (const QString &warning : history.warnings())
