@@ -24,6 +24,7 @@
 #include <QThread>
 
 #include <algorithm>
+#include <cstdio>
 
 using namespace std::chrono_literals;
 
@@ -122,7 +123,8 @@ std::optional<Error> Registry::threadError() const
     if (!d) {
         const QString reason =
             tr("This Registry is closed, because its thread or the application has ended.");
-        qWarning().noquote() << reason; // our logging category may have been destroyed
+        // A static destructor may be calling, and Qt's logging uses static objects.
+        std::fprintf(stderr, "%s\n", qPrintable(reason));
         return Error{.code = Error::Code::InvalidArgument, .detail = reason};
     }
     const QThread *home = d->connection.thread();

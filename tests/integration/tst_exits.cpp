@@ -131,10 +131,10 @@ private Q_SLOTS:
         thread->start();
         QVERIFY(thread->wait(hangLimit));
         QVERIFY(pending.isCanceled());
-        QTest::ignoreMessage(
-            QtWarningMsg,
-            "This Registry is closed, because its thread or the application has ended.");
-        QCOMPARE(await(registry->list()).error().code, Error::Code::InvalidArgument);
+        const Error refusal = await(registry->list()).error();
+        QCOMPARE(refusal.code, Error::Code::InvalidArgument);
+        QCOMPARE(refusal.detail,
+                 u"This Registry is closed, because its thread or the application has ended."_s);
         QCOMPARE(registry->connection().nameSpace, u"shop"_s);
     }
 };

@@ -12,6 +12,7 @@
 #include <QThread>
 #include <QTimer>
 
+#include <cstdio>
 #include <cstdlib>
 #include <functional>
 #include <memory>
@@ -100,6 +101,10 @@ struct LateUser
     {
         if (!registry)
             return;
+        // Qt's logging uses static objects, which may have been destroyed by now.
+        qInstallMessageHandler([](QtMsgType, const QMessageLogContext &, const QString &text) {
+            std::fprintf(stderr, "Logged at exit: %s\n", qPrintable(text));
+        });
         while (hasNetworkThread())
             QThread::msleep(1);
         for (Registry *each : {registry, beside}) {
@@ -141,10 +146,13 @@ void exitInMainThread()
     QMetaObject::invokeMethod(qApp, &exitNow, Qt::QueuedConnection);
 }
 
+bool isForkedChild = false;
+
 void exitInChild()
 {
     const pid_t child = fork();
-    if (child == 0)
+    isForkedChild = child == 0;
+    if (isForkedChild)
         exitNow();
     int status = -1;
     require(waitpid(child, &status, 0) == child && status == 0, "a clean exit of the child");
@@ -152,6 +160,13 @@ void exitInChild()
 }
 
 } // namespace
+
+/// A forked child has no other threads, so LeakSanitizer would report all that they own.
+// NOLINTNEXTLINE(bugprone-reserved-identifier,readability-identifier-naming)
+extern "C" Q_DECL_EXPORT int __lsan_is_turned_off()
+{
+    return isForkedChild ? 1 : 0;
+}
 
 int main(int argc, char *argv[])
 {
