@@ -7,6 +7,7 @@
 #include "testmain.h"
 
 #include <QProcess>
+#include <QSslSocket>
 #include <QTest>
 #include <QThread>
 
@@ -106,6 +107,8 @@ private Q_SLOTS:
         QTest::addColumn<int>("runs");
         QTest::newRow("used by a static destructor") << u"late"_s << 4;
         QTest::newRow("a static context waits for whenAll()") << u"whenall"_s << 1;
+        if (QSslSocket::activeBackend() == "openssl"_L1)
+            QTest::newRow("OpenSSL outlives the last thread") << u"openssl"_s << 1;
         QTest::newRow("its thread is blocked") << u"blocked"_s << 1;
         QTest::newRow("in a forked child") << u"fork"_s << 1;
     }

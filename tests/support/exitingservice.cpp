@@ -8,7 +8,9 @@
 
 #include <QCoreApplication>
 #include <QDir>
+#include <QLibrary>
 #include <QSemaphore>
+#include <QSslSocket>
 #include <QThread>
 #include <QTimer>
 
@@ -119,6 +121,30 @@ struct LateUser
     Registry *beside = nullptr;
 };
 
+/// Stands for a thread that has used OpenSSL, and ends after OpenSSL's exit handler would have run.
+struct LateCryptoUser
+{
+    using Initialize = int (*)(quint64 options, const void *settings);
+
+    void start()
+    {
+        const long version = QSslSocket::sslLibraryVersionNumber(); // Qt initializes it
+        QLibrary crypto(u"crypto"_s,
+                        version < 0x30000000 ? u"1.1"_s : QString::number(version >> 28));
+        initialize = reinterpret_cast<Initialize>(crypto.resolve("OPENSSL_init_crypto"));
+        require(initialize != nullptr, "OpenSSL");
+    }
+
+    ~LateCryptoUser()
+    {
+        if (initialize && initialize(0, nullptr) != 1)
+            std::fputs("OpenSSL has freed its state\n", stderr);
+    }
+
+    Initialize initialize = nullptr;
+};
+
+LateCryptoUser lateCryptoUser;            // clazy:exclude=non-pod-global-static
 std::unique_ptr<BusyClient> staticClient; // clazy:exclude=non-pod-global-static
 LateUser lateUser;                        // clazy:exclude=non-pod-global-static
 
@@ -199,6 +225,9 @@ int main(int argc, char *argv[])
         other.layout = u"kratos"_s;
         lateUser.registry = &staticClient->registry;
         lateUser.beside = &staticClient->registry.beside(other);
+    } else if (way == "openssl"_L1) {
+        lateCryptoUser.start();
+        return 0;
     } else {
         require(way == "whenall"_L1, "a known way");
         static QObject context;

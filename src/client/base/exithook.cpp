@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "base/exithook.h"
 
+#include "platform/network.h"
+
 #include <QAbstractEventDispatcher>
 #include <QCoreApplication>
 #include <QThread>
@@ -131,6 +133,8 @@ void watchApplication()
 {
     isApplicationThread = QCoreApplication::instance()->thread() == QThread::currentThread();
     watchThisThread();
+    // QThread::wait() also returns before a thread has freed what OpenSSL keeps for it.
+    Platform::disableCryptoCleanup();
     qAddPostRoutine(&runAllHooks);
     std::atexit(&runAllHooks); // MinGW destroys thread_local objects last
 }

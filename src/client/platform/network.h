@@ -36,4 +36,8 @@ QString connectionRefusedText();
 /// For QLibrary: the name of the libcrypto that Qt's OpenSSL backend has loaded.
 QString cryptoLibraryName();
 
+/// Stops OpenSSL from freeing its state at exit, while a thread that is ending may still use it.
+/// Has no effect once anything has initialized OpenSSL.
+void disableCryptoCleanup();
+
 } // namespace EtcdRegistry::Platform

@@ -2,6 +2,7 @@
 #include "platform/network.h"
 
 #include <QFile>
+#include <QLibrary>
 
 #include <cerrno>
 #include <cstring>
@@ -79,6 +80,20 @@ QString connectionRefusedText()
 QString cryptoLibraryName()
 {
     return QStringLiteral("crypto");
+}
+
+void disableCryptoCleanup()
+{
+    constexpr quint64 noAtExit = 0x80000; // OPENSSL_INIT_NO_ATEXIT
+    using Initialize = int (*)(quint64 options, const void *settings);
+    for (const QString &version : {QStringLiteral("3"), QStringLiteral("1.1")}) {
+        QLibrary library(cryptoLibraryName(), version);
+        library.setLoadHints(QLibrary::PreventUnloadHint);
+        if (const QFunctionPointer initialize = library.resolve("OPENSSL_init_crypto")) {
+            reinterpret_cast<Initialize>(initialize)(noAtExit, nullptr);
+            return;
+        }
+    }
 }
 
 } // namespace EtcdRegistry::Platform

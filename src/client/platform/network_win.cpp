@@ -59,6 +59,9 @@ QString cryptoLibraryName()
     return QStringLiteral("libcrypto-3-x64");
 }
 
+/// Windows ends all other threads before it runs the exit handlers of a DLL.
+void disableCryptoCleanup() {}
+
 } // namespace EtcdRegistry::Platform
 
 #endif
