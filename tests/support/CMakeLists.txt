@@ -43,7 +43,9 @@ target_sources(testsupport PRIVATE
     apitest.cpp apitest.h
     churn.cpp churn.h
     cli.h
+    clusterprogram.cpp clusterprogram.h
     conditions.cpp conditions.h
+    crowdedcluster.cpp crowdedcluster.h
     demoshow.cpp demoshow.h
     etcdcluster.cpp etcdcluster.h
     fill.cpp fill.h
@@ -72,3 +74,6 @@ target_link_libraries(exitingservice PRIVATE EtcdRegistry::Client)
 
 add_executable(reference-cluster referenceclustermain.cpp)
 target_link_libraries(reference-cluster PRIVATE testsupport)
+
+add_executable(crowded-cluster crowdedclustermain.cpp)
+target_link_libraries(crowded-cluster PRIVATE testsupport)

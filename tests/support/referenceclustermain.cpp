@@ -1,14 +1,10 @@
 // SPDX-License-Identifier: MIT
 // Runs the reference cluster for manual use, until SIGINT or SIGTERM. The output is a shell script.
-#include "platform/terminationsignals.h"
+#include "clusterprogram.h"
 #include "referencecluster.h"
 
 #include <QCoreApplication>
-#include <QSocketNotifier>
 #include <QTextStream>
-
-#include <array>
-#include <unistd.h>
 
 using namespace EtcdRegistry;
 
@@ -29,20 +25,8 @@ static void runCommand(ReferenceCluster &cluster, const QString &line)
     }
 }
 
-int main(int argc, char *argv[])
+static void describe(ReferenceCluster &cluster)
 {
-    const QCoreApplication application(argc, argv);
-    const TerminationSignals termination;
-    bool isTerminated = false; // start() handles events too, and quit() does nothing before exec()
-    QObject::connect(&termination, &TerminationSignals::received, &application, [&isTerminated] {
-        isTerminated = true;
-        QCoreApplication::quit();
-    });
-    ReferenceCluster cluster;
-    if (!cluster.start()) {
-        QTextStream(stderr) << cluster.error() << Qt::endl;
-        return 1;
-    }
     QTextStream out(stdout);
     out << "export ETCD_REGISTRY='" << cluster.connectionString() << "'\n";
     EtcdCluster &etcd = cluster.etcd();
@@ -52,18 +36,17 @@ int main(int argc, char *argv[])
             << etcd.member(i).clientUrl().toString() << (i == leader ? " (leader)\n" : "\n");
     }
     out << "# Layouts: native, kratos, go-zero. The password of root is root.\n"
-        << "# Commands on stdin: crash|stop|restart LAYOUT SERVICE [COUNT]\n"
-        << "# Ready. Press Ctrl+C to stop the cluster and delete its data." << Qt::endl;
-    QSocketNotifier input(STDIN_FILENO, QSocketNotifier::Read);
-    QObject::connect(&input, &QSocketNotifier::activated, &input, [&] {
-        std::array<char, 4096> buffer{};
-        const qsizetype size =
-            std::max<qsizetype>(::read(STDIN_FILENO, buffer.data(), buffer.size()), 0);
-        input.setEnabled(false); // commands handle events
-        const QStringList lines = QString::fromUtf8(buffer.data(), size).split(u'\n');
-        for (const QString &line : lines)
-            runCommand(cluster, line);
-        input.setEnabled(size > 0);
-    });
-    return isTerminated ? 0 : QCoreApplication::exec();
+        << "# Commands on stdin: crash|stop|restart LAYOUT SERVICE [COUNT]\n";
+}
+
+int main(int argc, char *argv[])
+{
+    const QCoreApplication application(argc, argv);
+    ReferenceCluster cluster;
+    const auto start = [&cluster] {
+        if (cluster.start())
+            describe(cluster);
+        return cluster.error();
+    };
+    return runClusterProgram(start, [&cluster](const QString &line) { runCommand(cluster, line); });
 }
