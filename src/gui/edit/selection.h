@@ -15,6 +15,9 @@ struct Selection
     QList<Lifetime> losses{};    ///< the departures that it applies to; empty: all of theirs
     Scope place{};               ///< where a new instance would join
     QString groupName{};         ///< of a whole namespace or registry, which the user must type
+    /// Registered instances of the highlighted services or hosts that the open place or the filter
+    /// hides. They are not among `rows`.
+    int hiddenInstances = 0;
     bool areHosts = false;
     bool isInTree = false;
 

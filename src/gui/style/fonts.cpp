@@ -29,6 +29,18 @@ QFont smallFont(const QFont &base)
     return font;
 }
 
+QFont titleFont(const QFont &base)
+{
+    constexpr double scale = 1.55;
+    QFont font = base;
+    font.setWeight(QFont::DemiBold);
+    if (font.pointSizeF() > 0)
+        font.setPointSizeF(font.pointSizeF() * scale);
+    else
+        font.setPixelSize(qRound(font.pixelSize() * scale));
+    return font;
+}
+
 QFont farFont(const QSize &window)
 {
     constexpr int lines = 33; // of text, one below the other

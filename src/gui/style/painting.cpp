@@ -106,6 +106,13 @@ QString elided(const QPainter &painter, const QString &text, int width)
                : painter.fontMetrics().elidedText(text, Qt::ElideRight, width);
 }
 
+QString shortened(const QFont &font, const QString &text, int width, const Shortener &others,
+                  Shortener::Keep keep)
+{
+    return others.shortened(
+        text, [&](const QString &form) { return textWidth(font, form) <= width; }, keep);
+}
+
 void drawFigures(QPainter &painter, const QRectF &rect, Qt::Alignment alignment,
                  const QString &text)
 {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "model/base/shortener.h"
 #include "model/rows/instancestate.h"
 
 #include <Qt>
@@ -24,6 +25,9 @@ void paintState(QPainter &painter, const QRectF &rect, InstanceState state, cons
 double textWidth(const QFont &font, const QString &text);
 /// The text, cut with an ellipsis if it is wider than `width` in the painter's font.
 QString elided(const QPainter &painter, const QString &text, int width);
+/// The text, without what it shares with `others` if it is wider than `width` pixels.
+QString shortened(const QFont &font, const QString &text, int width, const Shortener &others,
+                  Shortener::Keep keep = Shortener::Keep::Ends);
 
 /// Draws one line of text in which all digits are equally wide, so that a running time does not
 /// jitter: Qt 6.4 can't ask a font for its tabular figures. Uses the painter's font and pen, and

@@ -107,4 +107,47 @@ QString RegistryTitles::service(const ServiceId &id) const
                                                        plainLine(id.name));
 }
 
+QString RegistryTitles::prefixOrTitle(RegistryId id) const
+{
+    return isInferred(id) && !id.root().isEmpty() ? plainLine(id.root()) : registry(id);
+}
+
+QString RegistryTitles::label(RegistryId id) const
+{
+    const QString title = prefixOrTitle(id);
+    const bool hasNamesake = std::ranges::any_of(m_registries, [&](RegistryId other) {
+        return other != id && other.root() == id.root() && prefixOrTitle(other) == title;
+    });
+    return hasNamesake ? layout(id) : title;
+}
+
+static QStringList segmentsOf(const QString &nameSpace)
+{
+    QStringList segments;
+    for (QString rest = nameSpace; !rest.isEmpty();) {
+        const QString parent = parentNameSpace(rest);
+        segments.prepend(rest.sliced(parent.isEmpty() ? 0 : parent.size() + 1));
+        rest = parent;
+    }
+    return segments;
+}
+
+QString RegistryTitles::place(const ServiceId &id, const Scope &open) const
+{
+    QStringList segments = segmentsOf(id.nameSpace);
+    if (open.nameSpace && open.contains(id))
+        segments = segments.mid(segmentsOf(*open.nameSpace).size());
+    else if (m_registries.size() != 1 || m_registries.constFirst() != id.registry)
+        segments.prepend(label(id.registry));
+    return plainLine(segments.join(placeSeparator));
+}
+
+QString RegistryTitles::placeAndName(const ServiceId &id) const
+{
+    const bool isClear = isNative(id.registry) && !isInBothStores(id.registry);
+    const QString above = place(id, isClear ? Scope{QString(), {}, id.registry} : Scope());
+    return above.isEmpty() ? plainLine(id.name)
+                           : QString(above + placeSeparator + plainLine(id.name));
+}
+
 } // namespace EtcdRegistry

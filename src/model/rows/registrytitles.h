@@ -2,6 +2,7 @@
 #pragma once
 
 #include "model/rows/row.h"
+#include "model/rows/scope.h"
 
 namespace EtcdRegistry {
 
@@ -11,6 +12,9 @@ bool isNative(RegistryId registry); ///< also true for a null ID
 QString servicePath(const ServiceId &id);
 /// The same without the name: "shop", "Kratos" or "etcd-registry". A plain line.
 QString registryPath(const ServiceId &id);
+
+/// Separates the parts of a place in the window.
+inline constexpr QLatin1StringView placeSeparator(" / ");
 
 /// Names registries, namespaces and services for users, as briefly as the other registries allow.
 /// All results are plain lines. A value; any thread.
@@ -32,7 +36,19 @@ public:
     QString
     service(const ServiceId &id) const; ///< "Kratos / payment", or "payment" if that is clear
 
+    // How the window spells places. The functions above are for commands and exported tables.
+
+    /// As in the tree: an inferred registry has its prefix as its title.
+    QString label(RegistryId id) const;
+    /// "etcd-registry / shop / eu", without what `open` has in common with it. The title of a
+    /// single registry is left out.
+    QString place(const ServiceId &id, const Scope &open = {}) const;
+    /// For sentences: "shop / eu / orders" or "Kratos / payment". The title of the native registry
+    /// is left out, unless the cluster has two.
+    QString placeAndName(const ServiceId &id) const;
+
 private:
+    QString prefixOrTitle(RegistryId id) const;
     QString qualified(const QString &title, RegistryId id) const;
     bool isInBothStores(RegistryId id) const;
 
