@@ -73,6 +73,7 @@ private Q_SLOTS:
     void checksAgainBeforeClosingAnyway_data();
     void checksAgainBeforeClosingAnyway();
     void followsARenamedProfile();
+    void appliesQuietAtOnce();
     void reopensAnotherRegistryOfAProfile();
     void notifiesWhilePaused();
     void sharesTheJournalOfOneCluster();
@@ -414,6 +415,52 @@ void TestTabs::followsARenamedProfile()
     QTRY_COMPARE(window->sessions().size(), 2);
     QCOMPARE(label(window, 0).name, u"europe (Kratos)"_s);
     QCOMPARE(label(window, 1).name, u"europe"_s);
+}
+
+void TestTabs::appliesQuietAtOnce()
+{
+    const TestWindow window;
+    QVERIFY(put(m_first, u"web"_s) && window.open(at(m_first)));
+    const QPointer<Session> session = window->session();
+    QTRY_VERIFY(session->knowsPast());
+    QVERIFY(put(m_first, u"pay"_s, 2));
+    QTRY_COMPARE(session->counts().downServices, 1);
+    const auto shows = [&](bool isQuiet) {
+        return session && label(window, 0).isQuiet == isQuiet
+               && session->counts().questions == int(isQuiet)
+               && session->counts().downServices == int(!isQuiet);
+    };
+
+    Profile profile{.name = u"dev"_s, .connection = at(m_first), .isQuiet = true};
+    window.trigger("saveConnection");
+    Q_EMIT window->findChild<ProfileDialog *>()->saveRequested(profile, {});
+    QTRY_VERIFY(shows(true));
+    drainEvents();
+
+    window.trigger("connect"); // saved connections are edited in another tab
+    const StartPage &start = *window->tabs()->currentTab()->startPage();
+    auto *saved = child<QTreeWidget>(start, u"saved"_s);
+    saved->setCurrentItem(saved->topLevelItem(0));
+    button(start, u"Edit..."_s)->click();
+    profile.isQuiet = false;
+    Q_EMIT window->findChild<ProfileDialog *>()->saveRequested(profile, {});
+    QTRY_VERIFY(shows(false));
+
+    profile.isQuiet = true; // as by another window
+    QCOMPARE(Profiles().save(profile, profile.name), QString());
+    QTRY_VERIFY(shows(true));
+    profile.isQuiet = false;
+    QCOMPARE(Profiles().save(profile, profile.name), QString());
+    QTRY_VERIFY(shows(false));
+
+    // The name now stands for another cluster, whose setting must not silence this one.
+    profile.connection = at(m_second);
+    profile.isQuiet = true;
+    QCOMPARE(Profiles().save(profile, profile.name), QString());
+    Q_EMIT session->ticked();
+    const QFuture<void> flushed = session->flush();
+    QTRY_VERIFY(flushed.isFinished());
+    QVERIFY(shows(false));
 }
 
 void TestTabs::reopensAnotherRegistryOfAProfile()

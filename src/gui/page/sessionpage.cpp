@@ -175,8 +175,7 @@ void SessionPage::startSession(const ConnectionString &connection)
     applySettings();
     connect(m_session.get(), &Session::freshnessChanged, this, &SessionPage::follow);
     followLoading();
-    if (m_demo || m_profile.suppressesAlarms())
-        m_session->setDevelopment(!m_demo && m_profile.isQuiet);
+    m_session->setDevelopment(m_demo ? std::optional(false) : m_profile.suppressesAlarms());
     if (m_demo) // it leaves nothing behind
         return m_session->start();
     m_session->storeServicesIn(m_settings.servicesFolder(), ServiceFile::Access::ReadWrite);
@@ -292,6 +291,17 @@ void SessionPage::makeGuard()
     };
     connect(m_clusterGuard.get(), &ClusterGuard::noticeChanged, this, explain);
     explain();
+    connect(m_clusterGuard.get(), &ClusterGuard::profilesChanged, this, &SessionPage::followQuiet);
+    followQuiet();
+}
+
+/// The saved connection can be edited in another tab or window while this one is open.
+void SessionPage::followQuiet()
+{
+    const Profile saved = m_clusterGuard->savedProfile().value_or(m_profile);
+    m_session->setDevelopment(saved.suppressesAlarms());
+    if (std::exchange(m_profile.isQuiet, saved.isQuiet) != saved.isQuiet)
+        Q_EMIT titleChanged();
 }
 
 void SessionPage::showGuards()

@@ -174,6 +174,7 @@ private:
     void follow();
     void makeCommands();
     void makeGuard();
+    void followQuiet();
     void showGuards();
     void makeBrowser();
     void restoreFilter();

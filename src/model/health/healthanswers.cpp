@@ -37,8 +37,7 @@ void HealthMonitor::undo(const ServiceRecords &before)
 
 void HealthMonitor::setDevelopment(std::optional<bool> isDevelopment)
 {
-    m_isDevelopment = isDevelopment;
-    m_isDirty = true;
+    m_isDirty |= std::exchange(m_isDevelopment, isDevelopment) != isDevelopment;
 }
 
 void HealthMonitor::dismiss(const ServiceId &id, const QList<Lifetime> &only, bool keepsMinimum)

@@ -138,6 +138,12 @@ void RowKeeper::undo(const ServiceRecords &before)
     schedule();
 }
 
+void RowKeeper::setDevelopment(std::optional<bool> isDevelopment)
+{
+    m_services.setDevelopment(isDevelopment);
+    schedule();
+}
+
 void RowKeeper::observe(RegistryId registry, const Observation &observation)
 {
     const EpochMs now = QDateTime::currentMSecsSinceEpoch();

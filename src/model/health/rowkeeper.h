@@ -51,7 +51,7 @@ public:
                           const std::optional<Expectation> &expectation,
                           const QList<Lifetime> &only, bool keepsMinimum = false);
     void undo(const ServiceRecords &before);
-    void setDevelopment(bool isDevelopment) { m_services.setDevelopment(isDevelopment); }
+    void setDevelopment(std::optional<bool> isDevelopment);
     void setExpected(const ExpectedServices &entries) { m_services.setExpected(entries); }
     void observe(RegistryId registry, const Observation &observation);
 

@@ -376,7 +376,7 @@ QFuture<Result<RecentPast>> History::recentPast()
 
 void History::setVerdict(const RowsUpdate &update)
 {
-    m_isDevelopment = update.isDevelopment;
+    const bool wasDevelopment = std::exchange(m_isDevelopment, update.isDevelopment);
     m_cluster = update.cluster;
     const ServiceAlarms alarms = std::exchange(m_alarms, {});
     const QHash<ServiceId, Expectation> expectations = std::exchange(m_expectations, {});
@@ -389,7 +389,7 @@ void History::setVerdict(const RowsUpdate &update)
             m_alarms.insert(service.id(), stateOf(service));
     }
     const QList<Cause> causes = std::exchange(m_causes, update.causes);
-    if (alarms != m_alarms || expectations != m_expectations
+    if (alarms != m_alarms || expectations != m_expectations || wasDevelopment != m_isDevelopment
         || !std::ranges::equal(causes, update.causes, {}, &Cause::text, &Cause::text))
         Q_EMIT eventsWritten();
 }

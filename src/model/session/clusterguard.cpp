@@ -37,9 +37,23 @@ void ClusterGuard::reload()
         return;
     Profiles profiles;
     m_fileError = profiles.load();
-    if (m_fileError.isEmpty())
+    const bool hasChanged = m_fileError.isEmpty() && m_saved != profiles.all();
+    if (hasChanged)
         m_saved = profiles.all();
     decide();
+    if (hasChanged)
+        Q_EMIT profilesChanged();
+}
+
+std::optional<Profile> ClusterGuard::savedProfile() const
+{
+    const auto saved = std::ranges::find(m_saved, m_opened.name, &Profile::name);
+    if (saved == m_saved.end())
+        return std::nullopt;
+    const auto connection = ConnectionString::parse(saved->connection);
+    const bool isSameCluster =
+        connection && addressesOf(*connection).intersects(addressesOf(m_session.connection()));
+    return isSameCluster ? std::optional(*saved) : std::nullopt;
 }
 
 void ClusterGuard::decide()

@@ -39,11 +39,15 @@ public:
     ClusterGuard(Session &session, Profile opened, Settings &settings);
 
     const Notice &notice() const { return m_notice; }
+    /// The saved connection that was opened, as it is now. No value: it is not saved, or has been
+    /// changed to lead elsewhere.
+    std::optional<Profile> savedProfile() const;
     void waive();  ///< lifts the guards that notice() is about
     void reload(); ///< reads the saved connections; also done before each write and on each tick
 
 Q_SIGNALS:
     void noticeChanged();
+    void profilesChanged(); ///< see savedProfile()
 
 private:
     /// How a saved connection relates to the session, from the weakest evidence to the strongest.

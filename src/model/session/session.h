@@ -65,8 +65,8 @@ public:
     {
         answer({service}, expected);
     }
-    void setDevelopment(bool isDevelopment); ///< see HealthMonitor
-    void forget(const ServiceId &service);   ///< dismisses it without a trace
+    void setDevelopment(std::optional<bool> isDevelopment); ///< see HealthMonitor
+    void forget(const ServiceId &service);                  ///< dismisses it without a trace
     /// Forgets all dismissals of a service, also those of other programs.
     void undismiss(const ServiceId &service);
     /// Writes what the answers have changed now. The result is an error in sentences, or empty.

@@ -122,7 +122,7 @@ void Session::undismiss(const ServiceId &service)
     });
 }
 
-void Session::setDevelopment(bool isDevelopment)
+void Session::setDevelopment(std::optional<bool> isDevelopment)
 {
     QMetaObject::invokeMethod(m_keeper, [=, this] { m_keeper->setDevelopment(isDevelopment); });
 }
