@@ -176,6 +176,41 @@ private Q_SLOTS:
         QCOMPARE(story.verdict()->expectation.minimum, 1);
     }
 
+    void namesOurRegistrations_data()
+    {
+        QTest::addColumn<QString>("story");
+        QTest::addColumn<QString>("outcome");
+        QTest::addColumn<QString>("lost");
+        QTest::newRow("question") << "w0 j1 j2 g1 g2 w1 o1 t700"
+                                  << "question: 1 up (yours), was 2"
+                                  << "Lost: http://h:2.";
+        QTest::newRow("another key") << "w0 j1 g1 w1 o11"
+                                     << "question: 1 up (yours), was 1"
+                                     << "";
+        QTest::newRow("after the test") << "w0 j1 g1 w1 o1 t700 l1"
+                                        << "question: Gone, was 1"
+                                        << "Lost: http://h:1.";
+        QTest::newRow("alarm") << "j1 j2 t700 x1 x2 t60 o1 t700"
+                               << "down: Down except for yours, was 2"
+                               << "Lost: http://h:2.";
+        QTest::newRow("loss") << "j1 j2 t700 x1 o1"
+                              << "degraded: 2 up (1 yours), was 2"
+                              << "";
+        QTest::newRow("note") << "j1 t700 e1 t60 o2"
+                              << "healthy: 1 up (yours), was 1"
+                              << "";
+    }
+
+    void namesOurRegistrations()
+    {
+        QFETCH(QString, story);
+        const Story played(story);
+        QTEST(played.outcome(), "outcome");
+        QTEST(lostAddressesText(*played.verdict()), "lost");
+        const QString evidence = evidenceText(*played.verdict());
+        QCOMPARE(evidence, evidence.trimmed());
+    }
+
     void onlyAsksInDevelopment()
     {
         Story story(u"j1 j2 j101 j102 j201 t700 n201 n201 n201 x1 x2 x101 x102 t1"_s);

@@ -137,6 +137,15 @@ void markUnknownPlaces(Processes &all)
             isListed(each) && !versions.isEmpty() && !versions.contains(versionOf(*each.instance));
 }
 
+void markRegisteredAddresses(Processes &all, std::span<const Row> rows)
+{
+    QSet<size_t> addresses;
+    for (const Row &row : rows)
+        addresses.insert(addressHash(*row.instance));
+    for (Process &each : all)
+        each.isAddressRegistered = addresses.contains(addressHash(*each.instance));
+}
+
 /// A short registration of ours after the last process has gone is no recovery.
 void dropStandIns(Processes &all)
 {
@@ -288,6 +297,8 @@ ServiceReview reviewService(const ServiceId &id, const Rows &rows, const Service
     clock.nextChange = HealthClock::never;
     review.trace = traceProcesses(all, cluster, &clock);
     markUnknownPlaces(all);
+    if (!past.departures.isEmpty())
+        markRegisteredAddresses(all, own);
     review.wasAbsent = stored.isAbsence();
     if (review.wasAbsent && hasRecovered(all, stored, clock)) {
         for (Process &each : all)

@@ -47,6 +47,7 @@ struct Lifetime
     bool isTest = false; ///< the window registered it, so it plays no part in the verdict
     /// Set by the review: it only stands for a loss, which may have been that of its successor.
     bool isPlaceUnknown = false;
+    bool isAddressRegistered = false; ///< likewise: a present key of its service has its address
 
     bool hasFailed() const { return exit == Exit::Expired || exit == Exit::Unknown; }
     /// Identifies it in every program. Unlike a revision, a rebuilt cluster does not reuse it.

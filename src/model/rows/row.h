@@ -88,6 +88,7 @@ struct ServiceCounts
     QList<Lifetime> missing{}; ///< the departures behind `lost`
     ServiceStats stats{};
     Symptoms symptoms{};
+    int oursInTraffic = 0; ///< of `inTraffic`; test registrations make up for no loss
 
     ServiceId id() const { return {registry, nameSpace, service}; }
     bool operator==(const ServiceCounts &) const = default;

@@ -109,9 +109,16 @@ static QString lossText(const ServiceCounts &service, int departed)
 {
     if (service.inTraffic == 0)
         return ServiceStateText::tr("Gone, was %L1").arg(departed);
-    return ServiceStateText::tr("%L1 up, was %L2")
+    const int others = service.inTraffic - service.oursInTraffic;
+    const int before = others + service.counts[InstanceState::Drained] + departed;
+    if (service.oursInTraffic == 0)
+        return ServiceStateText::tr("%L1 up, was %L2").arg(service.inTraffic).arg(before);
+    if (others == 0)
+        return ServiceStateText::tr("%L1 up (yours), was %L2").arg(service.inTraffic).arg(before);
+    return ServiceStateText::tr("%L1 up (%L2 yours), was %L3")
         .arg(service.inTraffic)
-        .arg(service.inTraffic + service.counts[InstanceState::Drained] + departed);
+        .arg(service.oursInTraffic)
+        .arg(before);
 }
 
 /// "state is crashed"
@@ -163,7 +170,8 @@ QStringList shortageTexts(const ServiceCounts &service, const QDateTime &now)
     const QString lost = locale.toString(service.lost), up = locale.toString(service.inTraffic);
     const Symptoms &symptoms = service.symptoms;
     if (service.counts.questions > 0 && service.downSince.isValid())
-        return {ServiceStateText::tr("Gone, was %1").arg(lost)};
+        return {service.oursInTraffic > 0 ? lossText(service, service.lost)
+                                          : ServiceStateText::tr("Gone, was %1").arg(lost)};
     if (service.counts.downServices > 0) {
         const QString down = stateName(InstanceState::Down);
         const LayoutDescription *layout = descriptionOf(service.registry);
@@ -180,6 +188,8 @@ QStringList shortageTexts(const ServiceCounts &service, const QDateTime &now)
             return {ServiceStateText::tr("Down, but running clients may still call it"), down};
         if (!service.downSince.isValid())
             return {ServiceStateText::tr("Down, no traffic"), down};
+        if (service.oursInTraffic > 0)
+            return {ServiceStateText::tr("Down except for yours, was %1").arg(lost), down};
         if (service.wentDown)
             return {ServiceStateText::tr("Down before %1, was %2")
                         .arg(recentTimeText(service.downSince), lost),
@@ -252,10 +262,11 @@ QString lostAddressesText(const ServiceCounts &service)
     QStringList addresses;
     if (std::ranges::any_of(service.missing, &Lifetime::isPlaceUnknown))
         return ServiceStateText::tr("It was also deployed, so the lost addresses are not known.");
-    for (const Lifetime &each :
-         service.missing.last(std::min(maxAddresses, service.missing.size())))
+    QList<Lifetime> lost = service.missing;
+    lost.removeIf([](const Lifetime &each) { return each.isAddressRegistered; });
+    for (const Lifetime &each : lost.last(std::min(maxAddresses, lost.size())))
         addresses += addressText(*each.instance);
-    if (const qsizetype more = service.missing.size() - maxAddresses; more > 0)
+    if (const qsizetype more = lost.size() - maxAddresses; more > 0)
         return ServiceStateText::tr("Lost: %1 and %2 more.")
             .arg(addresses.join(u", "), QString::number(more));
     return addresses.isEmpty() ? QString()
@@ -311,8 +322,10 @@ QString evidenceText(const ServiceCounts &service)
             "A quiet connection, or a cluster on this machine, raises no alarm for this.");
     if (service.expectation.minimum > 0)
         parts += ServiceStateText::tr("Minimum: %L1.").arg(service.expectation.minimum);
-    if (!service.missing.isEmpty())
-        parts += lostAddressesText(service);
+    if (service.oursInTraffic > 0 && !service.missing.isEmpty())
+        parts += ServiceStateText::tr("Your test registrations do not count as a recovery.");
+    if (const QString addresses = lostAddressesText(service); !addresses.isEmpty())
+        parts += addresses;
     return parts.join(ServiceStateText::tr(" ", "between sentences"));
 }
 

@@ -45,7 +45,8 @@ QStringList stateCountTexts(const ServiceCounts &service); ///< "1 late", "2 sto
 /// shortageText() and countsText() as one line.
 QString serviceSummary(const ServiceCounts &service);
 
-QString lostAddressesText(const ServiceCounts &service); ///< "Lost: 10.0.0.1:80."; empty: none
+/// "Lost: 10.0.0.1:80.", without the addresses that are registered now. Empty: there are none.
+QString lostAddressesText(const ServiceCounts &service);
 
 /// The rule that judged its departures, and the evidence, as sentences. Empty: it has none.
 QString evidenceText(const ServiceCounts &service);
