@@ -8,6 +8,7 @@
 #include "layout/semantics.h"
 #include "layout/usability.h"
 #include "layout/valuerules.h"
+#include "model/rows/permanentkeys.h"
 
 #include <QCoreApplication>
 #include <QMap>
@@ -78,7 +79,7 @@ QString directoryAdvice()
 
 } // namespace
 
-Findings withoutTtl(const PackedInstances &registry)
+Findings withoutTtl(const PackedInstances &registry, const QSet<InstanceId> &accepted)
 {
     return onePerPlace(
         registry,
@@ -88,9 +89,24 @@ Findings withoutTtl(const PackedInstances &registry)
              "The key has no TTL, so it stays registered if the service dies."),
          .advice = RegistryChecksText::tr(
              "If the service is dead, delete the key. Otherwise register it with a TTL.")},
-        [](const PackedInstance &instance) {
-            return !instance.hasTtl && !instance.mayBePermanent;
+        [&accepted](const PackedInstance &instance) {
+            return lacksTtl(instance) && !accepted.contains(instance.id());
         });
+}
+
+bool isAboutMissingTtl(const Finding &finding)
+{
+    return finding.check == Check::Ttl && finding.severity == Severity::Warning
+           && !finding.instances.isEmpty();
+}
+
+Findings exceptAccepted(const Findings &findings, const QSet<InstanceId> &accepted)
+{
+    Findings rest;
+    for (const Finding &finding : findings)
+        rest += isAboutMissingTtl(finding) ? withoutTtl(finding.instances, accepted)
+                                           : Findings{finding};
+    return rest;
 }
 
 Findings brokenDocuments(const PackedInstances &registry)

@@ -8,13 +8,19 @@
 
 #include <QHash>
 #include <QMap>
+#include <QSet>
 
 namespace EtcdRegistry {
 
 // Checks of the registrations. Instances of one service that have the same fault share a finding.
 // Pure functions; any thread.
 
-Findings withoutTtl(const PackedInstances &registry);
+/// `accepted`: see acceptedPermanent().
+Findings withoutTtl(const PackedInstances &registry, const QSet<InstanceId> &accepted = {});
+bool isAboutMissingTtl(const Finding &finding); ///< whether withoutTtl() made it
+/// For findings that were made before the accepted keys were known.
+Findings exceptAccepted(const Findings &findings, const QSet<InstanceId> &accepted);
+
 Findings brokenDocuments(const PackedInstances &registry);
 Findings weightlessServices(const PackedInstances &registry); ///< see lacksWeight()
 Findings orphanedSiblings(const QStringList &keys);           ///< see orphanedSiblingKeys()

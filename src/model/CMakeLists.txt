@@ -121,6 +121,7 @@ etcd_registry_library(model
         rows/instancestate.cpp rows/instancestate.h
         rows/namefit.cpp rows/namefit.h
         rows/past.cpp rows/past.h
+        rows/permanentkeys.h
         rows/registrytitles.cpp rows/registrytitles.h
         rows/row.cpp rows/row.h
         rows/rowjob.h

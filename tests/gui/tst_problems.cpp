@@ -36,6 +36,7 @@ private Q_SLOTS:
     void unknownIsNotHealthy();
     void keepsSelectionAndPosition();
     void restsWhenIdleOrHidden();
+    void omitsAcceptedKeys();
     void warnsBeforeTheQuota();
     void listsMembersBehindForwardedPort();
 };
@@ -227,6 +228,22 @@ void TestProblems::keepsSelectionAndPosition()
     QVERIFY(!rowWith(*table, u"s300"_s).isValid());
     QTest::keyClick(table, Qt::Key_Right);
     QVERIFY(rowWith(*table, u"s300"_s).isValid());
+}
+
+void TestProblems::omitsAcceptedKeys()
+{
+    EtcdCluster etcd({.v2 = false});
+    QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+    QVERIFY(etcd.put(Api::V3, recordOf(u"db"_s).key, recordOf(u"db"_s).value));
+    Session session(connectionTo(etcd.connectionString()));
+    ProblemsView view(session);
+    showPage(view);
+    session.start();
+    TRY_SHOWS(view, u"Missing or unsafe TTLs");
+    session.acceptPermanent({session.rows().constFirst().instance->id()});
+    TRY_SHOWS(view, u"No problems");
+    QVERIFY(etcd.put(Api::V3, recordOf(u"db"_s, 81).key, recordOf(u"db"_s, 81).value));
+    TRY_SHOWS(view, u"Missing or unsafe TTLs");
 }
 
 void TestProblems::restsWhenIdleOrHidden()

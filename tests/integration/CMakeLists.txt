@@ -96,6 +96,7 @@ etcd_registry_tests(integration
         shortapi
         scopes
         exits
+        permanent
 )
 
 etcd_registry_label(peers gopeer) # it needs what tests/peers.sh installs

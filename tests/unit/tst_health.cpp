@@ -211,6 +211,29 @@ private Q_SLOTS:
         QCOMPARE(evidence, evidence.trimmed());
     }
 
+    void acceptsOnlyAMissingTtl()
+    {
+        using enum InstanceState;
+        Story story(u"j1"_s);
+        Row &row = story.instances[1];
+        Instance permanent = *row.instance;
+        permanent.hasTtl = false;
+        row.instance = PackedInstancePtr(permanent);
+        story.tracker.setPermanent({{web(), {permanent.key}}}, true);
+        const auto shownFor = [&](InstanceState state) {
+            row.state = state;
+            story.play(u"t1"_s);
+            return story.update.rows.constFirst().state;
+        };
+        for (const InstanceState state : {Broken, Drained, Failed, Expiring})
+            QCOMPARE(shownFor(state), state);
+        QCOMPARE(shownFor(NoTtl), Alive);
+        story.play(u"k0 z0"_s);
+        QCOMPARE(shownFor(NoTtl), Alive);
+        story.tracker.setStale({web().registry});
+        QCOMPARE(shownFor(NoTtl), Unchecked);
+    }
+
     void onlyAsksInDevelopment()
     {
         Story story(u"j1 j2 j101 j102 j201 t700 n201 n201 n201 x1 x2 x101 x102 t1"_s);

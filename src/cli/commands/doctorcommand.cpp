@@ -12,6 +12,7 @@
 #include "doctor/healthfindings.h"
 #include "doctor/registrychecks.h"
 #include "layout/layouts.h"
+#include "model/rows/permanentkeys.h"
 #include "model/rows/registrytitles.h"
 
 #include <QMetaEnum>
@@ -255,7 +256,14 @@ void DoctorCommand::partDone()
 {
     if (--m_openParts > 0)
         return;
-    Findings findings = m_report.findings;
+    Findings findings = exceptAccepted(m_report.findings, acceptedPermanent(m_session.rows()));
+    if (findings.size() < m_report.findings.size()
+        && std::ranges::none_of(findings, isAboutMissingTtl))
+        findings += Finding{Finding::Check::Ttl,
+                            Severity::Ok,
+                            tr("The keys without a TTL were accepted as permanent."),
+                            m_options.connection.toString(),
+                            {}};
     std::ranges::stable_sort(findings, {}, &Finding::check);
     std::ranges::stable_sort(findings, {}, [](const Finding &each) {
         return std::pair(each.check != Finding::Check::Cause, each.causeKind.isEmpty());

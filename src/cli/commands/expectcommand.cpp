@@ -7,6 +7,8 @@
 #include "cli/output/output.h"
 #include "cli/output/resulttable.h"
 #include "model/health/expectedservices.h"
+#include "model/health/review.h"
+#include "model/rows/permanentkeys.h"
 #include "model/rows/registrytitles.h"
 #include "model/rows/servicestate.h"
 
@@ -70,10 +72,15 @@ void ExpectCommand::surveyed()
         return printFile();
     if (m_options.setsBaseline)
         return setBaseline();
-    // The name of a DNS wildcard is no pattern.
-    if (m_options.name().contains(u'*')
-        && std::ranges::none_of(knownServices(),
-                                [this](const ServiceId &id) { return isSelected(id, m_options); }))
+    if (hasPattern()
+        && (m_options.hasPath() || m_options.expectation.value_or(Expectation()).minimum > 0)) {
+        complain(tr("A pattern can't have a path or a minimum. Select a namespace with the "
+                    "connection, and a framework with --layout."));
+        return finish(WrongUsage);
+    }
+    if (m_options.acceptsPermanent)
+        return acceptPermanent();
+    if (hasPattern())
         return answerPattern();
     const QList<ServiceId> services = namedServices();
     if (services.isEmpty() && m_options.expectation) // resolveAmong() has printed the full name
@@ -86,6 +93,8 @@ void ExpectCommand::surveyed()
         complain(tr("No service named %1 has a loss or an outage to dismiss. Run status to see the "
                     "services.")
                      .arg(m_options.name()));
+        if (!rowsWithoutTtl().isEmpty())
+            complain(tr("To accept its keys without a TTL, add --permanent."));
         return finish(NothingFound);
     }
     const QString name = RegistryTitles(m_session.services()).service(services.first());
@@ -100,7 +109,7 @@ void ExpectCommand::surveyed()
             tr("%1 lists this service, and takes precedence.").arg(m_options.expectations.path));
     if (m_options.undoes) {
         m_session.undismiss(services.first());
-        return save({{services.first(), tr("The losses of %1 count again.").arg(name)}});
+        return save({{services.first(), undoneText(services.first(), name)}});
     }
     if (!m_options.expectation) {
         m_session.dismiss(services.first());
@@ -115,14 +124,17 @@ void ExpectCommand::surveyed()
                                  : tr("%1 has no minimum and is not optional.").arg(name)}});
 }
 
+/// The name of a DNS wildcard is no pattern.
+bool ExpectCommand::hasPattern() const
+{
+    return m_options.name().contains(u'*')
+           && std::ranges::none_of(
+               knownServices(), [this](const ServiceId &id) { return isSelected(id, m_options); });
+}
+
 void ExpectCommand::answerPattern()
 {
     const QString pattern = m_options.name();
-    if (m_options.hasPath() || m_options.expectation.value_or(Expectation()).minimum > 0) {
-        complain(tr("A pattern can't have a path or a minimum. Select a namespace with the "
-                    "connection, and a framework with --layout."));
-        return finish(WrongUsage);
-    }
     Options scope = m_options;
     scope.arguments.clear();
     const RowsUpdate &update = *m_session.update();
@@ -150,9 +162,9 @@ void ExpectCommand::answerPattern()
     for (const ServiceId &id : std::as_const(candidates)) {
         if (!id.name.contains(names) || !isSelected(id, scope))
             continue;
-        confirmations.insert(id, (m_options.undoes ? tr("The losses of %1 count again.")
-                                                   : tr("Dismissed the losses of %1."))
-                                     .arg(plainLine(titles.service(id))));
+        const QString name = plainLine(titles.service(id));
+        confirmations.insert(id, m_options.undoes ? undoneText(id, name)
+                                                  : tr("Dismissed the losses of %1.").arg(name));
         if (m_options.undoes)
             m_session.undismiss(id);
     }
@@ -163,6 +175,61 @@ void ExpectCommand::answerPattern()
     if (!m_options.undoes)
         m_session.answer(confirmations.keys());
     save(confirmations);
+}
+
+/// Those of the named services that have not been accepted yet.
+Rows ExpectCommand::rowsWithoutTtl() const
+{
+    Options scope = m_options;
+    std::optional<QRegularExpression> names;
+    if (hasPattern()) {
+        scope.arguments.clear();
+        names = namePattern(m_options.name());
+    }
+    Rows rows = m_session.rows();
+    rows.removeIf([&](const Row &row) {
+        return !canAcceptPermanent(row) || !isSelected(ServiceId::of(*row.instance), scope)
+               || (names && !row.instance->service.contains(*names));
+    });
+    return rows;
+}
+
+void ExpectCommand::acceptPermanent()
+{
+    QList<InstanceId> instances;
+    QMap<ServiceId, int> counts;
+    for (const Rows rows = rowsWithoutTtl(); const Row &row : rows) {
+        instances += row.instance->id();
+        ++counts[ServiceId::of(*row.instance)];
+    }
+    if (instances.isEmpty()) {
+        complain(tr("No service named %1 has a key without a TTL left to accept. Run doctor to see "
+                    "such keys.")
+                     .arg(plainLine(m_options.name())));
+        return finish(NothingFound);
+    }
+    if (counts.size() > 1 && !hasPattern()) {
+        complain(tr("%1 could mean %2. Use one of these names.")
+                     .arg(m_options.name(), fullNames(counts.keys())));
+        return finish(WrongUsage);
+    }
+    const RegistryTitles titles(m_session.services());
+    QMap<ServiceId, QString> confirmations;
+    for (auto each = counts.cbegin(); each != counts.cend(); ++each)
+        confirmations.insert(each.key(),
+                             tr("Accepted %1 of %2 as permanent.")
+                                 .arg(instancesText(*each), plainLine(titles.service(each.key()))));
+    m_session.acceptPermanent(instances);
+    save(confirmations);
+}
+
+QString ExpectCommand::undoneText(const ServiceId &service, const QString &name) const
+{
+    const bool hasAcceptedKeys =
+        std::ranges::any_of(rowsOfService(m_session.rows(), service), &Row::isAcceptedPermanent);
+    return (hasAcceptedKeys ? tr("The losses of %1 and its keys without a TTL count again.")
+                            : tr("The losses of %1 count again."))
+        .arg(name);
 }
 
 void ExpectCommand::setBaseline()

@@ -18,7 +18,11 @@ private:
     QList<ServiceId> namedServices() const;
     void printFile();
     void setBaseline();
+    bool hasPattern() const;
     void answerPattern();
+    Rows rowsWithoutTtl() const;
+    void acceptPermanent();
+    QString undoneText(const ServiceId &service, const QString &name) const;
     void save(const QMap<ServiceId, QString> &confirmations);
 };
 

@@ -83,6 +83,11 @@ Result<void> readHealthOptions(const QCommandLineParser &parser, Options &option
     }
     options.setsBaseline = parser.isSet(u"baseline"_s);
     options.undoes = parser.isSet(u"undo"_s);
+    options.acceptsPermanent = parser.isSet(u"permanent"_s);
+    if (options.acceptsPermanent && (options.setsBaseline || options.undoes))
+        return invalidHealthOption(
+            HealthOptionsText::tr("--permanent can't be used with --baseline or --undo. --undo "
+                                  "alone also takes back accepted keys."));
     if (options.setsBaseline && (options.undoes || !options.name().isEmpty()))
         return invalidHealthOption(
             HealthOptionsText::tr("--baseline can't be used with NAME or --undo."));

@@ -82,6 +82,7 @@ struct Options
     bool printsLayout = false;         ///< detect --print
     QString savedLayout;               ///< detect --save
     bool isLayoutWritable = false;     ///< detect --writable
+    bool acceptsPermanent = false;     ///< dismiss --permanent
     bool undoes = false;               ///< dismiss --undo
     int count = 1;
     int port = 0;     ///< join; 0: none

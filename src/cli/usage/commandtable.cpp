@@ -197,7 +197,7 @@ QList<CommandInfo> CommandTable::commands()
             "Later losses count again. An absent service also loses its minimum. Nothing is "
             "written to etcd. In NAME, * stands for any text. The exit status is 1 if there is "
             "nothing to dismiss."),
-         0, 1, QStringList{u"baseline"_s, u"undo"_s} + output, Scopes::answer},
+         0, 1, QStringList{u"baseline"_s, u"permanent"_s, u"undo"_s} + output, Scopes::answer},
         {u"expect"_s, u"[NAME]"_s, tr("set a service's minimum, or mark it as optional"),
          tr("The choice is stored on this machine, and applies to status, doctor and the window. "
             "Nothing is written to etcd. With --optional and --clear, * in NAME stands for any "

@@ -193,6 +193,11 @@ QList<OptionInfo> CommandTable::options()
          {},
          {},
          tr("Instead of NAME: dismiss every question and note, but no alarm.")},
+        {u"permanent"_s,
+         {},
+         {},
+         tr("Instead of its losses, accept the keys without a TTL that NAME has now. Other keys "
+            "without a TTL are still reported.")},
         {u"undo"_s, {}, {}, tr("Take back all dismissals of NAME.")},
         {u"clear"_s, {}, {}, tr("Remove the minimum and the mark as optional.")},
         {u"full"_s,

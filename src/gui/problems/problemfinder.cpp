@@ -4,6 +4,7 @@
 #include "base/sentence.h"
 #include "doctor/healthfindings.h"
 #include "layout/layouts.h"
+#include "model/rows/permanentkeys.h"
 #include "model/rows/registrytitles.h"
 #include "model/rows/servicestate.h"
 
@@ -154,14 +155,15 @@ void ProblemFinder::checkInstances(const RowsUpdate &update, const ConnectionStr
     }
 
     const RegistryTitles titles(update.services);
+    const QSet<InstanceId> accepted = acceptedPermanent(update.registered);
     auto previous = std::exchange(m_addressChecks, {});
     for (auto each = registries.cbegin(); each != registries.cend(); ++each) {
         const RegistryId id = each.key();
         const ConnectionString its = connectionFor(id, connection);
         m_addressChecks.insert(id, previous.take(id));
-        const Findings found = withoutTtl(*each) + expiringWithDirectory(cutShort.value(id))
-                               + brokenDocuments(*each) + nameCollisions(*each, its)
-                               + m_addressChecks[id].run(*each, its);
+        const Findings found = withoutTtl(*each, accepted)
+                               + expiringWithDirectory(cutShort.value(id)) + brokenDocuments(*each)
+                               + nameCollisions(*each, its) + m_addressChecks[id].run(*each, its);
         for (const Finding &finding : found)
             m_inRows.push_back(problemOf(finding, id, titles));
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/health/healthmonitor.h"
 
+#include "model/rows/permanentkeys.h"
 #include "model/rows/servicestate.h"
 
 namespace EtcdRegistry {
@@ -46,7 +47,7 @@ void HealthMonitor::dismiss(const ServiceId &id, const QList<Lifetime> &only, bo
     Dismissal &dismissal = service.dismissal;
     const bool isAbsent = rowsOfService(m_rows, id).empty();
     if (only.isEmpty() && dismissal.fingerprints.size() > maxFingerprints)
-        dismissal = {};
+        dismissal = {.permanentKeys = dismissal.permanentKeys};
     for (const Lifetime &each :
          only.isEmpty() || isAbsent ? std::as_const(service.past.departures) : only) {
         if (each.exit != Exit::Running && ServiceId::of(*each.instance) == id) {
@@ -66,6 +67,37 @@ void HealthMonitor::dismiss(const ServiceId &id, const QList<Lifetime> &only, bo
 void HealthMonitor::expect(const ServiceId &id, const Expectation &expectation)
 {
     m_changes.expectations[id] = touch(id).expectation = expectation;
+}
+
+void HealthMonitor::setPermanent(const KeysByService &keys, bool isAccepted)
+{
+    for (const auto &[id, changed] : keys) {
+        Dismissal &dismissal = touch(id).dismissal;
+        if (isAccepted)
+            dismissal.permanentKeys += changed;
+        else
+            dismissal.permanentKeys -= changed;
+        m_changes.dismissals[id] = dismissal;
+    }
+}
+
+void HealthMonitor::setStale(const QSet<RegistryId> &registries)
+{
+    m_isDirty |= std::exchange(m_stale, registries) != registries;
+}
+
+/// `rows` has the order of m_rows.
+void HealthMonitor::markPermanent(Rows &rows, const ServiceId &id, const QSet<QString> &keys) const
+{
+    using enum InstanceState;
+    for (const Row &registered : rowsOfService(m_rows, id)) {
+        if (!lacksTtl(*registered.instance) || !keys.contains(registered.instance->key()))
+            continue;
+        Row &row = rows[&registered - m_rows.constData()];
+        row.isAcceptedPermanent = true;
+        if (row.state == NoTtl)
+            row.state = m_stale.contains(id.registry) ? Unchecked : Alive;
+    }
 }
 
 void HealthMonitor::setExpected(const ExpectedServices &entries)

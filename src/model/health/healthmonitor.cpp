@@ -473,6 +473,8 @@ RowsUpdate HealthMonitor::update(const Rows &before, const Rows &registered, Hea
             || (m_isDirty && service.review.dependsOnOthers))
             review(id, service, clock);
         clock.nextChange = std::min(clock.nextChange, service.review.validUntil);
+        if (!service.dismissal.permanentKeys.isEmpty())
+            markPermanent(rows, id, service.dismissal.permanentKeys);
         if (service.review.replacedKeys.isEmpty())
             continue;
         for (const Row &row : rowsOfService(registered, id)) {
@@ -515,11 +517,11 @@ RowsUpdate HealthMonitor::update(const Rows &before, const Rows &registered, Hea
                      && clock.isWithin(verdict.lastDeparture.latest, HealthRules::lossLifetime))
                 unlisted.append(std::move(verdict));
         }
-        if (service.dismissal.revision != 0)
+        if (!service.dismissal.isEmpty())
             dismissed += id;
         const bool isUnused = !isPresent && !isInFile && service.past.departures.isEmpty()
                               && service.expectation == Expectation()
-                              && service.dismissal.revision == 0;
+                              && service.dismissal.isEmpty();
         if (isUnused)
             m_pasts.remove(id);
         each = isUnused ? m_services.erase(each) : std::next(each);

@@ -33,6 +33,9 @@ public:
     /// What the last two change, for undo().
     ServiceRecords recordsOf(const QList<ServiceId> &services);
     void undo(const ServiceRecords &before);
+    /// Accepts that these keys have no TTL, or takes that back. It affects no other state.
+    void setPermanent(const KeysByService &keys, bool isAccepted);
+    void setStale(const QSet<RegistryId> &registries); ///< their accepted keys are not checked
     /// By default, it is one if all processes have one host, which is this machine.
     void setDevelopment(std::optional<bool> isDevelopment);
     void
@@ -68,10 +71,12 @@ private:
     void remember(Tracked &service, ServiceCounts &verdict, const HealthClock &clock);
     QList<Cause> causesOf(const QList<ServiceCounts> &services, bool isDevelopment) const;
     void dropOldestAbsent();
+    void markPermanent(Rows &rows, const ServiceId &id, const QSet<QString> &keys) const;
     ResolvedExpectations trackExpected(const QList<ServiceCounts> &registered);
 
     std::map<ServiceId, Tracked> m_services;
     QSet<RegistryId> m_listed;
+    QSet<RegistryId> m_stale;
     ExpectedServices m_expected;
     ClusterPast m_cluster;
     QHash<ServiceId, ServicePast> m_pasts; ///< as of their last review; see RowsUpdate

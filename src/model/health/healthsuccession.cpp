@@ -35,11 +35,12 @@ void HealthMonitor::handOver(const ServiceId &from, const ServiceId &to)
         if (current.expectation == Expectation())
             expect(to, expectation);
     }
-    if (const Dismissal dismissal = std::exchange(former.dismissal, {}); dismissal.revision != 0) {
+    if (const Dismissal dismissal = std::exchange(former.dismissal, {}); !dismissal.isEmpty()) {
         Dismissal &both = current.dismissal;
         both = {std::max(both.revision, dismissal.revision),
                 both.fingerprints + dismissal.fingerprints,
-                std::max(both.removedMinimum, dismissal.removedMinimum)};
+                std::max(both.removedMinimum, dismissal.removedMinimum),
+                both.permanentKeys + dismissal.permanentKeys};
         m_changes.dismissals[from] = {};
         m_changes.dismissals[to] = both;
     }
@@ -129,7 +130,7 @@ void HealthMonitor::followAnswers()
         return &found->second;
     };
     for (const auto &[id, service] : m_services) {
-        if ((service.expectation == Expectation() && service.dismissal.revision == 0)
+        if ((service.expectation == Expectation() && service.dismissal.isEmpty())
             || sampleOf(id, service))
             continue;
         const Successors *byKeys = successors(id.registry.layout(), id.registry.root());

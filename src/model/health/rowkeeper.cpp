@@ -138,6 +138,13 @@ void RowKeeper::undo(const ServiceRecords &before)
     schedule();
 }
 
+void RowKeeper::setPermanent(const KeysByService &keys, bool isAccepted)
+{
+    m_services.setPermanent(keys, isAccepted);
+    Q_EMIT recordsChanged(m_services.takeChanges());
+    schedule();
+}
+
 void RowKeeper::setDevelopment(std::optional<bool> isDevelopment)
 {
     m_services.setDevelopment(isDevelopment);
@@ -266,6 +273,7 @@ void RowKeeper::setStatus(const LiveStatus &status, RegistryId registry)
         m_services.setHeard(isAnyLive, QDateTime::currentMSecsSinceEpoch());
     if (!isAnyLive) // the whole view is marked as stale then
         stale.clear();
+    m_services.setStale(stale);
     if (std::exchange(m_stale, stale) != stale)
         m_nextState = {};
 }

@@ -51,6 +51,7 @@ public:
                           const std::optional<Expectation> &expectation,
                           const QList<Lifetime> &only, bool keepsMinimum = false);
     void undo(const ServiceRecords &before);
+    void setPermanent(const KeysByService &keys, bool isAccepted);
     void setDevelopment(std::optional<bool> isDevelopment);
     void setExpected(const ExpectedServices &entries) { m_services.setExpected(entries); }
     void observe(RegistryId registry, const Observation &observation);

@@ -112,6 +112,8 @@ QString oursText(const JournalEntry &entry)
             .arg(who, QString::number(entry.count));
     case What::AnswerUndone:
         return JournalEntryText::tr("the last answer about %1 was undone").arg(who);
+    case What::PermanentAccepted:
+        return JournalEntryText::tr("keys of %1 without a TTL were accepted as permanent").arg(who);
     case What::TwoOwners:
         return JournalEntryText::tr("write conflict on %1: this app and another process write "
                                     "different documents to its key")

@@ -72,6 +72,7 @@ struct JournalEntry
         MadeOptional,
         MinimumSet, ///< to `count`
         AnswerUndone,
+        PermanentAccepted,
     };
 
     QDateTime time; ///< UTC, milliseconds

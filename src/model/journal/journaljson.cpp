@@ -63,7 +63,8 @@ constexpr std::array whatWords{"",
                                "dismissed",
                                "made optional",
                                "minimum set",
-                               "answer undone"};
+                               "answer undone",
+                               "permanent accepted"};
 constexpr std::array errorWords{
     "invalid argument", "not found",     "conflict",          "taken",
     "login required",   "login refused", "permission denied", "unreachable",
@@ -71,7 +72,7 @@ constexpr std::array errorWords{
     "out of space",     "too large",     "not served",        "other cluster",
     "unidentified",     "protocol",      "read-only"};
 static_assert(kindWords.size() == JournalEntry::kindCount);
-static_assert(whatWords.size() == size_t(What::AnswerUndone) + 1);
+static_assert(whatWords.size() == size_t(What::PermanentAccepted) + 1);
 static_assert(errorWords.size() == size_t(Error::Code::ReadOnly) + 1);
 
 template <typename Enum, size_t size>

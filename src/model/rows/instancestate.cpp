@@ -7,6 +7,7 @@
 #include "model/base/durationtext.h"
 #include "model/base/timetext.h"
 #include "model/rows/countdown.h"
+#include "model/rows/permanentkeys.h"
 #include "model/rows/registrytitles.h"
 #include "model/rows/row.h"
 
@@ -86,7 +87,7 @@ InstanceState stateOf(const PackedLiveInstance &live, Instance::Clock::time_poin
         return InstanceState::Failed;
     if (instance.isDrained)
         return InstanceState::Drained;
-    if (!instance.hasTtl && !instance.mayBePermanent)
+    if (lacksTtl(instance))
         return InstanceState::NoTtl;
     return live.isUnchecked ? InstanceState::Unchecked : InstanceState::Alive;
 }
@@ -206,6 +207,9 @@ static QString registrationSentence(const Row &row, Instance::Clock::time_point 
                                               "this key regardless of heartbeats.")
                             .arg(durationText(left)));
     }
+    if (row.isAcceptedPermanent)
+        return sentence(InstanceStateText::tr(
+            "accepted as permanent. It stays registered until it is deleted."));
     if (!instance.hasTtl || row.state == InstanceState::NoTtl)
         return sentence(
             InstanceStateText::tr("it never expires and stays registered until it is deleted."));

@@ -100,15 +100,19 @@ struct Expectation
     bool operator==(const Expectation &) const = default;
 };
 
-/// The departures up to `revision` that the user has dismissed.
+/// What the user has accepted about a service: departures up to `revision`, and keys without a TTL.
 struct Dismissal
 {
     qint64 revision = 0;
     QSet<QString> fingerprints{};
     int removedMinimum = 0; ///< for undoing it
+    QSet<QString> permanentKeys{};
 
+    bool isEmpty() const { return revision == 0 && permanentKeys.isEmpty(); }
     bool operator==(const Dismissal &) const = default;
 };
+
+using KeysByService = std::map<ServiceId, QSet<QString>>;
 
 /// The processes that a service is missing.
 struct Shortage

@@ -12,7 +12,7 @@ namespace {
 bool looksAlike(const Row &a, const Row &b)
 {
     return a.state == b.state && a.ours == b.ours && a.changed == b.changed && a.reach == b.reach
-           && a.isReplaced == b.isReplaced
+           && a.isReplaced == b.isReplaced && a.isAcceptedPermanent == b.isAcceptedPermanent
            && (a.instance == b.instance
                || (a.instance->documentView() == b.instance->documentView()
                    && a.instance->view(PackedInstance::Url) == b.instance->view(PackedInstance::Url)

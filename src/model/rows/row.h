@@ -26,7 +26,8 @@ struct Row : PackedLiveInstance
     InstanceState state = InstanceState::Alive;
     bool ours = false; ///< held by this client
     Reach reach = Reach::Unknown;
-    bool isReplaced = false; ///< its lease is running out, but a newer key has its address
+    bool isReplaced = false;          ///< its lease is running out, but a newer key has its address
+    bool isAcceptedPermanent = false; ///< it has no TTL, and the user has accepted that
 
     bool operator==(const Row &) const = default;
 };

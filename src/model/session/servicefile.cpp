@@ -65,8 +65,8 @@ QByteArray storedServicesJson(const StoredServices &stored)
     QJsonArray services;
     for (const auto &[id, fields] : stored.services) {
         QJsonObject entry = fields;
-        const std::array contents{"down"_L1,     "missing"_L1,   "minimum"_L1,
-                                  "optional"_L1, "dismissed"_L1, "monitored"_L1};
+        const std::array contents{"down"_L1,      "missing"_L1,   "minimum"_L1,  "optional"_L1,
+                                  "dismissed"_L1, "monitored"_L1, "permanent"_L1};
         if (std::ranges::none_of(contents,
                                  [&](QLatin1StringView name) { return entry.contains(name); }))
             continue;
@@ -247,9 +247,11 @@ ServiceRecords ServiceFile::load(bool withShortages)
             entry["optional"_L1].toBool() && entry["pattern"_L1].toBool();
         const QJsonValue dismissed = entry["dismissed"_L1];
         const QStringList keys = dismissed["keys"_L1].toVariant().toStringList();
+        const QStringList permanent = entry["permanent"_L1].toVariant().toStringList();
         records.dismissals[id] = {dismissed["revision"_L1].toInteger(),
                                   {keys.begin(), keys.end()},
-                                  std::max(dismissed["minimum"_L1].toInt(), 0)};
+                                  std::max(dismissed["minimum"_L1].toInt(), 0),
+                                  {permanent.begin(), permanent.end()}};
     }
     if (const Result<OwnExits> exits = readOwnExits(m_folder); !exits)
         setError(exits.error().detail);
@@ -302,6 +304,12 @@ void ServiceFile::flush()
                 {u"minimum"_s, dismissal.removedMinimum},
                 {u"keys"_s, QJsonArray::fromStringList(dismissal.fingerprints.values())}};
             stored.services[id].insert("dismissed"_L1, valueIf(dismissal.revision > 0, json));
+            // Not inside "dismissed", which earlier releases replace as a whole.
+            QStringList permanent = dismissal.permanentKeys.values();
+            permanent.sort();
+            stored.services[id].insert(
+                "permanent"_L1,
+                valueIf(!permanent.isEmpty(), QJsonArray::fromStringList(permanent)));
         }
         for (const RegistryId registry : std::as_const(m_unsaved.monitored))
             stored.services[{registry, {}, {}}].insert("monitored"_L1, true);

@@ -65,9 +65,12 @@ public:
     {
         answer({service}, expected);
     }
+    /// Accepts that these keys have no TTL, and ignores those for which canAcceptPermanent() is
+    /// false. It is journalled, and can be undone like answer().
+    void acceptPermanent(const QList<InstanceId> &instances);
     void setDevelopment(std::optional<bool> isDevelopment); ///< see HealthMonitor
     void forget(const ServiceId &service);                  ///< dismisses it without a trace
-    /// Forgets all dismissals of a service, also those of other programs.
+    /// Forgets all dismissals and accepted keys of a service, also those of other programs.
     void undismiss(const ServiceId &service);
     /// Writes what the answers have changed now. The result is an error in sentences, or empty.
     QFuture<QString> saveServices();

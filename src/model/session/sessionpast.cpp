@@ -9,6 +9,7 @@
 #include "model/history/history.h"
 #include "model/history/pastdetection.h"
 #include "model/journal/journal.h"
+#include "model/rows/permanentkeys.h"
 #include "model/session/sessionedits.h"
 #include "registryaccess.h"
 
@@ -108,6 +109,28 @@ void Session::answer(const QList<ServiceId> &services,
         });
     };
     m_edits->undoStack().add({.undoAnswer = undo});
+}
+
+void Session::acceptPermanent(const QList<InstanceId> &instances)
+{
+    const QSet<InstanceId> wanted(instances.begin(), instances.end());
+    KeysByService keys;
+    for (const Row &row : rows()) {
+        if (canAcceptPermanent(row) && wanted.contains(row.instance->id()))
+            keys[ServiceId::of(*row.instance)].insert(row.instance->key());
+    }
+    if (keys.empty())
+        return;
+    const auto set = [this, keys](bool isAccepted) {
+        using enum JournalEntry::What;
+        QMetaObject::invokeMethod(
+            m_keeper, [this, keys, isAccepted] { m_keeper->setPermanent(keys, isAccepted); });
+        QMetaObject::invokeMethod(m_journal, [this, services = QMap(keys).keys(), isAccepted] {
+            m_journal->recordAnswer(services, isAccepted ? PermanentAccepted : AnswerUndone);
+        });
+    };
+    set(true);
+    m_edits->undoStack().add({.undoAnswer = [set] { set(false); }});
 }
 
 void Session::forget(const ServiceId &service)
