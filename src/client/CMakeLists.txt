@@ -4,6 +4,7 @@ etcd_registry_library(client
     SPLIT_AT etcd layout
     LIBRARIES Qt6::Core Qt6::Network
     SOURCES
+        base/audience.cpp base/audience.h
         base/bootclock.h
         base/connectionoptions.cpp base/connectionoptions.h
         base/connectionstring.cpp base/connectionstring.h

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "doctor/healthfindings.h"
 
+#include "base/audience.h"
 #include "base/sentence.h"
 #include "model/rows/registrytitles.h"
 #include "model/rows/servicestate.h"
@@ -17,27 +18,40 @@ struct HealthFindingsText
 static QString serviceAdvice(const ServiceCounts &service)
 {
     if (service.lacksWeight)
-        return HealthFindingsText::tr("Set a weight above 0.");
+        return forAudience(
+            HealthFindingsText::tr("Set a weight above 0."),
+            HealthFindingsText::tr("Use Set weight to give an instance a weight above 0."));
     if (service.reasons.testFlag(Reason::Failed))
         return HealthFindingsText::tr("Check the logs of the instances that report a failure.");
     if (service.reasons.testFlag(Reason::Busy))
         return HealthFindingsText::tr("Reduce the load, or start more instances.");
     if (service.reasons.testFlag(Reason::Unusable))
-        return HealthFindingsText::tr("Check that its processes run, are not drained, and register "
-                                      "a valid document and address.");
+        return forAudience(
+            HealthFindingsText::tr("Check that its processes run, are not drained, and register "
+                                   "a valid document and address."),
+            HealthFindingsText::tr("Check that its processes run, and register a valid document "
+                                   "and address. If they are drained, use Undrain."));
     if (service.reasons.testFlag(Reason::NoLeader))
         return HealthFindingsText::tr("Check why no member can take the leader key.");
     if (service.expectation.isFromFile && service.expectation.minimum > 0)
         return HealthFindingsText::tr("Check the service's processes and hosts, and its entry in "
                                       "the file of expected services.");
     if (releasedStateOf(service) == ServiceState::Down)
-        return HealthFindingsText::tr(
-            "Check its processes and hosts. If it was retired: Accept as normal (dismiss). If it "
-            "is a job: Comes and goes (expect --optional).");
+        return forAudience(
+            HealthFindingsText::tr(
+                "Check its processes and hosts. If it was retired: Accept as "
+                "normal (dismiss). If it is a job: Comes and goes (expect --optional)."),
+            HealthFindingsText::tr("Check its processes and hosts. If it was retired, use Accept "
+                                   "as normal. If it is a job, use Comes and goes."));
     return service.expectation.minimum > 0
-               ? HealthFindingsText::tr("Start more instances, or lower the minimum.")
-               : HealthFindingsText::tr(
-                   "Start replacements. If the loss was intended: Accept as normal (dismiss).");
+               ? forAudience(HealthFindingsText::tr("Start more instances, or lower the minimum."),
+                             HealthFindingsText::tr(
+                                 "Start more instances, or lower the minimum with Must run."))
+               : forAudience(
+                   HealthFindingsText::tr(
+                       "Start replacements. If the loss was intended: Accept as normal (dismiss)."),
+                   HealthFindingsText::tr(
+                       "Start replacements. If the loss was intended, use Accept as normal."));
 }
 
 std::optional<Finding> serviceFinding(const ServiceCounts &service)

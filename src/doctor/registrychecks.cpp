@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "doctor/registrychecks.h"
 
+#include "base/audience.h"
 #include "layout/claims.h"
 #include "layout/layouts.h"
 #include "layout/lockkeys.h"
@@ -87,8 +88,12 @@ Findings withoutTtl(const PackedInstances &registry, const QSet<InstanceId> &acc
          .severity = Severity::Warning,
          .what = RegistryChecksText::tr(
              "The key has no TTL, so it stays registered if the service dies."),
-         .advice = RegistryChecksText::tr(
-             "If the service is dead, delete the key. Otherwise register it with a TTL.")},
+         .advice = forAudience(
+             RegistryChecksText::tr(
+                 "If the service is dead, delete the key. Otherwise register it with a TTL."),
+             RegistryChecksText::tr(
+                 "If the service is dead, delete the key with Leave. If the entry is meant to be "
+                 "permanent, use Accept as normal. Otherwise register it with a TTL."))},
         [&accepted](const PackedInstance &instance) {
             return lacksTtl(instance) && !accepted.contains(instance.id());
         });
@@ -121,8 +126,11 @@ Findings brokenDocuments(const PackedInstances &registry)
     const auto isUnknown = [](const PackedInstance &instance) {
         return !descriptionOf(instance.registry) && !NativeLayout::isInstanceKey(instance.key());
     };
-    const QString describe = RegistryChecksText::tr("If the key has a format of its own, describe "
-                                                    "that with Show as services or detect --save.");
+    const QString describe =
+        forAudience(RegistryChecksText::tr("If the key has a format of its own, describe "
+                                           "that with Show as services or detect --save."),
+                    RegistryChecksText::tr("If the key has a format of its own, describe it with "
+                                           "Show as services in the Keys view."));
     const auto having = [&](Problem problem, Severity severity, const QString &what,
                             const QString &advice) {
         return onePerPlace(
@@ -162,23 +170,32 @@ Findings brokenDocuments(const PackedInstances &registry)
     return unreadable + ignored
            + having(Problem::NotAnObject, Severity::Error,
                     RegistryChecksText::tr("The value is not a JSON object.") + consequence,
-                    RegistryChecksText::tr(
-                        "Delete the key, or replace its value with a valid document."))
-           + having(
-               Problem::Unfit, Severity::Error,
-               RegistryChecksText::tr("The value is invalid: a field is missing, has the "
-                                      "wrong type or contradicts the key.")
-                   + consequence,
-               RegistryChecksText::tr("Delete the key, or fix the service and register it again."))
+                    forAudience(RegistryChecksText::tr(
+                                    "Delete the key, or replace its value with a valid document."),
+                                RegistryChecksText::tr("Delete the key with Leave, or register the "
+                                                       "instance again with a valid document.")))
+           + having(Problem::Unfit, Severity::Error,
+                    RegistryChecksText::tr("The value is invalid: a field is missing, has the "
+                                           "wrong type or contradicts the key.")
+                        + consequence,
+                    forAudience(
+                        RegistryChecksText::tr(
+                            "Delete the key, or fix the service and register it again."),
+                        RegistryChecksText::tr("Correct the document with Edit, or delete the key "
+                                               "with Leave. Then fix the service that wrote it.")))
            + having(
                Problem::KeyShape, Severity::Warning,
                RegistryChecksText::tr("The key does not have the form namespace/service/SHA-1."),
                describe)
-           + having(Problem::KeyMismatch, Severity::Warning,
-                    RegistryChecksText::tr("The key does not match the document's name and URL, so "
-                                           "clients cannot update or deregister it."),
-                    RegistryChecksText::tr("Delete the key and register the instance again. Do not "
-                                           "edit its name or URL in place."));
+           + having(
+               Problem::KeyMismatch, Severity::Warning,
+               RegistryChecksText::tr("The key does not match the document's name and URL, so "
+                                      "clients cannot update or deregister it."),
+               forAudience(
+                   RegistryChecksText::tr("Delete the key and register the instance again. Do not "
+                                          "edit its name or URL in place."),
+                   RegistryChecksText::tr("Delete the key with Leave, and register the instance "
+                                          "again. Do not edit its name or URL in place.")));
 }
 
 Findings weightlessServices(const PackedInstances &registry)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "await.h"
 #include "conditions.h"
+#include "doctor/healthfindings.h"
 #include "etcdcluster.h"
 #include "gui/actions/palette.h"
 #include "gui/browser/browser.h"
@@ -74,6 +75,7 @@ private Q_SLOTS:
     void checksAgainBeforeClosingAnyway();
     void followsARenamedProfile();
     void appliesQuietAtOnce();
+    void advisesWithItsOwnActions();
     void reopensAnotherRegistryOfAProfile();
     void notifiesWhilePaused();
     void sharesTheJournalOfOneCluster();
@@ -461,6 +463,16 @@ void TestTabs::appliesQuietAtOnce()
     const QFuture<void> flushed = session->flush();
     QTRY_VERIFY(flushed.isFinished());
     QVERIFY(shows(false));
+}
+
+void TestTabs::advisesWithItsOwnActions()
+{
+    const TestWindow window;
+    QVERIFY(put(m_first, u"web"_s) && window.open(at(m_first)));
+    window->session()->expect(window->session()->services().constFirst().id(), {.minimum = 2});
+    QTRY_COMPARE(window->session()->counts().shortServices, 1);
+    QCOMPARE(serviceFinding(window->session()->services().constFirst())->advice,
+             u"Start more instances, or lower the minimum with Must run."_s);
 }
 
 void TestTabs::reopensAnotherRegistryOfAProfile()

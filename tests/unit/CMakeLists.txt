@@ -86,6 +86,7 @@ etcd_registry_tests(unit
         clock
         leaserenewal
         siblings
+        advice
     ${grpc}
 )
 

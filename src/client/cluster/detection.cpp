@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "cluster/detection.h"
 
+#include "base/audience.h"
 #include "base/plaintext.h"
 #include "cluster/detectionv3.h"
 #include "layout/claims.h"
@@ -72,8 +73,9 @@ QString Detection::Found::unrecognisedText() const
     QStringList sentences;
     for (const FoundRegistry &each : registries) {
         if (each.instances == 0)
-            sentences +=
-                Detection::tr("%1. Run etcd-registry doctor for details.").arg(each.toString());
+            sentences += forAudience(Detection::tr("%1. Run etcd-registry doctor for details."),
+                                     Detection::tr("%1. Look at its keys in the Keys view."))
+                             .arg(each.toString());
     }
     const QStringList all = unrecognisedPrefixes();
     QStringList named = all.mid(0, maxNamed);
@@ -83,8 +85,11 @@ QString Detection::Found::unrecognisedText() const
         named += QStringLiteral("...");
     if (!all.isEmpty())
         sentences +=
-            Detection::tr("Keys under %1 were not recognised. If they are services, use Show as "
-                          "services in the window, or etcd-registry detect PREFIX --save NAME.")
+            forAudience(Detection::tr(
+                            "Keys under %1 were not recognised. If they are services, use Show as "
+                            "services in the window, or etcd-registry detect PREFIX --save NAME."),
+                        Detection::tr("Keys under %1 were not recognised. If they are services, "
+                                      "use Show as services in the Keys view."))
                 .arg(named.join(Detection::tr(", ")));
     return sentences.join(u' ');
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "layout/layoutdescription.h"
 
+#include "base/audience.h"
 #include "base/duration.h"
 #include "base/json.h"
 #include "layout/inference.h"
@@ -564,9 +565,12 @@ QString LayoutDescription::translated(const QString &sentence)
 QString LayoutDescription::readOnlyReason() const
 {
     if (isInferred)
-        return DescriptionParser::tr(
-            "An inferred registry is read-only. To allow writes, save its layout with Show as "
-            "services, or with detect --save NAME --writable.");
+        return forAudience(
+            DescriptionParser::tr(
+                "An inferred registry is read-only. To allow writes, save its layout with Show as "
+                "services, or with detect --save NAME --writable."),
+            DescriptionParser::tr("An inferred registry is read-only. To allow writes, save its "
+                                  "layout with Show as services in the Keys view."));
     return DescriptionParser::tr("The layout %1 is read-only: nothing was changed. Use the tools "
                                  "of the program that owns these keys.")
         .arg(name);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "gui/window/mainwindow.h"
 
+#include "base/audience.h"
 #include "base/plaintext.h"
 #include "gui/actions/actions.h"
 #include "gui/actions/pageactions.h"
@@ -50,6 +51,7 @@ MainWindow::MainWindow(Settings &settings, QWidget *parent)
     , m_settings(settings)
     , m_notifier(new Notifier(this))
 {
+    setAudience(Audience::Window);
     connect(&settings.store(), &SettingsStore::errorChanged, this, &MainWindow::showSettingsError);
     setMinimumSize(Measures::units(800), Measures::units(500));
     resize(Measures::units(1280), Measures::units(800));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/compare/comparison.h"
 
+#include "base/audience.h"
 #include "base/parallel.h"
 #include "base/plaintext.h"
 #include "layout/layouts.h"
@@ -128,9 +129,12 @@ private:
                 missing += RegistryTitles().registry({Api::V3, *each});
         }
         if (!missing.isEmpty())
-            m_result.notes += tr("The file has nothing of these registries: %1. Select one "
-                                 "registry, or export with --layout all.")
-                                  .arg(missing.join(u", "_s));
+            m_result.notes +=
+                forAudience(tr("The file has nothing of these registries: %1. Select one "
+                               "registry, or export with --layout all."),
+                            tr("The file has nothing of these registries: %1. Select one registry, "
+                               "or use a file that has all of them."))
+                    .arg(missing.join(u", "_s));
     }
 
     /// Roots tell registries apart only where a side has several, so /staging matches /prod.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/rows/servicestate.h"
 
+#include "base/audience.h"
 #include "base/plaintext.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
@@ -315,8 +316,11 @@ QString evidenceText(const ServiceCounts &service)
         parts += ServiceStateText::tr("Failed: %1 reports that %2.")
                      .arg(plainLine(failed.first()->host()), selfReportsText(failed.first(1)));
     if (service.reasons.testFlag(Reason::PartlyUsable))
-        parts += ServiceStateText::tr(
-            "Clients cannot use some addresses or keys. Problems and doctor list them.");
+        parts += forAudience(
+            ServiceStateText::tr(
+                "Clients cannot use some addresses or keys. Problems and doctor list them."),
+            ServiceStateText::tr(
+                "Clients cannot use some addresses or keys. Problems lists them."));
     if (service.isDevelopment)
         parts += ServiceStateText::tr(
             "A quiet connection, or a cluster on this machine, raises no alarm for this.");

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/transfer/importrecords.h"
 
+#include "base/audience.h"
 #include "base/duration.h"
 #include "base/json.h"
 #include "base/sentence.h"
@@ -152,7 +153,9 @@ private:
 
     static QString expectation()
     {
-        return tr("import reads JSON as printed by export, or by etcdctl get -w json.");
+        return forAudience(
+            tr("import reads JSON as printed by export, or by etcdctl get -w json."),
+            tr("the file must be a JSON export, or the output of etcdctl get -w json."));
     }
 
     static QString scenarioHint() { return tr("this is a scenario. Run it with apply."); }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/transfer/recordplace.h"
 
+#include "base/audience.h"
 #include "base/jsonpath.h"
 #include "layout/claims.h"
 #include "layout/layouts.h"
@@ -113,10 +114,12 @@ Result<void> locateDocument(ImportRecord &record, const ConnectionString &connec
         if (parts.contains(u"service"_s) && locate(record, connection))
             return {};
     }
-    return recordRefusal(
+    return recordRefusal(forAudience(
         RecordPlaceText::tr("this object has no key, and no name and address as in a native "
                             "document. Use lines as export writes them, or name the document's "
-                            "layout with --layout."));
+                            "layout with --layout."),
+        RecordPlaceText::tr("this object has no key, and no name and address as in a native "
+                            "document. Use an export that includes the keys.")));
 }
 
 Result<QByteArray> valueOf(const ImportRecord &record, const ConnectionString &from)
