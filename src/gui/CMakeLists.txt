@@ -25,6 +25,7 @@ etcd_registry_library(gui
         widgets/actionmenu.cpp widgets/actionmenu.h
         widgets/chip.cpp widgets/chip.h
         widgets/columnfitter.cpp widgets/columnfitter.h
+        widgets/columnwidths.cpp widgets/columnwidths.h
         widgets/documentview.cpp widgets/documentview.h
         widgets/elidedlabel.cpp widgets/elidedlabel.h
         widgets/emptystate.cpp widgets/emptystate.h
@@ -34,7 +35,8 @@ etcd_registry_library(gui
         widgets/foldbutton.cpp widgets/foldbutton.h
         widgets/jsonhighlighter.cpp widgets/jsonhighlighter.h
         widgets/linklabel.cpp widgets/linklabel.h
-        widgets/mnemonic.h
+        widgets/mnemonic.cpp widgets/mnemonic.h
+        widgets/namefitter.cpp widgets/namefitter.h
         widgets/newbutton.cpp widgets/newbutton.h
         widgets/noticebar.cpp widgets/noticebar.h
         widgets/pagelayout.h
@@ -62,6 +64,7 @@ etcd_registry_library(gui
         journal/journalundo.cpp journal/journalundo.h
         problems/answers.cpp problems/answers.h
         problems/clusterfindings.cpp problems/clusterfindings.h
+        problems/monitoringdialog.cpp problems/monitoringdialog.h
         problems/problemfinder.cpp problems/problemfinder.h
         problems/problemmodel.cpp problems/problemmodel.h
         problems/problemmonitor.cpp problems/problemmonitor.h
@@ -100,6 +103,7 @@ etcd_registry_library(gui
         browser/joindialog.cpp browser/joindialog.h
         browser/leavedialog.cpp browser/leavedialog.h
         browser/nodespanel.cpp browser/nodespanel.h
+        browser/noservices.cpp browser/noservices.h
         browser/otherstorenotice.cpp browser/otherstorenotice.h
         browser/panels.cpp browser/panels.h
         browser/scopeheading.cpp browser/scopeheading.h
@@ -140,6 +144,7 @@ etcd_registry_library(gui
         edit/plandialog.cpp edit/plandialog.h
         edit/probedialog.cpp edit/probedialog.h
         actions/actions.cpp actions/actions.h
+        actions/contextmenu.cpp actions/contextmenu.h
         actions/keyactions.cpp
         actions/pageactions.cpp actions/pageactions.h
         actions/palette.cpp actions/palette.h

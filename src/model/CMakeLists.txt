@@ -85,7 +85,7 @@ etcd_registry_library(model
         history/timeline.cpp history/timeline.h
         items/columnmodel.h
         items/instanceexport.cpp items/instanceexport.h
-        items/instancemodel.cpp items/instancemodel.h
+        items/instancemodel.cpp items/instancemodel.h items/instancemodeltexts.cpp
         items/nodemodel.cpp items/nodemodel.h
         items/registrationmodel.cpp items/registrationmodel.h
         items/serviceitems.cpp items/serviceitems.h
@@ -116,6 +116,7 @@ etcd_registry_library(model
         rows/comparerows.cpp rows/comparerows.h
         rows/countdown.h
         rows/filteredrows.cpp rows/filteredrows.h
+        rows/headline.cpp rows/headline.h
         rows/instancecolumn.h
         rows/instancefilter.cpp rows/instancefilter.h
         rows/instancestate.cpp rows/instancestate.h

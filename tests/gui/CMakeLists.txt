@@ -7,17 +7,22 @@ etcd_registry_tests(gui
     LIBRARIES EtcdRegistry::Gui
     DEPENDS etcd-registry etcd-registry-browser
     SOURCES ../unit/hostiletexts.cpp ../unit/hostiletexts.h demowindow.cpp demowindow.h
+        crowdedwindow.h paintedtext.cpp paintedtext.h
     LONG_SOURCES ../unit/hostiletexts.cpp demowindow.cpp everywindow.cpp everywindow.h
         pseudolanguage.cpp pseudolanguage.h
     CLASSES
+        banner
         browser
         comparewindow
         connections
+        crowded
+        crowdedactions
         demobuttons
         demopanel
         dialogs
         documentview
         everywindow
+        fitting
         hostilewindow
         joindialog
         journalpanel

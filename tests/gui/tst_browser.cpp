@@ -541,8 +541,7 @@ void TestBrowser::hidesColumns()
     m_table->setCurrentIndex(m_table->model()->index(0, InstanceModel::Port));
     for (int column = host; column < InstanceModel::FixedColumns; ++column)
         columns->toggle(column);
-    const std::vector<int> least{InstanceModel::State, InstanceModel::Service,
-                                 m_browser->instances()->model().registryColumn()};
+    const std::vector<int> least{InstanceModel::State, InstanceModel::Service};
     QCOMPARE(m_table->visibleColumns(), least);
     columns->setFields({u"zone"_s, u"weight"_s});
     columns->setFields({});
@@ -557,7 +556,6 @@ void TestBrowser::hidesColumns()
     const std::vector<int> some{InstanceModel::State, InstanceModel::Service, host,
                                 InstanceModel::Store};
     m_browser.reset();
-    show({}); // or their namespaces would have a column
     m_browser = std::make_unique<Browser>(*m_session, *m_settings, u"127.0.0.1:1"_s);
     const TableView *table = m_browser->instances()->table();
     QCOMPARE(table->visibleColumns(), some);

@@ -22,7 +22,7 @@
 
 #include <QApplication>
 #include <QComboBox>
-#include <QInputDialog>
+#include <QSpinBox>
 #include <QTest>
 
 using namespace EtcdRegistry;
@@ -267,8 +267,8 @@ void TestIncident::remembersARegistryThatIsEmptyNow()
     QVERIFY(open(etcd.connectionString()));
     the<Browser>().setScope(Scope::of(payment()));
     QVERIFY(trigger(u"required"_s));
-    the<QInputDialog>().setIntValue(2);
-    the<QInputDialog>().accept();
+    child<QSpinBox>(the<MonitoringDialog>(), u"minimum"_s)->setValue(2);
+    the<MonitoringDialog>().accept();
     QTRY_COMPARE(stateOfService(payment()), u"degraded"_s);
     QVERIFY(etcd.remove(Api::V3, paymentKey));
     QTRY_COMPARE(session().rows().size(), 0);
@@ -282,8 +282,8 @@ void TestIncident::remembersARegistryThatIsEmptyNow()
     QTRY_COMPARE(the<InstancePanel>().model().rowCount(), 0);
     QCOMPARE(stateOfService(payment()), u"down"_s);
     QVERIFY(trigger(u"required"_s));
-    the<QInputDialog>().setIntValue(0);
-    the<QInputDialog>().accept();
+    the<MonitoringDialog>().propose(MonitoringDialog::Setting::Default);
+    the<MonitoringDialog>().accept();
     QVERIFY(open(etcd.connectionString()));
     QCOMPARE(stateOfService(payment()), u"absent"_s);
 }
@@ -292,4 +292,5 @@ QTEST_MAIN(TestIncident)
 
 } // namespace IncidentTests
 
+#include "gui/problems/monitoringdialog.h"
 #include "tst_incident.moc"

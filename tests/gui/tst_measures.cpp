@@ -98,7 +98,7 @@ void TestMeasures::rowsAndChipsGrow()
         TableView table;
         table.setModel(&model);
         table.setItemDelegate(new RowDelegate(&table));
-        table.setColumnWidths({20});
+        table.setColumnWidth(0, Measures::characters(20));
         Chip chip(InstanceState::Broken);
         chip.setCount(38);
         table.show();

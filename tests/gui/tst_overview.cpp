@@ -84,6 +84,7 @@ void TestOverview::answersWithoutAClick()
         overview.visualRect(overview.currentIndex()).center());
     window.trigger("optional");
     QApplication::activePopupWidget()->close();
+    window->findChild<QDialog *>()->accept();
     QTRY_VERIFY(findService(window->session()->services(), pointed)->expectation.isOptional);
     QVERIFY(overview.isVisible());
 

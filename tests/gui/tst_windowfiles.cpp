@@ -171,7 +171,6 @@ void TestWindowFiles::migratesTheFirstReleasesView()
         QCOMPARE(browser.instances()->columns()->fields(), QStringList{u"version"_s});
         QTRY_COMPARE(browser.instances()->table()->columnWidth(InstanceModel::Service), 190);
         browser.instances()->columns()->toggle(InstanceModel::Host);
-        browser.instances()->table()->findChild<ColumnFitter *>()->widen();
         QCOMPARE(browser.instances()->table()->columnWidth(InstanceModel::Host), 112);
         browser.instances()->columns()->setFields({});
     }

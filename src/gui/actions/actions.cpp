@@ -117,10 +117,11 @@ QString writeRefusalOf(const QString &id, const SessionPage::Refusals &refusals)
     if (id == "join"_L1 || id == "openScenario"_L1 || id == "editScenario"_L1)
         return refusals.connection;
     const std::initializer_list<std::pair<QLatin1StringView, const QString &>> others{
-        {"edit"_L1, refusals.edit},       {"weight"_L1, refusals.weight},
-        {"drain"_L1, refusals.drain},     {"undrain"_L1, refusals.undrain},
-        {"undo"_L1, refusals.undo},       {"accept"_L1, refusals.accept},
-        {"optional"_L1, refusals.expect}, {"required"_L1, refusals.expect}};
+        {"edit"_L1, refusals.edit},        {"weight"_L1, refusals.weight},
+        {"drain"_L1, refusals.drain},      {"undrain"_L1, refusals.undrain},
+        {"undo"_L1, refusals.undo},        {"accept"_L1, refusals.accept},
+        {"optional"_L1, refusals.expect},  {"required"_L1, refusals.expect},
+        {"monitoring"_L1, refusals.expect}};
     for (const auto &[name, refusal] : others) {
         if (id == name)
             return refusal;
@@ -287,6 +288,7 @@ QStringList Actions::synonymsOf(const QAction &action)
         {u"accept"_s, {tr("dismiss")}},
         {u"optional"_s, {tr("optional")}},
         {u"required"_s, {tr("minimum")}},
+        {u"monitoring"_s, {tr("minimum"), tr("optional"), tr("must run"), tr("comes and goes")}},
         {u"probe"_s, {tr("probe"), tr("ping")}},
         {u"disconnect"_s, {tr("disconnect")}},
         {u"showServices"_s, {tr("overview")}},

@@ -2,6 +2,7 @@
 #include "gui/actions/pageactions.h"
 
 #include "gui/actions/actions.h"
+#include "gui/actions/contextmenu.h"
 #include "gui/browser/browser.h"
 #include "gui/browser/commands.h"
 #include "gui/browser/instancepanel.h"
@@ -97,18 +98,12 @@ void PageActions::attach(SessionPage *page)
         connect(panel, &DemoPanel::tourRequested, m_actions["tour"_L1], &QAction::trigger);
     }
 
-    QList<QAction *> menu = m_actions.menu("edit"_L1)->actions();
-    menu.removeIf([this](const QAction *action) { // they do not act on the selection
-        return action == m_actions["undo"_L1] || action == m_actions["export"_L1]
-               || action == m_actions.menu("scenario"_L1)->menuAction();
-    });
-    menu += {m_actions["openUrl"_L1], m_actions["exportView"_L1]};
     QList<QAction *> shortcuts = m_actions.all();
     shortcuts.removeIf([this](const QAction *action) { // summaries have their own Copy
         return action->shortcutContext() != Qt::WidgetShortcut
                || action == m_actions["copyRows"_L1];
     });
-    page->browser()->setMenu(menu, shortcuts);
+    page->browser()->setMenu([this, page] { return contextMenu(m_actions, *page); }, shortcuts);
     TableView *table = page->browser()->instances()->table();
     table->addAction(m_actions["copyRows"_L1]);
     connect(table, &QAbstractItemView::doubleClicked, m_actions["inspect"_L1], &QAction::trigger);
@@ -176,8 +171,10 @@ void PageActions::setUpEditActions()
 void PageActions::setUpServiceActions()
 {
     using enum Answers::Kind;
-    for (const auto &answer :
-         {std::pair("accept"_L1, Accept), {"optional"_L1, Optional}, {"required"_L1, Required}})
+    for (const auto &answer : {std::pair("accept"_L1, Accept),
+                               {"optional"_L1, Optional},
+                               {"required"_L1, Required},
+                               {"monitoring"_L1, Monitoring}})
         on(answer.first, [this, answer] {
             m_page->browser()->answers().give(answer.second, m_page->selection());
         });

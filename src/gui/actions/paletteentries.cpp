@@ -2,6 +2,7 @@
 #include "gui/actions/paletteentries.h"
 
 #include "gui/actions/actions.h"
+#include "gui/browser/browser.h"
 #include "model/connections/profiles.h"
 #include "model/rows/registrytitles.h"
 #include "model/session/session.h"
@@ -31,10 +32,11 @@ static void addPageEntries(QList<PaletteEntry> &entries, SessionPage *page, bool
              group = group.parent()) {
             groups.insert(group.serviceId());
             if (!group.isRegistry() || titles.registries().size() > 1)
-                add(titles.group(group.registry, *group.nameSpace),
+                add(group.isRegistry() ? titles.label(group.registry)
+                                       : titles.briefPlace(group.serviceId()),
                     group.isRegistry() ? Palette::tr("registry") : Palette::tr("namespace"), group);
         }
-        add(titles.service(each.id()), Palette::tr("service"), scope);
+        add(titles.placeAndName(each.id()), Palette::tr("service"), scope);
     }
 }
 
@@ -42,7 +44,14 @@ QList<PaletteEntry> paletteEntries(const Actions &actions, const QList<SessionPa
                                    const Settings &settings, const QStringList &settingNames)
 {
     QList<PaletteEntry> entries;
+    const bool showsProblems = std::ranges::any_of(pages, [](const SessionPage *page) {
+        return page->isCurrent() && page->browser()->page() == Browser::Page::Problems;
+    });
+    const QList<QAction *> answers{actions["accept"_L1], actions["optional"_L1],
+                                   actions["required"_L1]};
     for (QAction *action : actions.all()) {
+        if (answers.contains(action) && !showsProblems)
+            continue;
         const QStringList synonyms = Actions::synonymsOf(*action);
         // A user who searches for "deregister" learns its name even before selecting a row.
         const bool isOffered =

@@ -48,7 +48,7 @@ void press(QWidget &field, int key, const QString &text)
 void paintDialog(QPainter &painter, QDialog &dialog)
 {
     const QPixmap content = dialog.grab();
-    const int titleHeight = Measures::headingHeight();
+    const int titleHeight = Measures::units(34);
     QRect frame(QPoint(), dialog.size() + QSize(0, titleHeight));
     frame.moveCenter(painter.window().center());
     const QRect title(frame.topLeft(), QSize(frame.width(), titleHeight));

@@ -16,7 +16,9 @@
 #include "gui/problems/problemsview.h"
 #include "gui/style/fonts.h"
 #include "gui/style/measures.h"
+#include "gui/widgets/columnfitter.h"
 #include "gui/widgets/elidedlabel.h"
+#include "gui/widgets/foldbutton.h"
 #include "gui/widgets/tableview.h"
 #include "gui/widgets/viewswitch.h"
 #include "model/base/timetext.h"
@@ -145,11 +147,22 @@ void Browser::setUpTabs()
     m_tabs->addTab(m_journal, tr("Jo&urnal"));
     m_tabs->addTab(m_held, {});
     m_tabs->setCornerWidget(m_journal->tools());
+    auto *fold = new FoldButton;
+    fold->setObjectName(u"foldJournal"_s);
+    fold->setAccessibleName(tr("Show or fold the journal"));
+    fold->setToolTip(fold->accessibleName());
+    fold->setToolButtonStyle(Qt::ToolButtonIconOnly);
+    fold->setFixedWidth(Measures::units(28));
+    m_tabs->setCornerWidget(fold, Qt::TopLeftCorner);
+    connect(fold, &QToolButton::clicked, m_panels,
+            [this](bool isOpen) { isOpen ? m_panels->showTabs() : m_panels->setTabsOpen(false); });
+    connect(m_panels, &Panels::foldedChanged, fold,
+            [this, fold] { fold->setChecked(!m_panels->areTabsFolded()); });
     const auto countHeld = [this] {
         const QString count = m_held->countText();
         m_tabs->setTabText(m_tabs->indexOf(m_held), count.isEmpty()
                                                         ? tr("My registrati&ons")
-                                                        : tr("My registrati&ons  %1").arg(count));
+                                                        : tr("My registrati&ons (%1)").arg(count));
         placeTools();
     };
     countHeld();
@@ -183,7 +196,8 @@ void Browser::setUpTabs()
 void Browser::placeTools()
 {
     QWidget *tools = m_journal->tools();
-    const int tabsWidth = m_tabs->tabBar()->sizeHint().width();
+    const int tabsWidth =
+        m_tabs->cornerWidget(Qt::TopLeftCorner)->width() + m_tabs->tabBar()->sizeHint().width();
     // Qt counts the "&" of a mnemonic that follows Chinese text, and would elide tabs that fit.
     m_tabs->setElideMode(tabsWidth > m_tabs->width() ? Qt::ElideRight : Qt::ElideNone);
     const bool isBeside = tabsWidth + tools->sizeHint().width() <= m_tabs->width();
@@ -219,6 +233,7 @@ void Browser::restore()
 {
     m_panels->restore(m_view);
     m_instances->columns()->restore(m_view);
+    ColumnFitter::restoreWidths(*this, m_view.columnWidths.value());
     m_tabs->setCurrentIndex(m_view.tab.value());
     if (!m_isKept) // a demo
         m_panels->setTabsOpen(true);
@@ -242,6 +257,8 @@ void Browser::saveView()
     m_panels->save(m_view);
     m_tree->save(m_view);
     m_instances->columns()->save(m_view);
+    m_view.columnWidths.set(ColumnFitter::saveWidths(*this, m_view.columnWidths.value()));
+    m_settings.lastView.columnWidths.set(m_view.columnWidths.value());
     // One framework's fields would be empty columns in the next connection.
     if (std::ranges::all_of(m_instances->model().titles().registries(), isNative))
         m_instances->columns()->save(m_settings.lastView);

@@ -63,8 +63,10 @@ public:
     Panels *panels() const { return m_panels; }
     Answers &answers() const;
     Selection selection() const;
-    /// Gives the tree and the tables one context menu, and the shortcuts of `shortcuts`.
-    void setMenu(const QList<QAction *> &menu, const QList<QAction *> &shortcuts);
+    /// Gives the tree and the tables these shortcuts, and a context menu. `entries` is called when
+    /// that opens, and selection() is what it acts on.
+    void setMenu(const std::function<QList<QAction *>()> &entries,
+                 const QList<QAction *> &shortcuts);
     KeyPages &keyPages() const { return *m_keyPages; }
 
     HistoryView &historyView(); ///< it is made when it is first needed

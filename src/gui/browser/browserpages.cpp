@@ -11,6 +11,7 @@
 #include "gui/problems/problemsview.h"
 #include "gui/style/fonts.h"
 #include "gui/style/icons.h"
+#include "gui/widgets/columnfitter.h"
 #include "gui/widgets/tableview.h"
 #include "gui/widgets/viewswitch.h"
 #include "model/session/session.h"
@@ -113,7 +114,8 @@ Selection Browser::selection() const
     return selection;
 }
 
-void Browser::setMenu(const QList<QAction *> &menu, const QList<QAction *> &shortcuts)
+void Browser::setMenu(const std::function<QList<QAction *>()> &entries,
+                      const QList<QAction *> &shortcuts)
 {
     for (QTreeView *view : QList<QTreeView *>{m_tree, m_instances->table(), m_instances->overview(),
                                               m_instances->hosts()}) {
@@ -123,7 +125,6 @@ void Browser::setMenu(const QList<QAction *> &menu, const QList<QAction *> &shor
             auto *popup = new QMenu(view);
             popup->setAttribute(Qt::WA_DeleteOnClose);
             popup->setToolTipsVisible(true);
-            popup->addActions(menu);
             if (view == m_tree) {
                 m_treeMenu = popup;
                 m_treeMenuRow = m_session.model().scopeOf(m_tree->indexAt(position));
@@ -138,6 +139,7 @@ void Browser::setMenu(const QList<QAction *> &menu, const QList<QAction *> &shor
                 connect(popup, &QMenu::triggered, this, end);
                 Q_EMIT selectionChanged();
             }
+            popup->addActions(entries());
             popup->popup(view->viewport()->mapToGlobal(position));
         });
     }
@@ -156,6 +158,7 @@ HistoryView &Browser::historyView()
         m_session.history(), [this] { return m_clusterName(); }, m_historyPage);
     connect(m_history, &HistoryView::done, this, &Browser::done);
     m_history->fill(*m_historyPage);
+    ColumnFitter::restoreWidths(*m_history, m_view.columnWidths.value());
     return *m_history;
 }
 
@@ -206,9 +209,12 @@ void Browser::showInstances(const QList<InstanceId> &ids)
 {
     const QSet<InstanceId> wanted(ids.cbegin(), ids.cend());
     QSet<ServiceId> services;
-    for (const Row &row : m_session.update()->rows) {
-        if (wanted.contains(row.instance->id()))
-            services.insert(ServiceId::of(*row.instance));
+    const FilteredRows &source = m_session.model().filteredRows();
+    for (const Rows *rows : {&source.rows(), &source.paused()}) {
+        for (const Row &row : *rows) {
+            if (wanted.contains(row.instance->id()))
+                services.insert(ServiceId::of(*row.instance));
+        }
     }
     const bool wasOnServices = page() == Page::Services;
     Q_EMIT clearFilterRequested();

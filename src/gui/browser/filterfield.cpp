@@ -12,11 +12,16 @@ namespace EtcdRegistry {
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
+static QString shortHint()
+{
+    return FilterField::tr("Filter, e.g. zone:eu-1a");
+}
+
 FilterField::FilterField(QWidget *parent)
     : QLineEdit(parent)
 {
     setObjectName(u"filter"_s);
-    setPlaceholderText(tr("Filter, e.g. zone:eu-1a"));
+    setPlaceholderText(shortHint());
     setToolTip(tr("Searches names, hosts, URLs and documents. All terms must match.\n/regex/   "
                   "regular expression\n!word   exclude matches\nfield:value   search one document "
                   "field; also %1, ...\n%2   registered by this app\nfield:\"value\"   exact "
@@ -33,8 +38,16 @@ FilterField::FilterField(QWidget *parent)
 QSize FilterField::sizeHint() const
 {
     const int frameAndButton = Measures::units(48);
-    return {fontMetrics().horizontalAdvance(placeholderText()) + frameAndButton,
+    return {fontMetrics().horizontalAdvance(shortHint()) + frameAndButton,
             QLineEdit::sizeHint().height()};
+}
+
+void FilterField::resizeEvent(QResizeEvent *event)
+{
+    QLineEdit::resizeEvent(event);
+    const QString hint = tr("Filter by name, address or field, such as zone:eu-1a");
+    const bool fits = fontMetrics().horizontalAdvance(hint) + Measures::units(48) <= width();
+    setPlaceholderText(fits ? hint : shortHint());
 }
 
 void FilterField::keyPressEvent(QKeyEvent *event)

@@ -24,6 +24,7 @@ Q_SIGNALS:
     void resultsWanted();                    ///< by Enter or the arrow down
 
 protected:
+    void resizeEvent(QResizeEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override; ///< Escape clears the field
 
 private:

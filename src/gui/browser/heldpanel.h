@@ -16,8 +16,8 @@ namespace EtcdRegistry {
 class Session;
 class TableView;
 
-/// Lists the registrations that this window holds and the state of their heartbeats, with buttons
-/// to pause, resume and leave them.
+/// Lists the registrations that this window holds and the state of their heartbeats. Selecting one
+/// highlights it in the main table, so that the toolbar acts on it.
 class HeldPanel : public QWidget
 {
     Q_OBJECT
@@ -36,7 +36,7 @@ Q_SIGNALS:
 
 private:
     void showRegistrations();
-    void updateButtons();
+    void updateActions();
     QList<InstanceId> selectedIds() const;
 
     Session &m_session;
@@ -44,9 +44,7 @@ private:
     TableView *m_table;
     QStackedLayout *m_stack;
     QPushButton *m_join = nullptr;
-    QPushButton *m_beat;
-    QPushButton *m_leave;
-    QAction *m_beatAction; ///< the same as the button, in the table's menu, like the next one
+    QAction *m_beatAction; ///< in the table's context menu, like the next one
     QAction *m_leaveAction;
 };
 

@@ -39,27 +39,15 @@ InstanceColumns::InstanceColumns(TableView &table, InstanceModel &model, QObject
     : QObject(parent)
     , m_table(table)
     , m_model(model)
-    , m_fitter(
-          *new ColumnFitter(table,
-                            {{InstanceModel::Url, 29},
-                             {InstanceModel::LastBeat, 11},
-                             {InstanceModel::UpFor, 13},
-                             {InstanceModel::LivesOn, 14}, // without its bar
-                             {InstanceModel::Host, 14},
-                             {InstanceModel::Service, serviceFormat.minWidth}},
-                            {InstanceModel::Store, InstanceModel::UpFor, InstanceModel::LastBeat,
-                             InstanceModel::FixedColumns + 3, InstanceModel::FixedColumns + 2,
-                             InstanceModel::FixedColumns + 1, InstanceModel::FixedColumns}))
+    , m_fitter(*new ColumnFitter(table, [this](int column) { return formatOf(column); }))
 {
-    table.setSortingEnabled(true); // before the widths, as its arrow needs room
-    table.setColumnWidths({5, serviceFormat.width, 19, 9, 34, 14, 23, 13, 8, 17});
-    m_fitter.growWithContents(InstanceModel::Service);
+    table.setSortingEnabled(true);
     table.header()->setSectionResizeMode(InstanceModel::State, QHeaderView::Fixed);
     table.sortByColumn(InstanceModel::Service, Qt::AscendingOrder);
     table.header()->setContextMenuPolicy(Qt::CustomContextMenu);
     connect(table.header(), &QWidget::customContextMenuRequested, this, &InstanceColumns::showMenu);
     connect(&model, &InstanceModel::arranged, this, [this] {
-        if (m_scope != m_model.scope() || m_hasGroups != hasGroups())
+        if (m_scope != m_model.scope())
             update();
         else if (m_nextSample.hasExpired()
                  || m_sampledRegistries != m_model.titles().registries().size())
@@ -67,38 +55,26 @@ InstanceColumns::InstanceColumns(TableView &table, InstanceModel &model, QObject
     });
 }
 
+std::optional<ColumnFormat> InstanceColumns::formatOf(int column) const
+{
+    using Format = ColumnFormat;
+    constexpr std::array<Format, InstanceModel::FixedColumns> fixed{
+        Format{5},         serviceFormat,         Format::name(19, 14),
+        Format::number(9), Format::name(28, 29),  Format::number(14, 2),
+        Format{23, 14},    Format::number(13, 3), Format{8, 0, 1}};
+    if (column >= m_model.registryColumn())
+        return std::nullopt;
+    if (column >= InstanceModel::FixedColumns) // the last field goes first
+        return Format::name(13, 14, 3 + m_model.registryColumn() - column);
+    const bool isHidden = column == InstanceModel::Service ? !m_model.scope().service.isNull()
+                                                           : m_hidden.contains(column);
+    return isHidden ? std::nullopt : std::optional(fixed.at(size_t(column)));
+}
+
 void InstanceColumns::update()
 {
     m_scope = m_model.scope();
-    showDefaultFields();
-    m_fitter.widen(); // a hidden column has no width
-    for (int column = 0; column < InstanceModel::FixedColumns; ++column)
-        m_table.setColumnHidden(column, m_hidden.contains(column));
-    m_table.setColumnHidden(InstanceModel::Service, !m_model.scope().service.isNull());
-    m_hasGroups = hasGroups();
-    m_table.setColumnHidden(m_model.registryColumn(), !m_hasGroups);
-    QHeaderView &header = *m_table.header();
-    const int place = header.visualIndex(m_model.registryColumn());
-    header.moveSection(place, std::min(place, header.visualIndex(InstanceModel::Service) + 1));
-    // Qt forgets the width of a hidden column when others are inserted before it.
-    if (const int column = m_model.registryColumn(); m_hasGroups)
-        header.resizeSection(column,
-                             std::max({header.sectionSize(column), header.sectionSizeHint(column),
-                                       Measures::characters(17)}));
-    m_fitter.fit();
-}
-
-/// Whether the scope has several registries or namespaces.
-bool InstanceColumns::hasGroups() const
-{
-    const ServiceCounts *first = nullptr;
-    return m_model.scope().service.isNull()
-           && std::ranges::any_of(m_model.services(), [&](const ServiceCounts &each) {
-                  if (!m_model.scope().contains(each.id()))
-                      return false;
-                  first = first ? first : &each;
-                  return each.registry != first->registry || each.nameSpace != first->nameSpace;
-              });
+    m_fitter.rearrange([this] { showDefaultFields(); });
 }
 
 void InstanceColumns::toggle(int column)
@@ -112,18 +88,15 @@ void InstanceColumns::toggle(int column)
 
 void InstanceColumns::save(ViewSettings &view)
 {
-    m_fitter.widen();
     view.hiddenColumns.set(m_hidden.bits);
     view.instanceFields.set(m_model.fields());
     view.hasDefaultFields.set(m_fieldSource == FieldSource::Layouts);
     view.instanceColumns.set(m_table.header()->saveState());
     view.columnUnit.set(Measures::unit());
-    m_fitter.fit();
 }
 
 void InstanceColumns::restore(const ViewSettings &view)
 {
-    m_fitter.widen();
     m_hidden = {view.hiddenColumns.value()};
     const bool isDefault =
         view.hasDefaultFields.value()
@@ -131,16 +104,35 @@ void InstanceColumns::restore(const ViewSettings &view)
     m_fieldSource = isDefault                     ? FieldSource::Layouts
                     : view.instanceFields.isSet() ? FieldSource::User
                                                   : FieldSource::LastView;
-    m_model.setFields(view.instanceFields.value());
-    m_fitter.keepLongest(m_model.registryColumn());
-    QHeaderView &header = *m_table.header();
-    header.restoreState(view.instanceColumns.value());
-    if (const double unit = view.columnUnit.value(); unit > 0 && unit != Measures::unit())
-        Measures::refitColumns(header, unit);
-    for (const int column : m_table.visibleColumns()) // another language may have longer titles
-        header.resizeSection(column,
-                             std::max(header.sectionSize(column), header.sectionSizeHint(column)));
+    m_fitter.rearrange([&] {
+        m_model.setFields(view.instanceFields.value());
+        QHeaderView &header = *m_table.header();
+        if (!header.restoreState(view.instanceColumns.value())
+            || !view.columnWidths.value().isEmpty())
+            return;
+        header.setStretchLastSection(false);
+        if (const double unit = view.columnUnit.value(); unit > 0 && unit != Measures::unit())
+            Measures::refitColumns(header, unit);
+        adoptStoredWidths();
+    });
     update();
+}
+
+/// Settings of 1.3.0 and earlier have all widths. The user has set those that were not the default.
+void InstanceColumns::adoptStoredWidths()
+{
+    constexpr std::array defaults{5, 18, 19, 9, 34, 14, 23, 13, 8, 17}; // the last: any field
+    const QHeaderView &header = *m_table.header();
+    for (int column = InstanceModel::Host; column < m_model.registryColumn(); ++column) {
+        const int characters = defaults.at(std::min(size_t(column), defaults.size() - 1));
+        const int width = header.sectionSize(column);
+        const int usual = Measures::characters(characters);
+        const int tolerance = Measures::characters(2);
+        if (width > 0
+            && (width < usual - tolerance
+                || width > std::max(usual, header.sectionSizeHint(column)) + tolerance))
+            m_fitter.setUserWidth(column, width);
+    }
 }
 
 bool InstanceColumns::hasRoom(int column) const
@@ -158,7 +150,7 @@ std::vector<int> InstanceColumns::wanted() const
                                   ? !m_model.scope().service.isNull()
                                   : column < InstanceModel::FixedColumns && m_hidden.bits != 0
                                         && m_hidden.contains(column);
-        if (column == m_model.registryColumn() ? m_hasGroups : !isHidden)
+        if (column != m_model.registryColumn() && !isHidden)
             columns.push_back(column);
     }
     if (m_fieldSource == FieldSource::Layouts) // scripts rely on the places of the fixed columns
@@ -204,11 +196,15 @@ void InstanceColumns::showDefaultFields()
     }
     QStringList fields;
     for (auto each = samples.cbegin(); each != samples.cend(); ++each) {
+        QList<QStringList> columns{QStringList(each->size(), QString())};
         QStringList filled = defaultColumns(each.key());
-        filled.removeIf([&](const QString &field) {
-            return std::ranges::all_of(*each, [&](const PackedInstancePtr &instance) {
-                return documentText(*instance, field).isEmpty();
-            });
+        filled.removeIf([&](const QString &field) { // it is empty, or repeats another one
+            QStringList texts;
+            for (const PackedInstancePtr &instance : *each)
+                texts += documentText(*instance, field);
+            const bool isRedundant = columns.contains(texts);
+            columns.append(texts);
+            return isRedundant;
         });
         fields += m_model.scope().nameSpace || m_sampledRegistries == 1 ? filled : filled.mid(0, 1);
     }
@@ -219,26 +215,17 @@ void InstanceColumns::showDefaultFields()
 
 void InstanceColumns::showFields(const QStringList &fields)
 {
-    m_fitter.widen();
     QHeaderView &header = *m_table.header();
-    header.setStretchLastSection(false); // fit() turns it on again
-    const QStringList known = m_model.fields();
-    m_model.setFields(fields);
-    m_fitter.keepLongest(m_model.registryColumn());
-    for (int i = 0; i < m_model.fields().size(); ++i) {
-        if (!known.contains(m_model.fields().at(i))) // Qt's default width ignores the zoom
-            header.resizeSection(InstanceModel::FixedColumns + i, Measures::characters(17));
-    }
-    if (m_fieldSource == FieldSource::Layouts) { // they belong beside the address
+    m_fitter.rearrange([&] {
+        m_model.setFields(fields);
+        if (m_fieldSource != FieldSource::Layouts)
+            return;
+        // They belong beside the address.
         for (int column = InstanceModel::FixedColumns; column < header.count(); ++column) {
             const int place = header.visualIndex(column);
             header.moveSection(place, std::min(place, header.visualIndex(InstanceModel::UpFor)));
         }
-    }
-    for (int column = InstanceModel::FixedColumns; column < header.count(); ++column)
-        header.resizeSection(column,
-                             std::max(header.sectionSize(column), header.sectionSizeHint(column)));
-    m_fitter.fit();
+    });
     header.setSortIndicator(m_model.order().column, m_model.order().order);
 }
 

@@ -19,6 +19,7 @@ class ColumnFitter;
 class InstanceColumns;
 class InstanceModel;
 class TableView;
+struct ColumnFormat;
 struct ViewSettings;
 
 /// Adds a switch to the menu for each InstanceColumn that can be hidden: not the state, nor the
@@ -48,6 +49,7 @@ public:
     HiddenColumns hidden() const { return m_hidden; }
     void toggle(int column); ///< one that is then shown has room before others
     bool hasRoom(int column) const;
+    ColumnFitter &fitter() const { return m_fitter; }
     /// For exports: all that the user has not hidden explicitly, whether they fit or not.
     std::vector<int> wanted() const;
     QStringList fields() const; ///< that have a column
@@ -58,15 +60,15 @@ private:
 
     void showFields(const QStringList &fields);
     void showDefaultFields();
-    bool hasGroups() const;
+    std::optional<ColumnFormat> formatOf(int column) const;
+    void adoptStoredWidths();
     void showMenu(const QPoint &position);
 
     TableView &m_table;
     InstanceModel &m_model;
     Scope m_scope; ///< that the columns were chosen for
-    ColumnFitter &m_fitter;
     HiddenColumns m_hidden;
-    bool m_hasGroups = false;
+    ColumnFitter &m_fitter;
     FieldSource m_fieldSource = FieldSource::Layouts;
     qsizetype m_sampledRegistries = 0;
     QDeadlineTimer m_nextSample;

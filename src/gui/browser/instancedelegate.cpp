@@ -2,12 +2,15 @@
 #include "gui/browser/instancedelegate.h"
 
 #include "gui/style/colors.h"
+#include "gui/style/fonts.h"
 #include "gui/style/measures.h"
 #include "gui/style/painting.h"
 #include "model/edit/probe.h"
 #include "model/items/instancemodel.h"
 
+#include <QMouseEvent>
 #include <QPainter>
+#include <QtMath>
 
 namespace EtcdRegistry {
 
@@ -20,7 +23,84 @@ InstanceState stateAt(const QModelIndex &index)
     return InstanceState(index.data(InstanceModel::StateRole).toInt());
 }
 
+bool isExpiredAt(const QModelIndex &index)
+{
+    return index.data(InstanceModel::ExpiredRole).toBool();
+}
+
+int pixelsOf(const QFont &font, const QString &text)
+{
+    return qCeil(Theme::textWidth(font, text));
+}
+
+/// What follows an address: that it is not reachable, or the number of further ones.
+QString addressSuffix(const QModelIndex &index)
+{
+    if (index.data(InstanceModel::UnreachableRole).toBool())
+        return u" ✕"_s;
+    const int further = index.data(InstanceModel::EndpointsRole).toInt() - 1;
+    return further > 0 ? u" +%1"_s.arg(further) : QString();
+}
+
+/// Of the badge "yours" and the gap before it; 0: the row has none.
+int badgeWidth(const QFont &font, const QModelIndex &index)
+{
+    return index.data(InstanceModel::OursRole).toBool()
+               ? pixelsOf(Theme::smallFont(font), InstanceDelegate::tr("yours"))
+                     + 2 * Measures::smallGap() + Measures::gap()
+               : 0;
+}
+
 } // namespace
+
+int InstanceDelegate::contentWidth(const QStyleOptionViewItem &option,
+                                   const QModelIndex &index) const
+{
+    if (index.column() == InstanceModel::State)
+        return signCellWidth();
+    const int text = RowDelegate::contentWidth(option, index);
+    switch (index.column()) {
+    case InstanceModel::Url:
+        return text + pixelsOf(option.font, addressSuffix(index)) + badgeWidth(option.font, index);
+    case InstanceModel::LivesOn:
+        if (isExpiredAt(index))
+            return text + Measures::wideGap() + pixelsOf(option.font, tr("Resume"));
+        // A countdown may begin at any moment, unless the cluster is silent.
+        return text == 0 && RowDelegate::isPale(index) ? 0 : std::max(text, Measures::units(100));
+    case InstanceModel::LastBeat: // like the next one, its text changes without a signal
+        return text == 0 && RowDelegate::isPale(index)
+                   ? 0
+                   : std::max(text, pixelsOf(option.font, u"00 min"_s));
+    case InstanceModel::UpFor:
+        return text == 0 ? 0 : std::max(text, pixelsOf(option.font, u"> 00 min"_s));
+    default:
+        return text;
+    }
+}
+
+QRect InstanceDelegate::resumeLink(const QStyleOptionViewItem &option, const QModelIndex &index)
+{
+    const QRect cell =
+        option.rect.adjusted(Measures::cellPadding(), 0, -Measures::cellPadding(), 0);
+    const int width = pixelsOf(option.font, tr("Resume"));
+    const int left = std::min(pixelsOf(option.font, index.data().toString()) + Measures::wideGap(),
+                              cell.width() - width);
+    return {cell.left() + left, cell.top(), width, cell.height()};
+}
+
+bool InstanceDelegate::editorEvent(QEvent *event, QAbstractItemModel *model,
+                                   const QStyleOptionViewItem &option, const QModelIndex &index)
+{
+    if (event->type() == QEvent::MouseButtonRelease && index.column() == InstanceModel::LivesOn
+        && isExpiredAt(index)) {
+        const auto *click = static_cast<const QMouseEvent *>(event);
+        if (click->button() == Qt::LeftButton && resumeLink(option, index).contains(click->pos())) {
+            Q_EMIT resumeRequested(index.row());
+            return true;
+        }
+    }
+    return RowDelegate::editorEvent(event, model, option, index);
+}
 
 void InstanceDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
                              const QModelIndex &index) const
@@ -29,11 +109,6 @@ void InstanceDelegate::paint(QPainter *painter, const QStyleOptionViewItem &opti
     if (fresh > 0)
         paintFresh(*painter, option, fresh);
     RowDelegate::paint(painter, option, index);
-    if (index.column() == InstanceModel::State && index.data(InstanceModel::OursRole).toBool()) {
-        QRect edge = option.rect;
-        edge.setWidth(Measures::hairGap() + 1);
-        painter->fillRect(edge, Theme::color(Theme::Role::Accent, option.palette));
-    }
 }
 
 bool InstanceDelegate::isPale(const QModelIndex &index) const
@@ -46,26 +121,11 @@ void InstanceDelegate::paintCell(QPainter &painter, const QRect &rect,
 {
     switch (index.column()) {
     case InstanceModel::State:
-        Theme::paintState(painter, rect, stateAt(index), option.palette);
+        paintSignCell(painter, option, stateAt(index));
         break;
-    case InstanceModel::Host:
-    case InstanceModel::Service:
-        paintText(painter, rect, option, index);
+    case InstanceModel::Url:
+        paintAddress(painter, rect, option, index);
         break;
-    case InstanceModel::Url: {
-        const int further = index.data(InstanceModel::EndpointsRole).toInt() - 1;
-        const bool isUnreachable = index.data(InstanceModel::UnreachableRole).toBool();
-        const QString more = isUnreachable ? u" ✕"_s
-                             : further > 0 ? u" +%1"_s.arg(further)
-                                           : QString();
-        paintText(painter, rect.adjusted(0, 0, -option.fontMetrics.horizontalAdvance(more), 0),
-                  option, index);
-        if (!isSelected(option))
-            painter.setPen(Theme::color(isUnreachable ? Theme::Role::Error : Theme::Role::Dim,
-                                        option.palette));
-        painter.drawText(rect, Qt::AlignRight | Qt::AlignVCenter, more);
-        break;
-    }
     case InstanceModel::LivesOn:
         paintLife(painter, rect, option, index);
         break;
@@ -75,15 +135,54 @@ void InstanceDelegate::paintCell(QPainter &painter, const QRect &rect,
         paintFigures(painter, rect, index);
         break;
     default:
-        paintText(painter, rect, option, index);
+        paintName(painter, rect, option, index);
         break;
     }
+}
+
+void InstanceDelegate::paintAddress(QPainter &painter, const QRect &rect,
+                                    const QStyleOptionViewItem &option,
+                                    const QModelIndex &index) const
+{
+    using enum Theme::Role;
+    const QString suffix = addressSuffix(index);
+    const int suffixWidth = pixelsOf(option.font, suffix);
+    const int badge = badgeWidth(option.font, index);
+    const bool isAbsent = isExpiredAt(index) || stateAt(index) == InstanceState::Down;
+    const int used = paintName(painter, rect.adjusted(0, 0, -suffixWidth - badge, 0), option, index,
+                               isAbsent ? Dim : Text);
+    if (!isSelected(option)) {
+        const bool isUnreachable = index.data(InstanceModel::UnreachableRole).toBool();
+        painter.setPen(Theme::color(isUnreachable ? Error : Dim, option.palette));
+    }
+    painter.drawText(rect.adjusted(used, 0, 0, 0), Qt::AlignVCenter, suffix);
+    if (badge == 0)
+        return;
+    const QRectF pill(rect.left() + used + suffixWidth + Measures::gap(),
+                      rect.top() + Measures::narrowGap(), badge - Measures::gap(),
+                      rect.height() - 2 * Measures::narrowGap());
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(Theme::color(isSelected(option) ? Base : Selection, option.palette));
+    painter.drawRoundedRect(pill, pill.height() / 2, pill.height() / 2);
+    painter.setFont(Theme::smallFont(option.font));
+    painter.setPen(Theme::color(Link, option.palette));
+    painter.drawText(pill, Qt::AlignCenter, tr("yours"));
 }
 
 /// Paints the time that is left: the number at the left, right-aligned, and the bar beside it.
 void InstanceDelegate::paintLife(QPainter &painter, const QRect &rect,
                                  const QStyleOptionViewItem &option, const QModelIndex &index)
 {
+    if (isExpiredAt(index)) {
+        const QRect link = resumeLink(option, index);
+        const QRect before(rect.topLeft(), link.bottomLeft());
+        if (pixelsOf(option.font, index.data().toString()) <= before.width())
+            paintText(painter, before, option, index, Theme::Role::Dim);
+        painter.setPen(Theme::color(Theme::Role::Link, option.palette));
+        painter.drawText(link, Qt::AlignVCenter, tr("Resume"));
+        return;
+    }
     const InstanceState state = stateAt(index);
     const QString text = index.data().toString();
     const QFontMetrics metrics = painter.fontMetrics();
@@ -111,7 +210,7 @@ void InstanceDelegate::paintLife(QPainter &painter, const QRect &rect,
     if (!life.isValid() || bar.width() < Measures::dialogMargin())
         return;
     const int height = Measures::lifeBarHeight();
-    const double width = std::min<double>(bar.width(), Measures::units(140));
+    const double width = std::min<double>(bar.width(), Measures::units(100));
     bar = QRectF(bar.left(), bar.center().y() - height / 2.0 + 0.5, width, height);
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setPen(Qt::NoPen);

@@ -19,13 +19,22 @@ public:
 
     void paint(QPainter *painter, const QStyleOptionViewItem &option,
                const QModelIndex &index) const override;
+    int contentWidth(const QStyleOptionViewItem &option, const QModelIndex &index) const override;
+
+Q_SIGNALS:
+    void resumeRequested(int row); ///< by the link in the row of an expired registration
 
 protected:
+    bool editorEvent(QEvent *event, QAbstractItemModel *model, const QStyleOptionViewItem &option,
+                     const QModelIndex &index) override;
     bool isPale(const QModelIndex &index) const override;
     void paintCell(QPainter &painter, const QRect &rect, const QStyleOptionViewItem &option,
                    const QModelIndex &index) const override;
 
 private:
+    void paintAddress(QPainter &painter, const QRect &rect, const QStyleOptionViewItem &option,
+                      const QModelIndex &index) const;
+    static QRect resumeLink(const QStyleOptionViewItem &option, const QModelIndex &index);
     static void paintLife(QPainter &painter, const QRect &rect, const QStyleOptionViewItem &option,
                           const QModelIndex &index);
 

@@ -5,19 +5,21 @@
 #include "gui/browser/instancecolumns.h"
 #include "gui/browser/instancedelegate.h"
 #include "gui/browser/instancetimes.h"
+#include "gui/browser/noservices.h"
 #include "gui/browser/otherstorenotice.h"
 #include "gui/browser/scopeheading.h"
 #include "gui/browser/statechips.h"
 #include "gui/overview/banner.h"
 #include "gui/overview/summaryview.h"
 #include "gui/style/measures.h"
+#include "gui/widgets/columnfitter.h"
 #include "gui/widgets/emptystate.h"
 #include "gui/widgets/pagelayout.h"
+#include "gui/widgets/signlabel.h"
 #include "gui/widgets/tableview.h"
 #include "gui/widgets/viewswitch.h"
-#include "gui/widgets/writeguards.h"
 #include "layout/layouts.h"
-#include "model/health/review.h"
+#include "model/rows/headline.h"
 #include "model/rows/servicestate.h"
 #include "model/session/session.h"
 
@@ -64,6 +66,7 @@ InstancePanel::InstancePanel(Session &session, QWidget *parent)
     , m_session(session)
     , m_model(session.model().filteredRows())
     , m_heading(new ScopeHeading(m_model))
+    , m_explanation(new SignLabel)
     , m_chips(new StateChips(m_model, session.model().filteredRows()))
     , m_modes(new ViewSwitch(Qt::Horizontal))
     , m_content(new QWidget)
@@ -71,7 +74,7 @@ InstancePanel::InstancePanel(Session &session, QWidget *parent)
     , m_table(new TableView)
     , m_overview(new SummaryView(Summary::Kind::Service, session, m_model))
     , m_hosts(new SummaryView(Summary::Kind::Host, session, m_model))
-    , m_nothingJoined(new EmptyState)
+    , m_nothingJoined(new NoServices(session))
     , m_nothingMatches(new EmptyState)
     , m_nothingLeft(new EmptyState)
     , m_banner(new Banner(session, this))
@@ -94,20 +97,20 @@ InstancePanel::InstancePanel(Session &session, QWidget *parent)
     m_table->setItemDelegate(delegate);
     m_columns = new InstanceColumns(*m_table, m_model, this);
     m_times = new InstanceTimes(*m_table, m_model, *delegate, session, this);
+    connect(delegate, &InstanceDelegate::resumeRequested, this,
+            [this](int row) { m_session.model().toggleBeats({m_model.row(row).instance->id()}); });
+    connect(&m_model, &InstanceModel::arranged, delegate,
+            [this, delegate] { delegate->setFilter(m_model.source().filter()); });
+    connect(&session, &Session::silenceChanged, &m_columns->fitter(), &ColumnFitter::refresh);
 
-    auto *join = m_nothingJoined->addButton(tr("Register the &first service..."));
-    const auto guard = [this, join] { showRefusal(join, m_session.model().writeRefusal()); };
-    connect(&session, &Session::guardsChanged, join, guard);
-    guard();
-    const auto *others = m_nothingJoined->addButton(tr("Other &registries..."));
-    connect(others, &QPushButton::clicked, this, &InstancePanel::registriesRequested);
-    auto *describe = m_nothingJoined->addButton(tr("Sho&w as services..."));
-    connect(describe, &QPushButton::clicked, this, &InstancePanel::layoutRequested);
+    connect(m_nothingJoined, &NoServices::joinRequested, this, &InstancePanel::joinRequested);
+    connect(m_nothingJoined, &NoServices::registriesRequested, this,
+            &InstancePanel::registriesRequested);
+    connect(m_nothingJoined, &NoServices::layoutRequested, this, &InstancePanel::layoutRequested);
     auto *inferred = new NoticeBar(nullptr, InstanceState::Unchecked);
     inferred->setNextStep(tr("Review the layout..."), [this] { Q_EMIT layoutRequested(); });
     const auto offerLayout = [=, this] {
         const RegistryList &registries = m_session.registries();
-        describe->setVisible(!registries.found().unrecognised.isEmpty());
         const bool isInView = std::ranges::any_of(registries.shown(), [&](RegistryId each) {
             return isInferred(each)
                    && (each == m_model.scope().registry || !registries.isAdvisory(each));
@@ -118,18 +121,20 @@ InstancePanel::InstancePanel(Session &session, QWidget *parent)
     };
     connect(&session, &Session::freshnessChanged, this, offerLayout);
     connect(&m_model, &InstanceModel::arranged, this, offerLayout);
-    describe->hide();
     const auto *clear = m_nothingMatches->addButton(tr("Clear the &filter"));
-    connect(join, &QPushButton::clicked, this, &InstancePanel::joinRequested);
     connect(clear, &QPushButton::clicked, this, &InstancePanel::clearFilterRequested);
 
     auto *layout = Measures::withoutGaps(new QVBoxLayout(this));
     auto *top = new QHBoxLayout;
-    top->setContentsMargins(0, 0, Measures::gap(), 0);
+    top->setContentsMargins(0, 0, Measures::wideGap(), Measures::smallGap());
     top->addWidget(m_heading, 1);
-    top->addWidget(m_chips);
+    top->addWidget(m_chips, 0, Qt::AlignBottom);
     top->addStretch();
-    top->addWidget(m_modes);
+    top->addWidget(m_modes, 0, Qt::AlignBottom);
+    m_explanation->setObjectName(u"explanation"_s);
+    auto *below = new QHBoxLayout;
+    below->setContentsMargins(Measures::units(16), 0, Measures::wideGap(), 0);
+    below->addWidget(m_explanation);
     connect(&session, &Session::silenceChanged, m_chips, &StateChips::setPale);
     m_chips->setPale(session.isSilent());
     connect(m_banner, &Banner::showRequested, this, &InstancePanel::problemsRequested);
@@ -141,6 +146,7 @@ InstancePanel::InstancePanel(Session &session, QWidget *parent)
             &InstancePanel::otherStoreRequested);
     m_banner->setFallbacks({otherStore, inferred});
     layout->addLayout(top);
+    layout->addLayout(below);
     layout->addWidget(m_content, 1);
 
     m_visibleTimer.setSingleShot(true);
@@ -149,10 +155,7 @@ InstancePanel::InstancePanel(Session &session, QWidget *parent)
     connect(m_table->verticalScrollBar(), &QScrollBar::valueChanged, this,
             &InstancePanel::visibleRowsChanged);
     connect(&m_model, &InstanceModel::arranged, this, &InstancePanel::summarize);
-    connect(&session, &Session::freshnessChanged, this, [this] {
-        if (m_stack->currentWidget() == m_nothingJoined)
-            tellEmpty();
-    });
+    connect(&session.model(), &RegistryModel::updated, this, &InstancePanel::explainService);
     connect(&m_model, &InstanceModel::arranged, this, &InstancePanel::chooseReturned);
     connect(&m_model, &InstanceModel::arranged, this, &InstancePanel::highlightOpened);
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this,
@@ -246,27 +249,16 @@ Selection InstancePanel::selection() const
         selection.services = services.values();
         return selection;
     }
-    selection.areHosts = mode() == Mode::Hosts;
-    const SummaryView *view = selection.areHosts ? m_hosts : m_overview;
-    const Rows &rows = m_session.update()->rows;
+    const SummaryView *view = mode() == Mode::Hosts ? m_hosts : m_overview;
+    QList<ServiceId> services;
     QSet<QString> hosts;
     for (const QModelIndexList selected = view->selectionModel()->selectedRows();
          const QModelIndex &index : selected) {
-        const ServiceId id = view->summaries().at(index.row()).totals.id();
-        if (selection.areHosts) {
-            hosts.insert(id.name);
-        } else {
-            selection.services += id;
-            std::ranges::copy(rowsOfService(rows, id), std::back_inserter(selection.rows));
-        }
+        services += view->summaries().at(index.row()).totals.id();
+        hosts.insert(services.constLast().name);
     }
-    if (!hosts.isEmpty())
-        std::ranges::copy_if(rows, std::back_inserter(selection.rows), [&](const Row &row) {
-            return hosts.contains(row.instance->hostname());
-        });
-    if (selection.services.size() == 1)
-        selection.place = Scope::of(selection.services.constFirst());
-    return selection;
+    return view == m_hosts ? Selection::ofHosts(hosts, m_model.scope(), m_model.source())
+                           : Selection::ofServices(services, m_model.scope(), m_model.source());
 }
 
 /// An opened service gets its first instance highlighted, and an opened host all. That happens only
@@ -340,8 +332,8 @@ void InstancePanel::setScope(const Scope &scope)
     m_awaited = {};
     dropHostFilter();
     m_toHighlight = scope.service.isNull() ? Highlight::None : Highlight::First;
-    m_model.setScope(scope);
     m_banner->setScope(scope);
+    m_model.setScope(scope);
     visibleRowsChanged();
 }
 
@@ -366,7 +358,7 @@ void InstancePanel::summarize()
     const StateCounts counts = m_model.scopeCounts();
     m_modes->setVisible(m_model.scope().service.isNull());
     m_chips->refresh(width() - m_modes->sizeHint().width()
-                     - Measures::characters(m_modes->isHidden() ? 36 : 20));
+                     - Measures::characters(m_modes->isHidden() ? 44 : 28));
     const QString givenUp = m_model.source().filter().fault();
     if (!showsInstances()
         || !givenUp.isEmpty()) { // actions must not apply to rows that are out of sight
@@ -376,7 +368,8 @@ void InstancePanel::summarize()
     const auto hasNoRows = [this](const ServiceCounts &each) {
         return each.counts.rows() == 0 && m_model.scope().contains(each.id());
     };
-    const bool hasRows = m_model.rowCount() > 0;
+    const bool hasRows = m_model.rowCount() > (showsInstances() ? 0 : m_model.expiredCount());
+    explainService();
     const QWidget *shownBefore = m_stack->currentWidget();
     if (!givenUp.isEmpty()) { // the rows that matched until then are not all
         m_nothingMatches->setText(tr("Filter stopped"), givenUp);
@@ -400,7 +393,7 @@ void InstancePanel::summarize()
                                   lostOnHostText(m_model, m_openedHost.name));
         m_stack->setCurrentWidget(m_nothingMatches);
     } else if (m_session.update()->rows.isEmpty() && !serviceInScope(m_model)) {
-        tellEmpty();
+        m_nothingJoined->refresh();
         m_stack->setCurrentWidget(m_nothingJoined);
     } else if (!m_filterFault.isEmpty()) {
         m_nothingMatches->setText(tr("Invalid filter"), m_filterFault);
@@ -423,30 +416,17 @@ void InstancePanel::summarize()
     visibleRowsChanged();
 }
 
-/// Says that the registry is empty, or was when it was last heard of.
-void InstancePanel::tellEmpty()
+/// Says why the open service is not healthy, unless the banner does.
+void InstancePanel::explainService()
 {
-    if (m_session.freshness() == Session::Freshness::Stale) {
-        m_nothingJoined->setText(tr("Registry state unknown"),
-                                 tr("The registry was empty at the last update."));
+    const ServiceCounts *service = serviceInScope(m_model);
+    const bool isDue = service && !shortageText(*service).isEmpty()
+                       && !m_banner->subjects().contains(service->id());
+    m_explanation->setVisible(isDue);
+    if (!isDue)
         return;
-    }
-    if (!m_session.registries().isComplete())
-        return m_nothingJoined->setText(tr("Looking for registries..."), {});
-    if (const auto &choices = m_session.registries().choices();
-        std::count(choices.begin(), choices.end(), false) > 0) {
-        return m_nothingJoined->setText(tr("No services are shown"),
-                                        tr("You have hidden a registry of this cluster."));
-    }
-    const QString hint = tr("Services appear here automatically when they join.");
-    const RegistryList &registries = m_session.registries();
-    QStringList lines = m_session.elsewhere().split(u'\n') << registries.found().unrecognisedText();
-    lines.removeAll(QString());
-    lines.removeDuplicates();
-    const bool isEmpty =
-        lines.isEmpty() && registries.notes().isEmpty() && registries.isAutomatic();
-    m_nothingJoined->setText(isEmpty ? tr("This registry is empty") : tr("No services were found"),
-                             (lines << hint).join(u'\n'));
+    m_explanation->setSign(summarySignOf(*service));
+    m_explanation->setText(whatHappenedTo(*service, plainLine(service->service)));
 }
 
 /// Tells the session of the visible rows a moment later, once for all changes until then.
@@ -476,7 +456,7 @@ InstanceTable InstancePanel::shown() const
     std::erase(table.columns, m_model.registryColumn()); // files have it with the service
     table.rows.reserve(m_model.rowCount());
     for (int row = 0; row < m_model.rowCount(); ++row) {
-        if (!m_model.isGone(row))
+        if (!m_model.isGone(row) && !m_model.isExpired(row))
             table.rows.append(m_model.row(row));
     }
     return table;
@@ -484,7 +464,7 @@ InstanceTable InstancePanel::shown() const
 
 QString InstancePanel::selectedText() const
 {
-    return m_table->selectedText(m_columns->wanted());
+    return m_table->selectedText();
 }
 
 std::optional<Row> InstancePanel::currentRow() const

@@ -16,8 +16,10 @@ class Banner;
 class EmptyState;
 class InstanceColumns;
 class InstanceTimes;
+class NoServices;
 class ScopeHeading;
 class Session;
+class SignLabel;
 class StateChips;
 class SummaryView;
 class TableView;
@@ -84,7 +86,7 @@ private:
     void hold();
     void summarize();
     void highlightOpened();
-    void tellEmpty();
+    void explainService();
     void visibleRowsChanged();
     void awaitReturn(int first, int last);
     void chooseReturned();
@@ -96,6 +98,7 @@ private:
     QString m_hostFilter;
     ServiceId m_openedHost; ///< that of m_hostFilter
     ScopeHeading *m_heading;
+    SignLabel *m_explanation;
     StateChips *m_chips;
     ViewSwitch *m_modes;
     QWidget *m_content;
@@ -105,7 +108,7 @@ private:
     SummaryView *m_hosts;
     InstanceColumns *m_columns = nullptr;
     InstanceTimes *m_times = nullptr;
-    EmptyState *m_nothingJoined;
+    NoServices *m_nothingJoined;
     EmptyState *m_nothingMatches;
     EmptyState *m_nothingLeft;
     Banner *m_banner;

@@ -106,7 +106,7 @@ void NodesPanel::setUpNodes()
             QGuiApplication::clipboard()->setText(text);
     });
     m_table->setTable(m_model, u"nodes"_s, tr("Nodes"));
-    m_table->hideColumn(NodeModel::LastError); // too long for a cell: see nodeFacts()
+    m_table->excludeColumn(NodeModel::LastError); // too long for a cell: see nodeFacts()
     setFocusProxy(m_table);
 }
 
@@ -115,8 +115,7 @@ void NodesPanel::setUpFailovers()
     m_failovers.setFolding(false);
     m_failoversTable->setTable(m_failovers, u"failovers"_s, tr("Recent failovers"));
     m_failoversTable->setHeaderHidden(true);
-    m_failoversTable->hideColumn(JournalModel::Subject);
-    m_failoversTable->hideColumn(JournalModel::Registry);
+    m_failoversTable->excludeColumn(JournalModel::Subject);
     const JournalModel &journal = m_session.journal();
     connect(&journal, &JournalModel::appended, this, [this](const QList<JournalEntry> &entries) {
         addFailovers(entries, &JournalModel::append);

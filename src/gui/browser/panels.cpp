@@ -20,15 +20,19 @@ using namespace Qt::StringLiterals;
 
 constexpr int minSideBySide = 660; ///< units that the table and the details need together
 
-/// Splitter states of settings format 2 have the details between the table and the tabs.
-static void restoreStack(QSplitter &splitter, const QByteArray &state)
+/// The last of the sizes in the stored state of a splitter, or the first; 0: there is none. States
+/// of settings format 2 have the details between the table and the tabs.
+static int storedSize(const QByteArray &state, bool isLast)
 {
-    qint32 marker = 0, version = 0, count = 0, table = 0, details = 0, tabs = 0;
+    qint32 marker = 0;
+    qint32 version = 0;
+    qint32 count = 0;
+    qint32 size = 0;
     QDataStream stream(state);
-    stream >> marker >> version >> count >> table >> details >> tabs;
-    if (splitter.restoreState(state) && count == 3)
-        splitter.setSizes(
-            {std::min(table, QWIDGETSIZE_MAX) + std::min(details, QWIDGETSIZE_MAX), tabs});
+    stream >> marker >> version >> count;
+    for (int i = 0; i < std::min(count, isLast ? 3 : 1); ++i)
+        stream >> size;
+    return std::clamp(size, 0, QWIDGETSIZE_MAX);
 }
 
 Panels::Panels(QWidget *parent)
@@ -55,6 +59,8 @@ Panels::Panels(QWidget *parent)
     column->addWidget(m_pages, 1);
     m_pages->addWidget(m_side);
     m_pages->installEventFilter(this);
+    connect(this, &QSplitter::splitterMoved, this,
+            [this](int, int handle) { m_hasUserTreeWidth |= handle == 1; });
     connect(m_pages, &QStackedWidget::currentChanged, this, &Panels::arrange);
     connect(m_tabs, &QTabWidget::currentChanged, this, [this] {
         if (isVisible()) // else it is being restored
@@ -81,7 +87,8 @@ void Panels::setPanels(QWidget *services, QWidget *instances, QWidget *details,
 {
     m_services = services;
     m_details = details;
-    widenTree(0);
+    services->setMinimumWidth(Measures::characters(8));
+    services->installEventFilter(this);
     insertWidget(0, services);
     m_side->addWidget(instances);
     m_side->addWidget(details);
@@ -91,18 +98,22 @@ void Panels::setPanels(QWidget *services, QWidget *instances, QWidget *details,
     setStretchFactor(1, 1);
     m_below->setStretchFactor(0, 1);
     setSizes({Measures::units(200), Measures::units(1010)});
-    m_below->setSizes({Measures::units(400), Measures::units(136)});
     m_side->setSizes({Measures::units(1500), Measures::units(1000)}); // as proportions
 }
 
 void Panels::setMessages(QWidget *messages)
 {
-    qobject_cast<QBoxLayout *>(m_pages->parentWidget()->layout())->insertWidget(0, messages);
+    m_pages->parentWidget()->layout()->addWidget(messages);
+}
+
+void Panels::setAlarm(QWidget *alarm)
+{
+    qobject_cast<QBoxLayout *>(m_pages->parentWidget()->layout())->insertWidget(0, alarm);
 }
 
 void Panels::setBanner(QWidget *banner)
 {
-    setMessages(m_banner = banner);
+    setAlarm(m_banner = banner);
 }
 
 void Panels::arrange()
@@ -139,30 +150,52 @@ bool Panels::eventFilter(QObject *watched, QEvent *event)
 {
     if ((event->type() == QEvent::Resize || event->type() == QEvent::Show) && m_details)
         placeDetails();
+    if (event->type() == QEvent::Show && watched == m_services)
+        fitTree();
     return QSplitter::eventFilter(watched, event);
 }
 
 void Panels::fold(bool folded)
 {
-    m_isFolded = folded;
+    const bool wasFolded = std::exchange(m_isFolded, folded);
+    const int height = m_tabs->tabBar()->sizeHint().height();
+    if (!wasFolded && m_tabs->isVisible() && m_below->indexOf(m_tabs) >= 0)
+        m_openState = m_below->saveState();
     m_tabs->findChild<QStackedWidget *>({}, Qt::FindDirectChildrenOnly)->setVisible(!folded);
     m_tabs->tabBar()->setProperty("folded", folded);
     m_tabs->tabBar()->style()->polish(m_tabs->tabBar()); // for the style sheet to see the property
-    const int height = m_tabs->tabBar()->sizeHint().height();
     m_tabs->setMinimumHeight(folded ? height : 0);
     m_tabs->setMaximumHeight(folded ? height : QWIDGETSIZE_MAX);
-    if (const QList<int> sizes = m_below->sizes();
-        !folded && sizes.size() == 2 && sizes[0] > 0 && sizes[1] < 3 * height)
-        m_below->setSizes({sizes[0] + sizes[1] - Measures::units(136), Measures::units(136)});
+    if (m_below->count() == 2 && (folded || wasFolded || !m_tabs->isVisible())) {
+        const int stored = storedSize(m_openState, true);
+        const int open = stored < 3 * height ? Measures::units(136) : stored;
+        const int wanted = folded ? height : open;
+        // A splitter keeps the room of a widget whose maximum has shrunk.
+        m_below->setSizes(
+            {std::max(m_below->height() - m_below->handleWidth() - wanted, 1), wanted});
+    }
     Q_EMIT foldedChanged();
 }
 
 void Panels::widenTree(double units)
 {
+    const bool isWider = units > m_treeWidth;
     m_treeWidth = std::max(m_treeWidth, units);
-    const int wanted =
-        std::min(Measures::units(m_treeWidth), width() - Measures::units(minSideBySide + 2));
-    m_services->setMinimumWidth(std::max(wanted, Measures::characters(26)));
+    if (isWider)
+        fitTree();
+}
+
+void Panels::fitTree()
+{
+    if (m_hasUserTreeWidth || !m_services->isVisible())
+        return;
+    const int share = std::max(width() * 22 / 100, Measures::units(230));
+    const int wanted = std::max(std::min({Measures::units(m_treeWidth), share,
+                                          width() - Measures::units(minSideBySide + 2)}),
+                                Measures::characters(26));
+    QList<int> widths = sizes();
+    widths[1] += std::exchange(widths[0], wanted) - wanted;
+    setSizes(widths);
 }
 
 void Panels::showTabs()
@@ -182,16 +215,10 @@ void Panels::setTabsOpen(bool isOpen)
 void Panels::resizeEvent(QResizeEvent *event)
 {
     QSplitter::resizeEvent(event);
-    widenTree(0);
+    fitTree();
     const bool isLow = height() < Measures::units(450);
-    if (m_isLow == isLow)
-        return;
-    if (isLow)
-        m_highState = m_below->saveState();
-    m_isLow = isLow;
-    arrange();
-    if (!isLow)
-        m_below->restoreState(m_highState);
+    if (std::exchange(m_isLow, isLow) != isLow)
+        arrange();
 }
 
 void Panels::restore(const ViewSettings &view)
@@ -200,9 +227,13 @@ void Panels::restore(const ViewSettings &view)
     for (QAction *action : actions())
         action->setChecked(chosen.contains(action->objectName()));
     m_isOpen = chosen.contains("tabsOpen"_L1);
-    arrange();
     restoreState(view.columns.value());
-    restoreStack(*m_below, view.stack.value());
+    // Up to 1.3.0 the tree widened itself to at most this, and no flag was stored.
+    const bool wasWidened = view.columnWidths.value().isEmpty()
+                            && storedSize(view.columns.value(), false) > Measures::units(340);
+    m_hasUserTreeWidth = wasWidened || chosen.contains("treeWidth"_L1);
+    m_openState = view.stack.value();
+    arrange();
     m_side->restoreState(view.side.value());
     placeDetails();
 }
@@ -216,9 +247,11 @@ void Panels::save(ViewSettings &view) const
     }
     if (m_isOpen)
         chosen += u"tabsOpen"_s;
+    if (m_hasUserTreeWidth)
+        chosen += u"treeWidth"_s;
     view.panels.set(chosen);
     view.columns.set(saveState());
-    view.stack.set(m_isLow ? m_highState : m_below->saveState());
+    view.stack.set(m_isFolded ? m_openState : m_below->saveState());
     view.side.set(m_side->saveState());
 }
 

@@ -24,11 +24,12 @@ public:
     void setPanels(QWidget *services, QWidget *instances, QWidget *details,
                    const QWidgetList &otherPages);
     QStackedWidget *pages() const { return m_pages; } ///< only the first has the tree and the tabs
-    void setMessages(QWidget *messages);              ///< shown above every page
+    void setMessages(QWidget *messages);              ///< shown below every page
+    void setAlarm(QWidget *alarm);                    ///< shown above every page
     void setBanner(QWidget *banner);                  ///< shown above the first page
     void setDetailsEmpty(bool isEmpty);               ///< empty details take no room
-    void widenTree(double units);                     ///< as far as the table can spare the room
-    void showTabs();                                  ///< even if they were hidden
+    void widenTree(double units); ///< if there is room, and the user has not set its width
+    void showTabs();              ///< even if they were hidden
 
     void setTabsOpen(bool isOpen); ///< they stay folded in a low window
     bool areTabsFolded() const { return m_isFolded; }
@@ -46,6 +47,7 @@ private:
     QAction *addSwitch(const QString &id, const QString &text);
     void arrange();
     void placeDetails();
+    void fitTree();
     void fold(bool folded);
 
     QSplitter *m_below; ///< the pages, and the tabs below them
@@ -61,11 +63,12 @@ private:
     QAction *m_detailsBelow;
     QAction *m_tabsAside;
     double m_treeWidth = 0; ///< in units
+    bool m_hasUserTreeWidth = false;
+    QByteArray m_openState; ///< of m_below, before the tabs were folded
     bool m_isLow = false;
     bool m_areDetailsEmpty = true;
     bool m_isOpen = false; ///< as the user wants the tabs
     bool m_isFolded = false;
-    QByteArray m_highState; ///< of m_below, when there was more height
 };
 
 } // namespace EtcdRegistry

@@ -2,8 +2,13 @@
 #include "gui/browser/scopeheading.h"
 
 #include "base/plaintext.h"
+#include "gui/style/fonts.h"
 #include "gui/style/measures.h"
+#include "gui/style/painting.h"
+#include "model/rows/headline.h"
 #include "model/rows/servicestate.h"
+
+#include <QtMath>
 
 using namespace Qt::StringLiterals;
 
@@ -27,7 +32,7 @@ static QString lastNameOf(const Scope &scope, const RegistryTitles &titles)
     if (!scope.service.isNull())
         return scope.service;
     const qsizetype above = parentNameSpace(*scope.nameSpace).size();
-    return scope.isRegistry() ? titles.registry(scope.registry)
+    return scope.isRegistry() ? titles.label(scope.registry)
                               : scope.nameSpace->sliced(above == 0 ? 0 : above + 1);
 }
 
@@ -35,7 +40,8 @@ ScopeHeading::ScopeHeading(const InstanceModel &model)
     : m_model(model)
 {
     setObjectName(u"heading"_s);
-    setContentsMargins(Measures::wideGap(), 0, Measures::wideGap(), 0);
+    setContentsMargins(Measures::units(16), 0, Measures::wideGap(), Measures::narrowGap());
+    setAlignment(Qt::AlignLeft | Qt::AlignBottom);
     setIndent(0); // there are margins
     setFixedHeight(Measures::headingHeight());
     setTextFormat(Qt::RichText);
@@ -54,9 +60,29 @@ QString ScopeHeading::scopeName() const
     if (!scope.nameSpace)
         return tr("All services");
     if (scope.isRegistry())
-        return m_model.titles().registry(scope.registry);
-    return scope.service.isNull() ? m_model.titles().group(scope.registry, *scope.nameSpace)
-                                  : m_model.titles().service(scope.serviceId());
+        return m_model.titles().label(scope.registry);
+    return scope.service.isNull() ? m_model.titles().place(scope.serviceId())
+                                  : m_model.titles().placeAndName(scope.serviceId());
+}
+
+/// "5 instances: 4 on 2.14.1, 1 on 2.15.0", or what is wrong; then the monitoring setting.
+static QStringList serviceFacts(const ServiceCounts &service)
+{
+    constexpr qsizetype maxVersions = 3;
+    constexpr qsizetype maxVersionLength = 12;
+    QStringList facts{serviceSummary(service), monitoringText(service.expectation)};
+    const QMap<QString, int> &versions = service.stats.versions;
+    if (facts.constFirst() == instancesText(service.counts.total()) && versions.size() > 1
+        && versions.size() <= maxVersions && !versions.contains(QString())) {
+        QStringList shares;
+        for (auto each = versions.cbegin(); each != versions.cend(); ++each)
+            shares += ScopeHeading::tr("%1 on %2")
+                          .arg(QLocale().toString(*each), plainText(each.key(), maxVersionLength));
+        facts.first() =
+            ScopeHeading::tr("%1: %2").arg(facts.constFirst(), shares.join(ScopeHeading::tr(", ")));
+    }
+    facts.removeAll(QString());
+    return facts;
 }
 
 QString ScopeHeading::countsLine() const
@@ -72,8 +98,7 @@ QString ScopeHeading::countsLine() const
         parts.append(instancesText(counts.total()));
     } else {
         const ServiceCounts *service = findService(m_model.services(), scope.serviceId());
-        parts.append(service && counts.downServices == 0 ? serviceSummary(*service)
-                                                         : countsText({counts.of}));
+        parts += service ? serviceFacts(*service) : QStringList(instancesText(0));
     }
     if (m_model.source().isFiltering())
         parts.append(tr("filtering…"));
@@ -82,61 +107,74 @@ QString ScopeHeading::countsLine() const
     return parts.join(u" · ");
 }
 
-/// Says where the user is, all but the last part of which lead back there, and then these counts.
-/// What has no room is elided. The width that is used is subtracted from `room`.
-QString ScopeHeading::markup(const QString &counts, double &room) const
+/// Links to the levels above the scope. Where they have no room, the first ones give way.
+QString ScopeHeading::placeMarkup(double room) const
 {
-    const QString here = u"<b>%1</b>"_s, between = u"%1"_s,
-                  back = u"<a href='%1' style='text-decoration:none'>%2</a>"_s,
-                  dim = u"<span style='color:%1'>%2</span>"_s.arg(
-                      palette().color(QPalette::PlaceholderText).name());
     const QList<Scope> path = pathTo(m_model);
-    QFont bold = font();
-    bold.setBold(true);
-    // The levels above give way first, from the top.
-    const QString name = lastNameOf(path.constLast(), m_model.titles());
-    QList<std::pair<QString, QString>> parts{{name, here}, {u"\u00a0\u00a0\u00a0"_s + counts, dim}};
-    double spare = room - QFontMetricsF(bold).horizontalAdvance(plainLine(name))
-                   - QFontMetricsF(font()).horizontalAdvance(parts.constLast().first);
-    for (qsizetype level = path.size() - 2; level >= 0; --level) {
-        const QString above = lastNameOf(path[level], m_model.titles());
-        spare -= QFontMetricsF(font()).horizontalAdvance(plainLine(above) + u" › "_s);
-        if (spare < Measures::gap())
+    const qsizetype first = path.size() > 2 ? 1 : 0; // "All services" only if it is the only one
+    const QString link = u"<a href='#%1' style='text-decoration:none; color:%2'>%3</a>"_s;
+    const QString dim = palette().color(QPalette::PlaceholderText).name();
+    QStringList links;
+    room -= Theme::textWidth(font(), u"…"_s + placeSeparator);
+    for (qsizetype level = path.size() - 2; level >= first; --level) {
+        const QString name = plainLine(lastNameOf(path[level], m_model.titles()));
+        room -= Theme::textWidth(font(), name + placeSeparator);
+        if (room < 0) {
+            links.prepend(u"…"_s);
             break;
-        parts.prepend({u" › "_s, between});
-        parts.prepend({above, back.arg(u'#' + QString::number(level))});
+        }
+        links.prepend(link.arg(QString::number(level), dim, name.toHtmlEscaped()));
     }
-    const double ellipsis = QFontMetricsF(bold).horizontalAdvance(u'…');
-    QString heading(u'\u200b'); // a blank without width: see LinkLabel
-    for (const auto &[text, format] : std::as_const(parts)) {
-        const QFontMetricsF metrics(format == here ? bold : font());
-        const QString whole = plainLine(text);
-        const bool isLast = format == dim; // else room stays to say that there is more
-        QString shown = metrics.elidedText(whole, Qt::ElideRight, isLast ? room : room - ellipsis);
-        while (isLast && shown != whole && shown.size() > 1 && shown.at(shown.size() - 2).isDigit())
-            shown.remove(shown.size() - 2, 1); // half a number would be a wrong one
+    return links.join(placeSeparator);
+}
 
-        heading += format.arg(shown.toHtmlEscaped());
-        if (shown != whole)
-            break;
-        room -= metrics.horizontalAdvance(whole);
+QString ScopeHeading::fittedTitle(int room) const
+{
+    const QString title = plainLine(lastNameOf(m_model.scope(), m_model.titles()));
+    const QFont font = Theme::titleFont(this->font());
+    if (Theme::textWidth(font, title) <= room)
+        return title;
+    QStringList siblings;
+    for (const ServiceCounts &each : m_model.services()) {
+        if (each.registry == m_model.scope().registry
+            && each.nameSpace == m_model.scope().nameSpace)
+            siblings += plainLine(each.service);
     }
-    return heading;
+    return Theme::shortened(font, title, room, Shortener(siblings));
 }
 
 void ScopeHeading::refresh()
 {
-    const QString counts = countsLine();
-    double room = QWIDGETSIZE_MAX;
-    const QString whole = markup(counts, room);
-    setMaximumWidth(int(QWIDGETSIZE_MAX - room) + 3 * Measures::wideGap()); // the chips follow it
-    room = contentsRect().width();
-    const QString heading = markup(counts, room);
+    const QFont large = Theme::titleFont(font());
+    const QString counts = plainLine(u"\u00a0\u00a0\u00a0"_s + countsLine());
+    const QString name = plainLine(lastNameOf(m_model.scope(), m_model.titles()));
+    const double needed =
+        std::max(Theme::textWidth(large, name) + Theme::textWidth(font(), counts),
+                 Theme::textWidth(font(), m_model.titles().place(m_model.scope().serviceId())
+                                              + u" / … / "_s));
+    const int margins = contentsMargins().left() + contentsMargins().right();
+    setMaximumWidth(qCeil(needed) + margins + Measures::gap()); // the chips follow it
+
+    const int room = contentsRect().width();
+    const QString title = fittedTitle(room);
+    QString shown = QFontMetricsF(font()).elidedText(counts, Qt::ElideRight,
+                                                     room - Theme::textWidth(large, title));
+    while (shown != counts && shown.size() > 1 && shown.at(shown.size() - 2).isDigit())
+        shown.remove(shown.size() - 2, 1); // half a number would be a wrong one
+    const QString place = placeMarkup(room);
+    // It begins with a blank without width: see LinkLabel.
+    const QString heading =
+        u"<span style='color:%1'>\u200b%2</span><span style='font-size:%3pt; font-weight:600'>%4"
+        "</span><span style='color:%1'>%5</span>"_s.arg(
+            palette().color(QPalette::PlaceholderText).name(),
+            place.isEmpty() ? place : QString(place + "<br>"_L1),
+            QString::number(QFontInfo(large).pointSizeF()), title.toHtmlEscaped(),
+            shown.toHtmlEscaped());
     if (heading != text()) // the same text would be laid out again
         setText(heading);
-    const bool isCut = heading != whole;
-    setToolTip(isCut ? plainTip(scopeName() + u'\n' + counts) : QString());
-    setFocusPolicy(heading.contains("<a "_L1) ? Qt::StrongFocus : Qt::NoFocus);
+    const bool isCut = title != name || shown != counts || place.startsWith(u'…');
+    setToolTip(isCut ? plainTip(scopeName() + u'\n' + countsLine()) : QString());
+    setFocusPolicy(place.contains("<a "_L1) ? Qt::StrongFocus : Qt::NoFocus);
 }
 
 void ScopeHeading::resizeEvent(QResizeEvent *event)

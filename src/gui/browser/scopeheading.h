@@ -6,7 +6,7 @@
 
 namespace EtcdRegistry {
 
-/// The line above the table: the path to the scope, with links back, and the scope's counts.
+/// The title above the table: the scope's place, with links back, then its name and its counts.
 class ScopeHeading : public LinkLabel
 {
     Q_OBJECT
@@ -24,7 +24,8 @@ protected:
 
 private:
     QString countsLine() const;
-    QString markup(const QString &counts, double &room) const;
+    QString placeMarkup(double room) const;
+    QString fittedTitle(int room) const;
 
     const InstanceModel &m_model;
 };

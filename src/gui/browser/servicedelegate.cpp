@@ -26,7 +26,11 @@ void ServiceDelegate::paint(QPainter *painter, const QStyleOptionViewItem &optio
     if (newsOf(index) == ServiceModel::News::Come
         && index.data(ServiceModel::CountsRole).value<StateCounts>().total() > 0)
         paintFresh(*painter, option, 1);
-    RowDelegate::paint(painter, option, index);
+    QStyleOptionViewItem inset = option;
+    inset.rect.setRight(option.rect.right() - Measures::narrowGap());
+    if (index.data(ServiceModel::KindRole) == QVariant::fromValue(ServiceModel::Kind::All))
+        inset.rect.setLeft(Measures::gap()); // it has no branch
+    RowDelegate::paint(painter, inset, index);
 }
 
 void ServiceDelegate::paintCell(QPainter &painter, const QRect &rect,
@@ -76,16 +80,11 @@ void ServiceDelegate::paintCell(QPainter &painter, const QRect &rect,
     if (const QRect rest = name.adjusted(textWidth + Measures::gap(), 0, 0, 0);
         !tag.isEmpty() && Theme::textWidth(painter.font(), tag) <= rest.width())
         painter.drawText(rest, Qt::AlignVCenter, tag);
-    Theme::Role role = isGone || (isFiltered && matching.toInt() == 0) ? Dim : Text;
+    Theme::Role role = isGone ? Dim : Text;
     if (kind == Kind::Service && counts.downServices > 0)
         role = Theme::Role::Error;
     painter.setFont(font);
-    painter.setPen(Theme::color(isSelected(option) ? Text : role, option.palette));
-    // Siblings often differ only at the end.
-    painter.drawText(name, Qt::AlignVCenter,
-                     textWidth <= name.width()
-                         ? text
-                         : painter.fontMetrics().elidedText(text, Qt::ElideMiddle, name.width()));
+    paintName(painter, name, option, index, role);
 }
 
 } // namespace EtcdRegistry

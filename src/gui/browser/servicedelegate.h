@@ -17,7 +17,7 @@ public:
                const QModelIndex &index) const override;
 
 protected:
-    Theme::Role selectionRole() const override { return Theme::Role::Line; }
+    bool paintsSelection() const override { return false; }
     bool isCut(const QStyleOptionViewItem &, const QModelIndex &) const override { return true; }
     void paintCell(QPainter &painter, const QRect &rect, const QStyleOptionViewItem &option,
                    const QModelIndex &index) const override;

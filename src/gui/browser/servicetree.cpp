@@ -36,7 +36,8 @@ ServiceTree::ServiceTree(RegistryModel &model)
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     connect(m_newButton, &QPushButton::clicked, &m_model, &RegistryModel::showWaiting);
     const auto remember = [this](const QModelIndex &index) {
-        m_expanded.insert(branchKey(index), isExpanded(index));
+        if (!m_following || !m_isFiltered)
+            m_expanded.insert(branchKey(index), isExpanded(index));
         if (!m_following)
             m_chosen.insert(branchKey(index), isExpanded(index));
     };
@@ -85,7 +86,10 @@ void ServiceTree::setPale(bool pale)
 
 void ServiceTree::followModel()
 {
-    if (std::exchange(m_hasNewBranches, false)) {
+    m_delegate->setFilter(m_model.filteredRows().filter());
+    const bool wasFiltered =
+        std::exchange(m_isFiltered, m_model.index(0, 0).data(ServiceModel::MatchingRole).isValid());
+    if (std::exchange(m_hasNewBranches, false) || m_isFiltered || wasFiltered) {
         const QScopedValueRollback following(m_following, true);
         int visibleRows = 0;
         expandNew({}, &visibleRows);
@@ -114,11 +118,22 @@ void ServiceTree::mousePressEvent(QMouseEvent *event)
         selectScope();
 }
 
-void ServiceTree::drawBranches(QPainter *painter, const QRect &rect, const QModelIndex &index) const
+void ServiceTree::drawRow(QPainter *painter, const QStyleOptionViewItem &option,
+                          const QModelIndex &index) const
 {
-    if (selectionModel()->isSelected(index))
-        painter->fillRect(rect, Theme::color(Theme::Role::Line, palette()));
-    QTreeView::drawBranches(painter, rect, index);
+    if (selectionModel()->isSelected(index)) {
+        const QRect row(Measures::narrowGap(), option.rect.top(),
+                        viewport()->width() - 2 * Measures::narrowGap(), option.rect.height());
+        painter->save();
+        painter->setRenderHint(QPainter::Antialiasing);
+        painter->setPen(Qt::NoPen);
+        painter->setBrush(Theme::color(Theme::Role::Line, palette()));
+        painter->drawRoundedRect(row, Measures::cornerRadius(), Measures::cornerRadius());
+        painter->restore();
+    }
+    QStyleOptionViewItem plain = option;
+    plain.palette.setBrush(QPalette::Highlight, Qt::NoBrush); // the style would fill the branches
+    QTreeView::drawRow(painter, plain, index);
 }
 
 void ServiceTree::setScope(const Scope &scope)
@@ -186,7 +201,7 @@ void ServiceTree::rowsAboutToBeRemoved(const QModelIndex &parent, int start, int
 
 void ServiceTree::measure(const QModelIndex &parent, int first, int last)
 {
-    constexpr int maxMeasured = 200, maxNameLength = 24;
+    constexpr int maxMeasured = 200, maxNameLength = 50;
     int depth = 1;
     for (QModelIndex above = parent; above.isValid(); above = above.parent())
         ++depth;
@@ -200,7 +215,7 @@ void ServiceTree::measure(const QModelIndex &parent, int first, int last)
         if (row - first < maxMeasured) {
             const double name =
                 Theme::textWidth(font(), index.data().toString().left(maxNameLength));
-            const int signCountAndScrollBar = 72;
+            const int signCountAndScrollBar = 80;
             Q_EMIT widthNeeded((name + depth * indentation()) / Measures::unit()
                                + signCountAndScrollBar);
         }
@@ -225,7 +240,8 @@ void ServiceTree::expandNew(const QModelIndex &parent, int *visibleRows)
                           && (*visibleRows + children <= twoScreens
                               || (!m_hasExpandedServices && children <= maxFirstBranch));
         const QString key = branchKey(index);
-        const bool isOpen = *m_expanded.insert(key, m_expanded.value(key, fits));
+        const bool isOpen = m_isFiltered ? m_chosen.value(key, fits || m_expanded.value(key))
+                                         : *m_expanded.insert(key, m_expanded.value(key, fits));
         setExpanded(index, isOpen);
         expandNew(index, isOpen ? visibleRows : nullptr);
     }

@@ -39,8 +39,8 @@ Q_SIGNALS:
     void scopeChanged(const EtcdRegistry::Scope &scope);
 
 protected:
-    void drawBranches(QPainter *painter, const QRect &rect,
-                      const QModelIndex &index) const override;
+    void drawRow(QPainter *painter, const QStyleOptionViewItem &option,
+                 const QModelIndex &index) const override;
     bool viewportEvent(QEvent *event) override;
     void selectionChanged(const QItemSelection &selected,
                           const QItemSelection &deselected) override;
@@ -61,6 +61,7 @@ private:
     Scope m_scope;
     QHash<QString, bool> m_expanded; ///< by branchKey(), also of rows that have gone
     QHash<QString, bool> m_chosen;   ///< the part of that which the user has decided
+    bool m_isFiltered = false;       ///< branches then open to show the matches
     bool m_hasNewBranches = false;
     bool m_hasExpandedServices = false;
     bool m_following = false; ///< the selection is being set from the scope

@@ -19,7 +19,7 @@ StateChips::StateChips(const InstanceModel &model, FilteredRows &rows)
 {
     setMinimumWidth(1); // chips must not widen the window
     auto *layout = new QHBoxLayout(this);
-    layout->setContentsMargins(0, 0, Measures::gap(), 0);
+    layout->setContentsMargins(0, 0, Measures::gap(), Measures::narrowGap());
     layout->setSpacing(Measures::narrowGap());
     addAction(QString(), QKeySequence(u"Alt+1"_s), this, [&rows] { rows.setStateFilter({}); });
     using enum InstanceState;
@@ -51,7 +51,9 @@ void StateChips::refresh(int width)
                        : *state == InstanceState::Down ? counts.downServices
                                                        : counts[*state]);
         chip->setChecked(chip->state() == m_model.source().stateFilter());
-        chip->setVisible(chip->count() > 0 || chip->isChecked());
+        const bool countsServices = !state || *state == InstanceState::Down;
+        const bool isOfUse = !countsServices || m_model.scope().service.isNull();
+        chip->setVisible((chip->count() > 0 && isOfUse) || chip->isChecked());
         width -= chip->isHidden() ? 0 : chip->widthFor(true) + Measures::narrowGap();
     }
     for (Chip *chip : std::as_const(m_chips)) {

@@ -18,11 +18,14 @@ using namespace Qt::StringLiterals;
 QList<ColumnModel<ServiceDifference>::ColumnSpec> DifferenceTables::serviceColumns()
 {
     using Item = const ServiceDifference &;
-    const ColumnFormat count = ColumnFormat::number(10), versions = ColumnFormat::fitted(22, 18, 1);
+    const ColumnFormat count = ColumnFormat::number(10), versions = ColumnFormat{22, 18, 1};
     return {
         {tr("Service"), [](Item each) { return each.id.name; }, serviceFormat},
-        {tr("Registry"), [](Item each) { return registryPath(each.id); }, registryFormat},
-        {tr("Difference"), kindsText, ColumnFormat::fitted(20, 20), &ServiceDifference::rank},
+        {.title = tr("Registry"),
+         .text = [](Item each) { return registryPath(each.id); },
+         .format = registryFormat,
+         .shown = [](Item each) { return RegistryTitles().briefPlace(each.id); }},
+        {tr("Difference"), kindsText, ColumnFormat{20, 20}, &ServiceDifference::rank},
         {tr("In A"), [](Item each) { return QString::number(each.count[0]); }, count},
         {tr("In B"), [](Item each) { return QString::number(each.count[1]); }, count},
         {tr("Versions in A"), [](Item each) { return versionsText(each.versions[0]); }, versions},
@@ -32,12 +35,11 @@ QList<ColumnModel<ServiceDifference>::ColumnSpec> DifferenceTables::serviceColum
 DifferenceTables::DifferenceTables(QWidget *parent)
     : QSplitter(Qt::Vertical, parent)
     , m_serviceModel(serviceColumns())
-    , m_lineModel(
-          {{tr("Field or instance"), &DifferenceLine::subject, ColumnFormat::fitted(34, 34)},
-           {sideLetter(0), [](const DifferenceLine &each) { return each.values[0]; },
-            ColumnFormat{56, 30}},
-           {sideLetter(1), [](const DifferenceLine &each) { return each.values[1]; },
-            ColumnFormat{56, 44}}})
+    , m_lineModel({{tr("Field or instance"), &DifferenceLine::subject, ColumnFormat::name(34, 34)},
+                   {sideLetter(0), [](const DifferenceLine &each) { return each.values[0]; },
+                    ColumnFormat{.width = 56, .minWidth = 30, .isShownIfEmpty = true}},
+                   {sideLetter(1), [](const DifferenceLine &each) { return each.values[1]; },
+                    ColumnFormat{.width = 56, .minWidth = 44, .isShownIfEmpty = true}}})
     , m_services(new TableView(this))
     , m_lines(new TableView(this))
 {

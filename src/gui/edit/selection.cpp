@@ -2,6 +2,7 @@
 #include "gui/edit/selection.h"
 
 #include "base/plaintext.h"
+#include "model/health/review.h"
 #include "model/rows/registrytitles.h"
 
 #include <algorithm>
@@ -18,11 +19,48 @@ Selection Selection::ofTreeRow(const Scope &scope, const RowsUpdate &update)
     if (!scope.service.isNull())
         selection.services = {scope.serviceId()};
     else if (scope.isRegistry())
-        selection.groupName = RegistryTitles().registry(scope.registry);
+        selection.groupName = RegistryTitles().label(scope.registry);
     else
         selection.groupName = plainLine(*scope.nameSpace).trimmed();
     if (selection.services.isEmpty() && selection.groupName.isEmpty()) // a name of blanks
-        selection.groupName = RegistryTitles().registry(scope.registry);
+        selection.groupName = RegistryTitles().label(scope.registry);
+    return selection;
+}
+
+static void addIfShown(Selection &selection, const Row &row, bool isShown)
+{
+    if (isShown)
+        selection.rows += row;
+    else if (row.state != InstanceState::Down)
+        ++selection.hiddenInstances;
+}
+
+Selection Selection::ofServices(const QList<ServiceId> &services, const Scope &scope,
+                                const FilteredRows &source)
+{
+    Selection selection{.services = services,
+                        .place = services.size() == 1 ? Scope::of(services.constFirst()) : scope};
+    if (services.isEmpty())
+        return selection;
+    const std::vector<char> isShown = source.matches(scope);
+    for (const ServiceId &id : services) {
+        for (const Row &row : rowsOfService(source.rows(), id))
+            addIfShown(selection, row, isShown[size_t(&row - source.rows().constData())] != 0);
+    }
+    return selection;
+}
+
+Selection Selection::ofHosts(const QSet<QString> &hosts, const Scope &scope,
+                             const FilteredRows &source)
+{
+    Selection selection{.place = scope, .areHosts = true};
+    if (hosts.isEmpty())
+        return selection;
+    const std::vector<char> isShown = source.matches(scope);
+    for (qsizetype i = 0; i < source.rows().size(); ++i) {
+        if (const Row &row = source.rows()[i]; hosts.contains(row.instance->hostname()))
+            addIfShown(selection, row, isShown[size_t(i)] != 0);
+    }
     return selection;
 }
 

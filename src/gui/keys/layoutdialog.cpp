@@ -25,9 +25,10 @@ using namespace Qt::StringLiterals;
 LayoutDialog::LayoutDialog(const QList<Keyspace *> &stores, const QString &prefix, QWidget *parent)
     : QDialog(parent)
     , m_stores(stores)
-    , m_rows({{tr("Namespace"), &Instance::nameSpace, ColumnFormat::fitted(12, 8)},
-              {tr("Service"), &Instance::service, ColumnFormat::fitted(16, 10)},
-              {tr("Address"), &Instance::url, ColumnFormat::fitted(20, 14)},
+    , m_rows({{tr("Namespace"), &Instance::nameSpace, ColumnFormat{12, 8}},
+              {tr("Service"), &Instance::service, ColumnFormat::name(16, 10)},
+              {tr("Address"), &Instance::url,
+               ColumnFormat{.width = 20, .minWidth = 14, .isName = true, .isShownIfEmpty = true}},
               {tr("Key"), &Instance::key, {30, 10}}})
     , m_prefix(new QLineEdit(prefix))
     , m_keys(new QComboBox)

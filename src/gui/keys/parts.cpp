@@ -19,27 +19,16 @@ namespace EtcdRegistry {
 
 namespace {
 
-/// Keys in a list often differ only at their ends, so they are elided in the middle.
+/// Shows keys in the font of documents.
 class KeyListDelegate : public RowDelegate
 {
 public:
     using RowDelegate::RowDelegate;
 
 protected:
-    bool isCut(const QStyleOptionViewItem &option, const QModelIndex &index) const override
+    QFont fontOf(const QStyleOptionViewItem &option, const QModelIndex &index) const override
     {
-        return index.column() == KeyListModel::Key || RowDelegate::isCut(option, index);
-    }
-
-    void paintCell(QPainter &painter, const QRect &rect, const QStyleOptionViewItem &option,
-                   const QModelIndex &index) const override
-    {
-        if (index.column() != KeyListModel::Key)
-            return paintText(painter, rect, option, index);
-        painter.setFont(Theme::documentFont());
-        painter.drawText(rect, Qt::AlignVCenter,
-                         painter.fontMetrics().elidedText(index.data().toString(), Qt::ElideMiddle,
-                                                          rect.width()));
+        return index.column() == KeyListModel::Key ? Theme::documentFont() : option.font;
     }
 };
 

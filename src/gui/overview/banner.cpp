@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "gui/overview/banner.h"
 
-#include "base/plaintext.h"
-#include "base/sentence.h"
 #include "gui/style/measures.h"
 #include "gui/widgets/noticebar.h"
-#include "model/base/timetext.h"
-#include "model/rows/servicestate.h"
+#include "model/facts/statustext.h"
+#include "model/rows/headline.h"
 #include "model/session/session.h"
 
 #include <QBoxLayout>
@@ -17,47 +15,18 @@ namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
 
-/// "Since 18:02:10: 2 services are gone, 1 is smaller." Empty if there is no question, and all
-/// other changes were observed.
-static QString changesSummary(const RowsUpdate &update)
+/// "1 alarm, 2 questions"
+static QString othersText(const Headline &headline)
 {
-    QList<ServiceCounts> changes = changesOf(update);
-    changes.removeIf([&](const ServiceCounts &each) {
-        return each.counts.questions == 0
-               && (update.counts.questions > 0 || each.lastDeparture.isExact()
-                   || each.rule < Rule::Clean || each.rule == Rule::Moved);
-    });
-    if (changes.isEmpty())
-        return {};
-    int gone = 0;
-    int restarting = 0;
-    EpochMs since = HealthClock::never;
-    for (const ServiceCounts &each : std::as_const(changes)) {
-        gone += each.inTraffic == 0 ? 1 : 0;
-        restarting += each.inTraffic > 0 && each.restarts > 0 ? 1 : 0;
-        since = std::min(since, each.lastDeparture.earliest);
-    }
     QStringList parts;
-    const auto add = [&parts](qsizetype count, const QString &one, const QString &several) {
+    const auto add = [&parts](int count, const QString &one, const QString &several) {
         if (count > 0)
-            parts += count == 1 ? one : several.arg(count);
+            parts += count == 1 ? one : several.arg(QLocale().toString(count));
     };
-    add(gone, Banner::tr("1 service is gone"), Banner::tr("%L1 services are gone"));
-    add(changes.size() - gone - restarting, Banner::tr("1 service is smaller"),
-        Banner::tr("%L1 services are smaller"));
-    add(restarting, Banner::tr("1 service is restarting"),
-        Banner::tr("%L1 services are restarting"));
-    QString text = since == 0
-                       ? Banner::tr("%1.").arg(parts.join(Banner::tr(", ")))
-                       : Banner::tr("Since %1: %2.")
-                             .arg(recentTimeText(storedTime(since)), parts.join(Banner::tr(", ")));
-    if (update.counts.questions == 0)
-        return Banner::tr("%1 Nothing points to a failure.").arg(text);
-    for (const Cause &cause : update.causes) {
-        if (!cause.isConfirmed && cause.kind != Cause::Kind::Restarts)
-            return Banner::tr("%1.").arg(cause.evidence()) + u' ' + text;
-    }
-    return text;
+    add(headline.alarms, Banner::tr("1 alarm"), Banner::tr("%1 alarms"));
+    add(headline.questions, Banner::tr("1 question"), Banner::tr("%1 questions"));
+    add(headline.notes, Banner::tr("1 note"), Banner::tr("%1 notes"));
+    return parts.join(Banner::tr(", "));
 }
 
 Banner::Banner(Session &session, QWidget *parent)
@@ -77,10 +46,8 @@ Banner::Banner(Session &session, QWidget *parent)
     layout()->addWidget(m_fallbacks);
     Measures::withoutGaps(new QVBoxLayout(m_fallbacks));
     connect(&session.model(), &RegistryModel::updated, this, &Banner::refresh);
-    connect(&session, &Session::ticked, this, [this] {
-        if (!m_scope.service.isNull()) // its text has a duration
-            refresh();
-    });
+    for (const auto changed : {&Session::freshnessChanged, &Session::nodesChanged})
+        connect(&session, changed, this, &Banner::refresh);
     refresh();
 }
 
@@ -98,41 +65,19 @@ void Banner::setFallbacks(const QWidgetList &notices)
 
 void Banner::refresh()
 {
-    const RowsUpdate &update = *m_session.update();
-    const ServiceCounts *open =
-        m_scope.service.isNull() ? nullptr : findService(update.services, m_scope.serviceId());
-    const bool hasQuestions = update.counts.questions > 0;
-    qsizetype others = std::ranges::count(update.causes, true, &Cause::isConfirmed) + hasQuestions;
-    QString text;
-    m_subjects.clear();
-    const auto cause = std::ranges::find_if(update.causes, [open](const Cause &each) {
-        return open && each.isConfirmed
-               && (each.down.contains(open->id()) || each.degraded.contains(open->id()));
-    });
-    if (cause == update.causes.end() && open && !shortageText(*open).isEmpty()) {
-        text = shortageText(*open);
-        if (const QString evidence = evidenceText(*open); !evidence.isEmpty())
-            text += u" · "_s + evidence;
-        m_bar->setSign(summarySignOf(*open));
-        m_subjects = {open->id()};
-        others -= isQuestion(*open) && update.counts.questions == 1;
-    } else if (others > hasQuestions) {
-        const Cause &worst = cause == update.causes.end() ? update.causes.constFirst() : *cause;
-        text = worst.text();
-        m_bar->setSign(worst.down.isEmpty() ? InstanceState::Late : InstanceState::Down);
-        m_subjects = worst.down + worst.degraded;
-        --others;
-    } else {
-        text = changesSummary(update);
-        m_bar->setSign(hasQuestions ? std::optional(InstanceState::Question) : std::nullopt);
-        if (const QList<ServiceCounts> changes = changesOf(update); !changes.isEmpty())
-            m_subjects = {changes.constFirst().id()};
-        others = 0;
-    }
-    m_bar->setState(text.trimmed());
-    m_more->setText(tr("%L1 more").arg(others));
-    m_more->setVisible(others > 0);
-    m_fallbacks->setVisible(text.isEmpty());
+    const bool isOutranked = isCutOff(m_session.status(), m_session.nodes());
+    const Headline headline =
+        isOutranked ? Headline() : headlineOf(*m_session.update(), m_scope.serviceId());
+    using enum InstanceState;
+    constexpr std::array<std::optional<InstanceState>, 5> signs{std::nullopt, std::nullopt,
+                                                                Question, Late, Down};
+    m_subjects = headline.services;
+    m_bar->setSign(signs.at(size_t(headline.level)));
+    m_bar->setState(headline.text);
+    m_more->setText(tr("%L1 more").arg(headline.others()));
+    m_more->setToolTip(othersText(headline));
+    m_more->setVisible(headline.others() > 0);
+    m_fallbacks->setVisible(headline.text.isEmpty() && !isOutranked);
 }
 
 } // namespace EtcdRegistry

@@ -13,8 +13,8 @@ namespace EtcdRegistry {
 class NoticeBar;
 class Session;
 
-/// The one banner above the table: what is wrong with the open service, else the worst cause, else
-/// the changes to review. It changes no verdict. The session must outlive it.
+/// The one banner above the table, with the Headline of the cluster. It gives way to the notice of
+/// a lost connection or quorum. It changes no verdict. The session must outlive it.
 class Banner : public QWidget
 {
     Q_OBJECT
@@ -24,6 +24,7 @@ public:
     void setScope(const Scope &scope);
     /// Takes notices that are only shown while there is nothing else to report.
     void setFallbacks(const QWidgetList &notices);
+    const QList<ServiceId> &subjects() const { return m_subjects; } ///< that its text is about
 
 Q_SIGNALS:
     void showRequested(const QList<EtcdRegistry::ServiceId> &services); ///< that it is about

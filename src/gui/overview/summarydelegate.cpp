@@ -11,22 +11,6 @@
 
 namespace EtcdRegistry {
 
-/// A bar below the text, with a segment for each version in proportion to its instances.
-static void paintVersionMix(QPainter &painter, const QRect &rect, const QPalette &palette,
-                            const QList<SummaryModel::VersionShare> &shares)
-{
-    int total = 0;
-    for (const auto &share : shares)
-        total += share.count;
-    QRectF bar(rect.left(), rect.bottom() - Measures::narrowGap(), 0, Measures::lifeBarHeight());
-    QColor ink = Theme::color(Theme::Role::Accent, palette);
-    for (const auto &share : shares) {
-        bar.setWidth(double(rect.width() - shares.size()) * share.count / total);
-        painter.fillRect(bar, std::exchange(ink, palette.color(QPalette::Dark)));
-        bar.moveLeft(bar.right() + 1);
-    }
-}
-
 static void paintCountChart(QPainter &painter, const QRect &cell, const QList<int> &counts,
                             const QColor &ink, const QColor &faint)
 {
@@ -72,6 +56,16 @@ void SummaryDelegate::paint(QPainter *painter, const QStyleOptionViewItem &optio
     RowDelegate::paint(painter, option, index);
 }
 
+int SummaryDelegate::contentWidth(const QStyleOptionViewItem &option,
+                                  const QModelIndex &index) const
+{
+    if (index.column() == Summary::State)
+        return signCellWidth();
+    if (index.column() == Summary::LastHour)
+        return m_model.chart(m_model.at(index.row())).isEmpty() ? 0 : Measures::characters(11);
+    return RowDelegate::contentWidth(option, index);
+}
+
 void SummaryDelegate::paintCell(QPainter &painter, const QRect &rect,
                                 const QStyleOptionViewItem &option, const QModelIndex &index) const
 {
@@ -80,9 +74,10 @@ void SummaryDelegate::paintCell(QPainter &painter, const QRect &rect,
                                                     : Theme::color(sign, option.palette);
     switch (index.column()) {
     case Summary::State:
-        return Theme::paintState(painter, rect, sign, option.palette);
+        return paintSignCell(painter, option, sign);
     case Summary::Name:
-        return paintText(painter, rect, option, index);
+        paintName(painter, rect, option, index);
+        return;
     case Summary::Instances:
         return paintFigures(painter, rect, index);
     case Summary::Services:
@@ -94,24 +89,16 @@ void SummaryDelegate::paintCell(QPainter &painter, const QRect &rect,
     case Summary::Status:
         if (!isSelected(option))
             painter.setPen(ink);
-        return painter.drawText(rect, Qt::AlignVCenter,
-                                Theme::elided(painter, index.data().toString(), rect.width()));
+        return painter.drawText(
+            rect, Qt::AlignVCenter,
+            Theme::elided(painter, NameFitter::textsOf(index).name, rect.width()));
     case Summary::Versions:
-        if (const auto shares = SummaryModel::versions(m_model.at(index.row()));
-            shares.size() > 1) {
-            paintVersionMix(painter, rect, option.palette, shares);
-            return paintText(painter, rect.translated(0, -Measures::hairGap()), option, index);
-        }
-        return paintText(painter, rect, option, index, Theme::Role::Dim);
-    case Summary::LastHour: {
-        const QList<int> counts = m_model.lastHour(m_model.at(index.row()))
-                                      .mid(ServiceStats::window.count() - m_model.chartMinutes());
-        QSet<int> observed(counts.cbegin(), counts.cend());
-        observed.remove(-1);
-        if (observed.size() > 1 || m_model.sign(index.row()) != InstanceState::Alive)
+        paintName(painter, rect, option, index, Theme::Role::Dim);
+        return;
+    case Summary::LastHour:
+        if (const QList<int> counts = m_model.chart(m_model.at(index.row())); !counts.isEmpty())
             paintCountChart(painter, rect, counts, ink, option.palette.color(QPalette::Dark));
         return;
-    }
     default:
         paintText(painter, rect, option, index, Theme::Role::Dim);
     }

@@ -7,7 +7,7 @@ namespace EtcdRegistry {
 
 class SummaryModel;
 
-/// Paints the cells of a SummaryModel: the state, the version mix and the chart of the last hour.
+/// Paints the cells of a SummaryModel: the state, the name and the chart of the last hour.
 class SummaryDelegate : public RowDelegate
 {
     Q_OBJECT
@@ -16,6 +16,7 @@ public:
 
     void paint(QPainter *painter, const QStyleOptionViewItem &option,
                const QModelIndex &index) const override;
+    int contentWidth(const QStyleOptionViewItem &option, const QModelIndex &index) const override;
 
 protected:
     void paintCell(QPainter &painter, const QRect &rect, const QStyleOptionViewItem &option,

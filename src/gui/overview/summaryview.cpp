@@ -29,9 +29,6 @@ SummaryView::SummaryView(Summary::Kind kind, const Session &session, const Insta
     header()->setSortIndicatorClearable(false);
     header()->setSortIndicator(Summary::Status, Qt::AscendingOrder);
     header()->setSectionResizeMode(Summary::State, QHeaderView::Fixed);
-    setColumnHidden(Summary::LastHour, showsHosts);
-    setColumnHidden(Summary::Services, !showsHosts);
-    hideEmptyColumns();
 
     m_throttle.setSingleShot(true);
     m_pointing.setSingleShot(true);
@@ -42,6 +39,8 @@ SummaryView::SummaryView(Summary::Kind kind, const Session &session, const Insta
             m_pointing.start(0ms);
     });
     connect(&instances, &InstanceModel::arranged, this, &SummaryView::invalidate);
+    connect(&instances, &InstanceModel::arranged, delegate,
+            [delegate, &instances] { delegate->setFilter(instances.source().filter()); });
     connect(header(), &QHeaderView::sortIndicatorChanged, this, &SummaryView::invalidate);
     connect(&session, &Session::ticked, this, &SummaryView::tick);
     connect(&session, &Session::silenceChanged, delegate, &RowDelegate::setPale);
@@ -49,27 +48,6 @@ SummaryView::SummaryView(Summary::Kind kind, const Session &session, const Insta
         if (!m_isExtending)
             Q_EMIT opened(m_model.at(index.row()).totals);
     });
-}
-
-void SummaryView::hideEmptyColumns()
-{
-    bool hasGroups = false, hasVersions = false, hasLosses = false;
-    for (const Summary &row : m_model.rows()) {
-        const ServiceCounts &first = m_model.rows().first().totals;
-        hasGroups |=
-            row.totals.registry != first.registry || row.totals.nameSpace != first.nameSpace;
-        hasLosses |= !row.lostServices.isEmpty();
-        hasVersions |=
-            !row.totals.stats.versions.isEmpty() && !row.totals.stats.versions.lastKey().isEmpty();
-    }
-    if (const std::tuple filled(hasGroups, hasVersions, hasLosses);
-        std::exchange(m_filledColumns, filled) == filled)
-        return;
-    m_fitter->widen();
-    setColumnHidden(Summary::Registry, !hasGroups);
-    setColumnHidden(Summary::Versions, !hasVersions);
-    setColumnHidden(Summary::Lost, !hasLosses);
-    m_fitter->fit();
 }
 
 void SummaryView::tick()
@@ -86,6 +64,8 @@ void SummaryView::tick()
     for (int row = first; row >= 0 && row <= last; ++row) {
         const Summary &summary = m_model.at(row);
         const bool isAll = chartsMove || summary.totals.downSince.isValid();
+        if (isAll) // its texts may have grown
+            m_fitter->refresh();
         if (isAll || summary.totals.stats.lastChange.isExact())
             updateCells(m_model.index(row, isAll ? 0 : Summary::LastChange),
                         m_model.index(row, Summary::LastChange));
@@ -121,17 +101,18 @@ void SummaryView::refresh()
                            .keepsOrder = m_pointing.isActive() && m_session.isComplete()};
     m_worker.run([request = std::move(request), previous = m_model.rows()] {
         return summarize(request, previous);
-    }) | then(this, [this](const SummaryTable &table) {
+    }) | then(this, [this, scope = m_instances.scope()](const SummaryTable &table) {
         m_isWorking = false;
         m_throttle.start(table.rows.size() > 100 ? 200ms : 0ms);
         const bool isAtTop = verticalScrollBar()->value() == 0;
         tick();
-        m_model.apply(table, m_instances.titles());
+        m_model.apply(table, m_instances.titles(), scope);
         if (isAtTop) { // a new outage matters more than the place of the selected row
             executeDelayedItemsLayout();
             scrollToTop();
         }
-        hideEmptyColumns();
+        if (std::exchange(m_scope, scope) != scope)
+            m_fitter->rearrange([] {});
     });
 }
 

@@ -35,7 +35,6 @@ protected:
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
-    void hideEmptyColumns();
     void tick();
     void invalidate();
     void refresh();
@@ -44,7 +43,7 @@ private:
     const InstanceModel &m_instances;
     SummaryModel m_model;
     ColumnFitter *m_fitter = nullptr;
-    std::optional<std::tuple<bool, bool, bool>> m_filledColumns; ///< registry, versions, lost
+    Scope m_scope; ///< of the rows
     bool m_isStale = true;
     bool m_isWorking = false;
     bool m_isExtending = false; ///< the click in progress only changes the selection

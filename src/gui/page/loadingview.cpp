@@ -6,6 +6,7 @@
 #include "gui/style/measures.h"
 #include "gui/widgets/signlabel.h"
 #include "gui/widgets/tableview.h"
+#include "model/rows/registrytitles.h"
 #include "model/rows/rowoverlay.h"
 
 #include <QBoxLayout>
@@ -20,7 +21,11 @@ using namespace Qt::StringLiterals;
 LoadingView::LoadingView(QWidget *parent)
     : QWidget(parent)
     , m_model({{tr("Service"), &Instance::service, serviceFormat},
-               {tr("Namespace"), &Instance::nameSpace, registryFormat},
+               {tr("Namespace"),
+                [](const InstancePtr &each) {
+                    return RegistryTitles().briefPlace(ServiceId::of(*each));
+                },
+                registryFormat},
                {tr("Address"), [](const InstancePtr &each) { return addressText(*each); }}},
               &Instance::key)
     , m_table(new TableView)
@@ -76,8 +81,6 @@ void LoadingView::refresh()
         all.preview += each.preview;
     }
     m_model.setRows(all.preview);
-    m_table->setColumnHidden(
-        1, std::ranges::all_of(all.preview, &QString::isEmpty, &Instance::nameSpace));
     // A full bar would look finished, and the total is a lower bound.
     m_progress->setRange(0, int(std::max(all.total, all.received + 1)));
     m_progress->setValue(int(all.received));

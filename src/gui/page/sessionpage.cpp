@@ -78,10 +78,9 @@ void SessionPage::setUpTools()
     m_tools->hide();
     auto *row = new QHBoxLayout(m_tools);
     row->setContentsMargins({});
-    row->addStretch();
+    row->addStretch(1);
     m_filter->setMinimumWidth(Measures::characters(23));
-    m_filter->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
-    row->addWidget(m_filter);
+    row->addWidget(m_filter, 1);
     connect(m_filter, &FilterField::resultsWanted, this,
             [this] { m_browser->instances()->enter(); });
     connect(m_filter, &FilterField::faultChanged, this, [this](const QString &fault) {
@@ -338,6 +337,15 @@ void SessionPage::makeBrowser()
     }
     qobject_cast<QBoxLayout *>(layout())->addWidget(m_browser, 1);
     m_browser->panels()->setMessages(m_messages);
+    const auto placeTrouble = [this] { // a lost connection or quorum takes the banner's place
+        const bool isAlarm = isCutOff(m_session->status(), m_session->nodes());
+        if (isAlarm && m_trouble->parentWidget() == m_messages)
+            m_browser->panels()->setAlarm(m_trouble);
+        else if (!isAlarm && m_trouble->parentWidget() != m_messages)
+            m_messages->layout()->addWidget(m_trouble);
+    };
+    for (const auto changed : {&Session::freshnessChanged, &Session::nodesChanged})
+        connect(m_session.get(), changed, m_browser, placeTrouble);
     const auto *notices = new ClusterNotices(*m_session, m_trouble, m_browser);
     connect(notices, &ClusterNotices::nodesRequested, m_browser, &Browser::showNodes);
     connect(notices, &ClusterNotices::journalRequested, m_browser, &Browser::showJournal);
@@ -398,6 +406,7 @@ void SessionPage::deleteBrowser()
     saveView();
     m_clusterGuard.reset();
     layout()->addWidget(m_messages);
+    m_messages->layout()->addWidget(m_trouble);
     delete std::exchange(m_browser, nullptr);
     delete std::exchange(m_alerts, nullptr);
     delete std::exchange(m_commands, nullptr);

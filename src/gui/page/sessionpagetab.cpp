@@ -234,6 +234,12 @@ SessionPage::Refusals SessionPage::refusals() const
     refusals.weight = edits.refusal(Edit::Action::Weight, targets);
     refusals.drain = edits.refusal(Edit::Action::Drain, targets);
     refusals.undrain = edits.refusal(Edit::Action::Undrain, targets);
+    const auto hasExpired = [this](const Row &row) {
+        return row.state == InstanceState::Paused && !m_session->model().row(*row.instance);
+    };
+    if (std::ranges::any_of(targets, hasExpired))
+        refusals.edit = refusals.weight = refusals.drain = refusals.undrain =
+            tr("Your registration has expired. Resume its heartbeat first.");
     // A host may have further instances in a registry that is not listed yet.
     if (selected.areHosts && (m_loading || !m_session->registries().isComplete()))
         refusals.weight = refusals.drain = refusals.undrain =

@@ -1,30 +1,15 @@
 // SPDX-License-Identifier: MIT
 #include "gui/problems/answers.h"
 
-#include "base/plaintext.h"
 #include "gui/edit/confirmdialog.h"
+#include "gui/problems/monitoringdialog.h"
+#include "model/rows/headline.h"
 #include "model/rows/servicestate.h"
 #include "model/session/session.h"
-
-#include <QInputDialog>
-#include <QLabel>
 
 #include <algorithm>
 
 namespace EtcdRegistry {
-
-using namespace Qt::StringLiterals;
-
-static QString answeredNames(const QList<ServiceId> &services)
-{
-    constexpr int maxNames = 3, maxLength = 80;
-    if (services.size() > maxNames)
-        return Answers::tr("%L1 services").arg(services.size());
-    QStringList names;
-    for (const ServiceId &id : services)
-        names += id.name;
-    return plainText(names.join(u", "), maxLength);
-}
 
 Answers::Answers(Session &session, QWidget *parent)
     : QObject(parent)
@@ -46,6 +31,8 @@ QList<const ServiceCounts *> Answers::verdictsOf(const Selection &selection) con
 QString Answers::refusal(Kind kind, const Selection &selection) const
 {
     const QList<const ServiceCounts *> verdicts = verdictsOf(selection);
+    if (kind == Kind::Accept && !selection.withoutTtl.isEmpty())
+        return {};
     if (verdicts.isEmpty())
         return tr("Select a service first.");
     if (kind == Kind::Accept)
@@ -59,73 +46,75 @@ QString Answers::refusal(Kind kind, const Selection &selection) const
                : QString();
 }
 
+QString Answers::namesOf(const QList<ServiceId> &services) const
+{
+    constexpr qsizetype maxNames = 3;
+    if (services.size() > maxNames)
+        return tr("%L1 services").arg(services.size());
+    const RegistryTitles titles(m_session.services());
+    QStringList names;
+    for (const ServiceId &id : services)
+        names += titles.placeAndName(id);
+    return names.join(tr(", "));
+}
+
 void Answers::give(Kind kind, const Selection &selection)
 {
-    if (!refusal(kind, selection).isEmpty())
-        return;
-    const QList<const ServiceCounts *> verdicts = verdictsOf(selection);
-    const QList<ServiceId> services = selection.services;
-    if (kind == Kind::Required) {
-        const ServiceCounts &first = *verdicts.constFirst();
-        return askForMinimum(services, first.expectation.minimum > 0
-                                           ? first.expectation.minimum
-                                           : std::max(first.inTraffic + first.lost, 1));
-    }
-    QList<ServiceId> alarming;
+    if (refusal(kind, selection).isEmpty())
+        kind == Kind::Accept ? accept(selection) : changeMonitoring(kind, selection);
+}
+
+void Answers::accept(const Selection &selection)
+{
+    QList<ServiceId> changed;
     QList<ServiceId> withMinimum;
-    for (const ServiceCounts *each : verdicts) {
-        if (stateOf(*each) >= ServiceState::Degraded)
-            alarming += each->id();
-        if (each->expectation.minimum > 0)
+    for (const auto verdicts = verdictsOf(selection); const ServiceCounts *each : verdicts) {
+        if (canDismiss(*each))
+            changed += each->id();
+        if (canDismiss(*each) && each->expectation.minimum > 0)
             withMinimum += each->id();
     }
-    const bool accepts = kind == Kind::Accept;
-    const QString names = answeredNames(services);
-    const auto store = [=, this, losses = selection.losses] {
-        m_session.answer(services,
-                         accepts ? std::nullopt : std::optional(Expectation{.isOptional = true}),
-                         losses, true);
-        Q_EMIT done((accepts ? tr("Accepted as normal: %1. Edit > Undo takes this back.")
-                             : tr("May come and go: %1. Edit > Undo takes this back."))
-                        .arg(names));
-    };
-    if (alarming.isEmpty() && (accepts || withMinimum.isEmpty()))
-        return store();
-
+    const QString keys = instancesText(int(selection.withoutTtl.size()));
     EditPlan effect;
-    if (!alarming.isEmpty())
-        effect.warnings +=
-            (accepts ? tr("%1: the lost instances will no longer count, here or in scripts and "
-                          "metrics. Nothing is repaired.")
-                     : tr("%1: being absent will never raise an alarm again."))
-                .arg(answeredNames(alarming));
+    if (!changed.isEmpty())
+        effect.warnings += tr("%1: the lost instances will no longer count, here or in scripts and "
+                              "metrics. Nothing is repaired.")
+                               .arg(namesOf(changed));
     if (!withMinimum.isEmpty())
-        effect.warnings += (accepts ? tr("%1: the minimum stays. Use Must run to change it.")
-                                    : tr("%1: the minimum will be removed."))
-                               .arg(answeredNames(withMinimum));
+        effect.warnings +=
+            tr("%1: the minimum stays. Use Must run to change it.").arg(namesOf(withMinimum));
+    if (!selection.withoutTtl.isEmpty())
+        effect.warnings += tr("%1 without a TTL will count as healthy, even after a crash. Further "
+                              "keys without a TTL are still reported.")
+                               .arg(keys);
+    const QString names = changed.isEmpty() ? keys : namesOf(changed);
+    const auto store = [=, this] {
+        m_session.acceptPermanent(selection.withoutTtl);
+        m_session.answer(changed, std::nullopt, selection.losses, true);
+        Q_EMIT done(tr("Accepted as normal: %1. Edit > Undo takes this back.").arg(names));
+    };
     ConfirmDialog::ask(
         m_session.writeGuard(),
-        {(accepts ? tr("Accept the state of %1 on %2 as normal?") : tr("May %1 come and go on %2?"))
-             .arg(names, m_session.writeGuard().title()),
-         accepts ? tr("&Accept as normal") : tr("Comes an&d goes"), effect},
+        {tr("Accept the state of %1 on %2 as normal?").arg(names, m_session.writeGuard().title()),
+         tr("&Accept as normal"), effect},
         m_window, store);
 }
 
-void Answers::askForMinimum(const QList<ServiceId> &services, int initial)
+void Answers::changeMonitoring(Kind kind, const Selection &selection)
 {
-    auto *dialog = new QInputDialog(m_window);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setWindowTitle(tr("Must run"));
-    dialog->setLabelText(tr("&Minimum instances of %1.\nWith fewer in traffic, it raises an alarm. "
-                            "0 removes the minimum.")
-                             .arg(answeredNames(services).replace(u'&', u"&&"_s)));
-    dialog->findChild<QLabel *>()->setTextFormat(Qt::PlainText);
-    dialog->setIntRange(0, Expectation::maxMinimum);
-    dialog->setIntValue(initial);
-    dialog->setOkButtonText(tr("&Set minimum"));
-    connect(dialog, &QInputDialog::intValueSelected, this, [this, services](int minimum) {
-        m_session.answer(services, Expectation{minimum});
-        Q_EMIT done(tr("Minimum of %1: %L2.").arg(answeredNames(services)).arg(minimum));
+    QList<ServiceCounts> verdicts;
+    for (const auto found = verdictsOf(selection); const ServiceCounts *each : found)
+        verdicts += *each;
+    const QString names = namesOf(selection.services);
+    auto *dialog = new MonitoringDialog(verdicts, names, m_session.writeGuard().title(), m_window);
+    if (kind != Kind::Monitoring)
+        dialog->propose(kind == Kind::Optional ? MonitoringDialog::Setting::ComesAndGoes
+                                               : MonitoringDialog::Setting::MustRun);
+    connect(dialog, &QDialog::accepted, this, [this, dialog, names, services = selection.services] {
+        const QString setting = monitoringText(dialog->expectation());
+        m_session.answer(services, dialog->expectation());
+        Q_EMIT done(tr("Monitoring of %1: %2. Edit > Undo takes this back.")
+                        .arg(names, setting.isEmpty() ? tr("Default") : setting));
     });
     dialog->open();
 }

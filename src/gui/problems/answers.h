@@ -11,13 +11,13 @@ namespace EtcdRegistry {
 
 class Session;
 
-/// The three answers about services, for the Problems view and the Edit menu. An answer that would
-/// end an alarm or remove a minimum is confirmed first. The session must outlive it.
+/// The three answers about services, and their monitoring setting. Nothing changes before the user
+/// has confirmed it in a dialog. The session must outlive it.
 class Answers : public QObject
 {
     Q_OBJECT
 public:
-    enum class Kind : quint8 { Accept, Optional, Required };
+    enum class Kind : quint8 { Accept, Optional, Required, Monitoring };
 
     Answers(Session &session, QWidget *parent); ///< its dialogs belong to `parent`
 
@@ -30,7 +30,9 @@ Q_SIGNALS:
 
 private:
     QList<const ServiceCounts *> verdictsOf(const Selection &selection) const;
-    void askForMinimum(const QList<ServiceId> &services, int initial);
+    QString namesOf(const QList<ServiceId> &services) const;
+    void accept(const Selection &selection);
+    void changeMonitoring(Kind kind, const Selection &selection);
 
     Session &m_session;
     QWidget *m_window;

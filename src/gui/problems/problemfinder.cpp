@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include "gui/problems/problemfinder.h"
 
+#include "base/plaintext.h"
 #include "base/sentence.h"
 #include "doctor/healthfindings.h"
 #include "layout/layouts.h"
+#include "model/rows/headline.h"
 #include "model/rows/permanentkeys.h"
 #include "model/rows/registrytitles.h"
 #include "model/rows/servicestate.h"
@@ -27,6 +29,7 @@ Problem problemOf(Finding finding, RegistryId registry = {}, const RegistryTitle
         problem.registry = finding.nameSpace.isEmpty()
                                ? titles.registry(registry)
                                : titles.location(registry, finding.nameSpace);
+        problem.place = titles.place({registry, finding.nameSpace, finding.service});
     }
     // Counts and times change `what`, but each rule has its own constant advice.
     problem.identity = QStringList{registry.toString(), finding.nameSpace,
@@ -51,6 +54,8 @@ Problem headingOf(const std::vector<const Problem *> &group)
         .subject = isUnknown ? ProblemFinder::tr("Not checked") : titleOf(first.check),
         .groupSize = int(group.size())};
     for (const Problem *problem : group) {
+        heading.finding.severity = std::max(heading.finding.severity, problem->finding.severity);
+        heading.counts.at(size_t(problem->finding.severity)) += problem->isCounted ? 1 : 0;
         if (problem->finding.advice != first.advice)
             heading.finding.advice.clear();
         if (problem->section != Problem::Section::Findings)
@@ -92,8 +97,7 @@ int Problem::group() const
     // Without quorum or a connection, even the causes are out of date.
     if (finding.check == Leader || finding.check == Read || finding.check == Cause
         || finding.check == Restarting)
-        return -10 * perSeverity + 4 * (finding.check == Cause ? int(Down) : int(finding.check))
-               - int(finding.severity);
+        return -10 * perSeverity + (finding.check == Cause ? int(Down) : int(finding.check));
     constexpr std::array urgent{Down, Alarm, Degraded, Lease};
     const auto rank = std::ranges::find(urgent, finding.check) - urgent.begin();
     return base + int(rank) + (rank == std::ssize(urgent) ? int(finding.check) : 0);
@@ -185,6 +189,17 @@ void ProblemFinder::checkServices(const RowsUpdate &update)
             Problem &problem = m_inRows.emplace_back(problemOf(*finding, service.registry, titles));
             problem.service = service.id();
             problem.answered = {service.id()};
+            problem.evidence = evidenceText(service);
+        } else if (stateOf(service) == ServiceState::Degraded) { // as the counter has it
+            const Finding symptom{.check = Finding::Check::Degraded,
+                                  .severity = Finding::Severity::Warning,
+                                  .what = withFullStop(serviceSummary(service)),
+                                  .nameSpace = service.nameSpace,
+                                  .service = service.service};
+            Problem &problem = m_inRows.emplace_back(problemOf(symptom, service.registry, titles));
+            problem.service = service.id();
+            problem.answered = {service.id()};
+            problem.isCounted = false;
         }
     }
     for (const Cause &cause : update.causes) {
@@ -196,6 +211,8 @@ void ProblemFinder::checkServices(const RowsUpdate &update)
         problem.service = services.constFirst();
         problem.answered = services;
         problem.losses = cause.members;
+        problem.finding.what = causeText(cause, titles);
+        problem.identity.prepend(cause.down.isEmpty() ? u'2' : u'1'); // outages first
         if (!cause.isConfirmed) {
             problem.section = Problem::Section::Questions;
             problem.finding.severity = Finding::Severity::Unknown;
@@ -214,13 +231,13 @@ void ProblemFinder::addChanges(const RowsUpdate &update)
         Finding finding{.check = Finding::Check::Degraded, .severity = Finding::Severity::Unknown};
         finding.nameSpace = each.nameSpace;
         finding.service = each.service;
-        finding.what = withFullStop((shortageTexts(each) + noteTexts(each)).value(0)) + u' '
-                       + evidenceText(each);
+        finding.what = whatHappenedTo(each, plainLine(each.service));
         finding.advice =
             isAsked ? questionAdvice() : tr("Small or usual changes. They need no answer.");
         Problem &problem = m_inRows.emplace_back(problemOf(finding, each.registry, titles));
         problem.section = isAsked ? Problem::Section::Questions : Problem::Section::Notes;
         problem.answered = {each.id()};
+        problem.evidence = evidenceText(each);
         if (findService(update.services, each.id()))
             problem.service = each.id();
     }

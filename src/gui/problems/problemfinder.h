@@ -6,6 +6,7 @@
 
 #include <QCoreApplication>
 
+#include <array>
 #include <optional>
 #include <vector>
 
@@ -26,6 +27,10 @@ struct Problem
     Section section = Section::Findings;
     QList<ServiceId> answered{}; ///< the services that an answer applies to
     QList<Lifetime> losses{};    ///< of a cause: the departures that it applies to
+    QString place{};             ///< of a service, as the window spells it
+    QString evidence{};          ///< the rule that judged the service
+    bool isCounted = true;       ///< false: another finding has the reason
+    std::array<int, size_t(Finding::Severity::Error) + 1> counts{}; ///< of a heading, by severity
 
     bool isHeading() const { return groupSize > 0; }
     bool isAboutNodes() const;

@@ -16,8 +16,11 @@ static QString problemText(const Problem &line)
 
 ProblemModel::ProblemModel(QObject *parent)
     : ColumnModel(
-        {{tr("Affected"), subjectOf, ColumnFormat::fitted(30, 46)},
-         {tr("Registry"), &Problem::registry, registryFormat},
+        {{tr("Affected"), subjectOf, ColumnFormat::name(30, 46)},
+         {.title = tr("Registry"),
+          .text = &Problem::registry,
+          .format = registryFormat,
+          .shown = &Problem::place},
          {tr("Problem"), problemText, ColumnFormat{60, 50}}},
         [](const Problem &line) -> QString {
             return QString::number(line.group()) + u' ' + line.identity;
@@ -48,9 +51,7 @@ int ProblemModel::count(Finding::Severity severity) const
 {
     int sum = 0;
     for (const Problem &each : m_all)
-        sum += each.finding.severity == severity && each.section == Problem::Section::Findings
-                   ? each.groupSize
-                   : 0;
+        sum += each.section == Problem::Section::Findings ? each.counts.at(size_t(severity)) : 0;
     return sum;
 }
 

@@ -12,6 +12,7 @@
 #include "gui/widgets/rowdelegate.h"
 #include "gui/widgets/tableview.h"
 #include "gui/widgets/writeguards.h"
+#include "model/rows/registrytitles.h"
 #include "model/session/session.h"
 
 #include <QApplication>
@@ -34,17 +35,21 @@ public:
         , m_model(model)
     {}
 
-    QSize sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const override
+    int contentWidth(const QStyleOptionViewItem &option, const QModelIndex &index) const override
     {
-        QStyleOptionViewItem styled = option;
-        if (index.column() != ProblemModel::Subject)
-            return RowDelegate::sizeHint(option, index);
-        if (m_model.problem(index.row()).isHeading())
-            styled.font.setWeight(QFont::DemiBold);
-        return RowDelegate::sizeHint(styled, index) + QSize(2 * Measures::signColumn(), 0);
+        return RowDelegate::contentWidth(option, index)
+               + (index.column() == ProblemModel::Subject ? 2 * Measures::signColumn() : 0);
     }
 
 protected:
+    QFont fontOf(const QStyleOptionViewItem &option, const QModelIndex &index) const override
+    {
+        QFont font = option.font;
+        if (index.column() == ProblemModel::Subject && m_model.problem(index.row()).isHeading())
+            font.setWeight(QFont::DemiBold);
+        return font;
+    }
+
     void paintCell(QPainter &painter, const QRect &rect, const QStyleOptionViewItem &option,
                    const QModelIndex &index) const override
     {
@@ -68,19 +73,17 @@ protected:
                                       ? InstanceState::Question
                                       : signFor(problem.finding),
                                   option.palette);
-            QFont font = painter.font();
-            font.setWeight(QFont::DemiBold);
-            painter.setFont(font);
         }
-        paintText(painter, rect.adjusted(2 * Measures::signColumn(), 0, 0, 0), option, index);
+        paintName(painter, rect.adjusted(2 * Measures::signColumn(), 0, 0, 0), option, index);
     }
 
 private:
     static InstanceState signFor(const Finding &finding)
     {
         if (finding.severity == Finding::Severity::Error)
-            return finding.check == Finding::Check::Down ? InstanceState::Down
-                                                         : InstanceState::Broken;
+            return finding.check == Finding::Check::Down || finding.check == Finding::Check::Cause
+                       ? InstanceState::Down
+                       : InstanceState::Broken;
         return finding.severity == Finding::Severity::Warning ? InstanceState::Late
                                                               : InstanceState::Unchecked;
     }
@@ -129,7 +132,7 @@ QWidget *ProblemsView::createList()
     m_table->setItemDelegate(new ProblemDelegate(*m_model, m_table));
     m_table->installEventFilter(this);
     m_details->setAccessibleName(tr("Problem details"));
-    m_details->setFixedHeight(Measures::units(76));
+    m_details->setFixedHeight(Measures::units(96));
     connect(m_table->selectionModel(), &QItemSelectionModel::currentChanged, this,
             &ProblemsView::showDetails);
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this,
@@ -157,7 +160,7 @@ QWidget *ProblemsView::createList()
     row->setSpacing(Measures::gap());
     column->addLayout(row);
     for (const QString &label :
-         {tr("&Accept as normal"), tr("Comes an&d goes"), tr("Mu&st run...")}) {
+         {tr("&Accept as normal..."), tr("Comes an&d goes..."), tr("Mu&st run...")}) {
         const auto kind = Answers::Kind(m_answerButtons.size());
         auto *button = m_answerButtons.emplaceBack(new QPushButton(label));
         connect(button, &QPushButton::clicked, this,
@@ -224,9 +227,15 @@ void ProblemsView::showDetails()
         const Problem &problem = m_model->problem(current.row());
         const Finding &finding = problem.finding;
         facts = {{tr("Problem"), finding.what}};
+        if (!problem.evidence.isEmpty())
+            facts.append({tr("Evidence"), problem.evidence});
         if (!finding.advice.isEmpty())
             facts.append({tr("What to do"), finding.advice});
-        facts.append({tr("Location"), finding.where.isEmpty() ? problem.subject : finding.where});
+        const bool isKey = !finding.instances.isEmpty() && !finding.where.isEmpty();
+        const QString name = problem.place.isEmpty()
+                                 ? problem.subject
+                                 : QString(problem.place + placeSeparator + problem.subject);
+        facts.append({tr("Location"), isKey ? finding.where : name});
         if (problem.service)
             action = tr("Show service");
         else if (const qsizetype size = problem.finding.instances.size(); size > 0)
@@ -260,6 +269,8 @@ Selection ProblemsView::selection() const
         const Problem &problem = m_model->problem(index.row());
         services.unite({problem.answered.cbegin(), problem.answered.cend()});
         selection.losses += problem.losses;
+        if (isAboutMissingTtl(problem.finding))
+            selection.withoutTtl += problem.instanceIds();
         areAllCauses &= problem.answered.isEmpty() || !problem.losses.isEmpty();
     }
     if (!areAllCauses)

@@ -44,6 +44,7 @@ constexpr Shade shadeOf(Role role)
         return {0xff6639ba, 0xffb083f0};
     case Role::ProductionBase:
         return {0xffebe2fb, 0xff30264a};
+    case Role::Link:
     case Role::JsonKey:
         return {0xff0550ae, 0xff6cb6ff};
     case Role::JsonString:

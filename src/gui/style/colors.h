@@ -19,6 +19,7 @@ enum class Role {
     Line,
     Accent,
     Selection,
+    Link, ///< the accent as a text colour that can also be read on a selection
     Error,
     ErrorBase,   ///< the ground of something that is down
     WarningBase, ///< the ground of something that is degraded

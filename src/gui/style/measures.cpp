@@ -129,7 +129,7 @@ int headerHeight()
 
 int headingHeight()
 {
-    return units(34);
+    return units(56);
 }
 
 int statusHeight()

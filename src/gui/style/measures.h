@@ -25,7 +25,7 @@ int characters(int count);         ///< the width of that many average character
 void setCompact(bool compact); ///< whether rows are lower than usual
 int rowHeight();               ///< of tables, lists and trees
 int headerHeight();            ///< of the titles of a table's columns
-int headingHeight();           ///< of the line above a table that sums it up
+int headingHeight();           ///< of the title above a table, with its place
 int statusHeight();
 int chipHeight();
 int lifeBarHeight(); ///< of the bar that shows the time an instance has left

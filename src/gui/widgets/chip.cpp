@@ -27,11 +27,10 @@ Chip::Chip(StateFilter::value_type state, QWidget *parent)
     setToolTip(tr("Show only services that are degraded"));
     if (const auto *own = std::get_if<InstanceState>(&state)) {
         m_sign = *own;
-        m_name = stateName(m_sign);
         setToolTip(m_sign == InstanceState::Down
                        ? tr("Show only services that are down, with their last instances")
                        : tr("Show only instances in this state: %1. %2")
-                             .arg(m_name, stateMeaning(m_sign)));
+                             .arg(stateName(m_sign), stateMeaning(m_sign)));
     }
     setCount(0);
 }
@@ -58,13 +57,18 @@ void Chip::setPale(bool pale)
 QString Chip::textFor(bool compact) const
 {
     const QString number = QLocale().toString(m_count);
-    return compact ? number : tr("%1 %2").arg(m_name, number);
+    if (compact)
+        return number;
+    if (std::holds_alternative<ServiceState>(m_state))
+        return tr("%1 degraded").arg(number);
+    return m_sign == InstanceState::Down ? tr("%1 down").arg(number)
+                                         : stateCountText(m_sign, m_count);
 }
 
 int Chip::widthFor(bool compact) const
 {
     return qCeil(Theme::textWidth(font(), textFor(compact))) + 2 * Measures::chipPadding()
-           + Measures::signWidth() + Measures::narrowGap();
+           + (compact ? Measures::signWidth() + Measures::narrowGap() : 0);
 }
 
 QSize Chip::sizeHint() const
@@ -78,19 +82,28 @@ void Chip::paintEvent(QPaintEvent *)
     const auto role = [this](Role r) { return Theme::color(r, palette()); };
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
-    const double line = hasFocus() ? 2 : 1; // so that a checked chip shows the focus too
-    painter.setPen(QPen(role(isChecked() || hasFocus() ? Role::Accent : Role::Line), line));
     const bool isLit = isChecked() || underMouse();
-    painter.setBrush(role(isLit ? Role::Selection : Role::Base));
+    const bool isRed = m_sign == InstanceState::Down || m_sign == InstanceState::Broken;
+    const bool isAmber = m_sign == InstanceState::Late;
+    const bool isTinted = (isRed || isAmber) && !m_isPale;
+    const QColor ink = isTinted ? Theme::color(m_sign, palette()) : role(Role::Dim);
+    QColor edge = ink;
+    edge.setAlphaF(0.25F);
+    const double line = hasFocus() ? 2 : 1; // so that a checked chip shows the focus too
+    painter.setPen(QPen(isChecked() || hasFocus() ? role(Role::Accent) : edge, line));
+    const Role tint = isRed ? Role::ErrorBase : Role::WarningBase;
+    painter.setBrush(role(isLit ? Role::Selection : isTinted ? tint : Role::Window));
     const QRectF pill = QRectF(rect()).adjusted(line / 2, line / 2, -line / 2, -line / 2);
     painter.drawRoundedRect(pill, pill.height() / 2, pill.height() / 2);
 
-    const int padding = Measures::chipPadding(), sign = Measures::signWidth();
-    QRect label = rect().adjusted(padding, 0, -padding, 0);
-    Theme::paintState(painter, QRectF(label.left(), 0, sign - 1, height()), m_sign,
-                      Theme::pale(palette(), m_isPale));
-    label.setLeft(label.left() + sign + Measures::narrowGap());
-    painter.setPen(role(isLit || !m_isPale ? Role::Text : Role::Dim));
+    QRect label = rect().adjusted(Measures::chipPadding(), 0, -Measures::chipPadding(), 0);
+    if (m_compact) {
+        const int sign = Measures::signWidth();
+        Theme::paintState(painter, QRectF(label.left(), 0, sign - 1, height()), m_sign,
+                          Theme::pale(palette(), m_isPale));
+        label.setLeft(label.left() + sign + Measures::narrowGap());
+    }
+    painter.setPen(isLit ? role(Role::Text) : ink);
     painter.drawText(label, Qt::AlignVCenter, text());
 }
 

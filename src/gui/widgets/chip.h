@@ -17,7 +17,7 @@ public:
     const StateFilter::value_type &state() const { return m_state; }
     void setCount(int count);
     int count() const { return m_count; }
-    void setCompact(bool compact); ///< whether to leave out the name of the state
+    void setCompact(bool compact); ///< whether the sign of the state replaces its name
     void setPale(bool pale);       ///< whether the count was so once, and is not known now
 
     int widthFor(bool compact) const;
@@ -31,7 +31,6 @@ private:
 
     StateFilter::value_type m_state;
     InstanceState m_sign = signOf(ServiceState::Degraded);
-    QString m_name = tr("Degraded");
     int m_count = 0;
     bool m_compact = false;
     bool m_isPale = false;

@@ -2,134 +2,232 @@
 #include "gui/widgets/columnfitter.h"
 
 #include "gui/style/measures.h"
+#include "gui/widgets/rowdelegate.h"
 #include "gui/widgets/tableview.h"
 
-#include <QHash>
+#include <QEvent>
 #include <QHeaderView>
-#include <QResizeEvent>
+#include <QMouseEvent>
+#include <QScopedValueRollback>
 #include <QScrollBar>
-
-#include <algorithm>
-#include <cmath>
-#include <numeric>
-#include <utility>
 
 namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
 
-ColumnFitter::ColumnFitter(TableView &table, std::vector<Yielding> yielding, std::vector<int> going)
+/// The first entry of the stored widths. The others read "TABLE WIDTH COLUMN".
+constexpr auto widthsVersion = "1"_L1;
+
+ColumnFitter::ColumnFitter(TableView &table, Formats formats)
     : QObject(&table)
     , m_table(table)
+    , m_formats(std::move(formats))
     , m_unit(Measures::unit())
-    , m_yielding(std::move(yielding))
-    , m_going(std::move(going))
 {
+    QHeaderView *header = table.header();
+    header->setStretchLastSection(false);
     table.viewport()->installEventFilter(this);
-    table.header()->setResizeContentsPrecision(50);
-    m_growing.setSingleShot(true);
-    connect(&m_growing, &QTimer::timeout, this, &ColumnFitter::followContents);
-    const auto later = [this] { m_growing.start(); };
-    connect(table.model(), &QAbstractItemModel::rowsInserted, this, later);
-    connect(table.model(), &QAbstractItemModel::rowsRemoved, this, later);
-    connect(table.model(), &QAbstractItemModel::layoutChanged, this, later);
-    connect(table.model(), &QAbstractItemModel::dataChanged, this, later);
-    connect(table.model(), &QAbstractItemModel::headerDataChanged, this, later);
-    connect(table.verticalScrollBar(), &QScrollBar::valueChanged, this, later);
+    header->viewport()->installEventFilter(this);
+    m_pause.setSingleShot(true);
+    m_pause.setInterval(150ms);
+    connect(&m_pause, &QTimer::timeout, this, [this] {
+        if (m_isStale)
+            refresh();
+    });
+    const QAbstractItemModel *model = table.model();
+    connect(model, &QAbstractItemModel::rowsInserted, this,
+            [this] { m_contents.isEmpty() ? refresh() : refreshSoon(); });
+    connect(model, &QAbstractItemModel::rowsRemoved, this, &ColumnFitter::refreshSoon);
+    connect(model, &QAbstractItemModel::layoutChanged, this, &ColumnFitter::refreshSoon);
+    connect(model, &QAbstractItemModel::dataChanged, this, &ColumnFitter::refreshSoon);
+    connect(model, &QAbstractItemModel::headerDataChanged, this, &ColumnFitter::refreshSoon);
+    connect(table.verticalScrollBar(), &QScrollBar::valueChanged, this, &ColumnFitter::refreshSoon);
+    connect(header, &QHeaderView::sectionMoved, this, &ColumnFitter::refresh);
+    connect(header, &QHeaderView::sectionResized, this, [this](int column, int before, int width) {
+        if (!m_isArranging && before > 0 && width > 0 && m_unit == Measures::unit())
+            setUserWidth(column, width);
+    });
+    connect(header, &QHeaderView::sectionHandleDoubleClicked, this, [this](int column) {
+        m_userWidths.remove(keyOf(column));
+        refresh();
+    });
+    fit();
 }
 
-ColumnFitter::ColumnFitter(TableView &table, const QList<ColumnFormat> &formats)
-    : ColumnFitter(table, {}, {})
+QString ColumnFitter::keyOf(int column) const
 {
-    table.header()->setStretchLastSection(false); // fit() turns it on again
-    for (int column = int(formats.size()) - 1; column >= 0; --column) {
-        const ColumnFormat &format = formats[column];
-        table.setColumnWidth(column, std::max(Measures::characters(format.width),
-                                              table.header()->sectionSizeHint(column)));
-        if (format.minWidth > 0)
-            m_yielding.push_back({column, format.minWidth});
-        if (format.dropOrder > 0)
-            m_going.push_back(column);
-        if (format.grows)
-            growWithContents(column);
-    }
-    std::ranges::stable_sort(m_going, {}, [&](int column) { return formats[column].dropOrder; });
+    const QVariant key =
+        m_table.model()->headerData(column, Qt::Horizontal, TableModel::ColumnKeyRole);
+    return key.isValid() ? key.toString() : QString::number(column);
 }
 
-/// A column shrinks only by a large step, and not while the user points or scrolls. It never gets
-/// narrower than its default width or the one that the user gave it.
-void ColumnFitter::followContents()
+void ColumnFitter::setUserWidth(int column, int pixels)
 {
-    const QAbstractItemView &view = m_table; // QTreeView hides sizeHintForColumn()
-    for (auto &[column, known] : m_contents) {
-        if (!view.isVisible() || (m_table.isColumnHidden(column) && hasRoom(column)))
-            continue;
-        const int width =
-            std::max(std::min(view.sizeHintForColumn(column), Measures::characters(70)),
-                     m_table.header()->sectionSizeHint(column));
-        const bool shrinks = (width + Measures::characters(6)) / m_unit < known.needed
-                             && !view.viewport()->underMouse()
-                             && view.verticalScrollBar()->value() == 0;
-        if (width / m_unit <= known.needed && !shrinks)
-            continue;
-        widen();
-        m_table.header()->setStretchLastSection(false);
-        if (const double current = m_table.columnWidth(column) / m_unit;
-            std::abs(current - known.needed) >= 3)
-            known.chosen = current;
-        known.needed = width / m_unit;
-        m_table.setColumnWidth(column, std::max(width, qRound(known.chosen * m_unit)));
+    m_userWidths.insert(keyOf(column), pixels / Measures::unit());
+    refresh();
+}
+
+void ColumnFitter::keepLongest(int column)
+{
+    m_kept.removeAll(column);
+    m_kept += column;
+}
+
+void ColumnFitter::rearrange(const std::function<void()> &change)
+{
+    if (m_isArranging)
+        return change();
+    const QScopedValueRollback isArranging(m_isArranging, true);
+    change();
+    m_table.header()->setStretchLastSection(false);
+    m_contents.clear();
+    if (m_table.isVisible())
+        measure();
+    fit();
+}
+
+void ColumnFitter::refreshSoon()
+{
+    m_isStale = true;
+    if (!m_pause.isActive())
+        refresh();
+}
+
+void ColumnFitter::refresh()
+{
+    m_isStale = true;
+    if (!m_table.isVisible() || std::exchange(m_isQueued, true))
+        return;
+    const auto run = [this] {
+        m_isQueued = false;
+        if (m_isDragging || !m_isStale)
+            return;
+        measure();
         fit();
-    }
+    };
+    QMetaObject::invokeMethod(this, run, Qt::QueuedConnection); // a timer would follow the repaint
 }
 
-/// While the zoom changes, the columns still have their old widths. It ends with a LocaleChange.
 bool ColumnFitter::eventFilter(QObject *watched, QEvent *event)
 {
-    if (event->type() == QEvent::LocaleChange)
+    const QEvent::Type type = event->type();
+    if (watched != m_table.viewport()) {
+        if (type == QEvent::MouseButtonPress || type == QEvent::MouseButtonRelease) {
+            m_isDragging = type == QEvent::MouseButtonPress
+                           && static_cast<QMouseEvent *>(event)->button() == Qt::LeftButton;
+            refresh();
+        }
+    } else if (type == QEvent::LocaleChange || type == QEvent::Show) { // the first ends a zoom
         m_unit = Measures::unit();
-    const auto isWider =
-        [event] { // or narrower: the height alone changes while a column is dragged
-            const auto *resize = static_cast<const QResizeEvent *>(event);
-            return resize->size().width() != resize->oldSize().width();
-        };
-    if (event->type() == QEvent::LocaleChange
-        || (event->type() == QEvent::Resize && m_unit == Measures::unit() && isWider()))
+        rearrange([] {});
+    } else if (type == QEvent::Resize && m_unit == Measures::unit() && !m_isDragging) {
         fit();
-    if (event->type() == QEvent::Show || event->type() == QEvent::Resize
-        || event->type() == QEvent::Leave)
-        m_growing.start();
+        refreshSoon();
+    } else if (type == QEvent::Leave) {
+        refreshSoon();
+    }
     return QObject::eventFilter(watched, event);
+}
+
+void ColumnFitter::measure()
+{
+    constexpr int maxRowsInFull = 100;
+    m_isStale = false;
+    m_pause.start();
+    const QAbstractItemModel &model = *m_table.model();
+    const auto *delegate = qobject_cast<const RowDelegate *>(m_table.itemDelegate());
+    int first = 0;
+    int end = model.rowCount();
+    if (end == 0 || !delegate)
+        return m_contents.clear();
+    // Not visibleRows(), which would lay out all rows.
+    const int scrolled = m_table.verticalScrollBar()->value();
+    if (end > maxRowsInFull) {
+        const int inSight = m_table.viewport()->height() / Measures::rowHeight() + 2;
+        first = std::max(std::min(scrolled / Measures::rowHeight(), end - inSight), 0);
+        end = std::min(first + inSight, end);
+    }
+    QStyleOptionViewItem option;
+    option.initFrom(&m_table);
+    option.font = m_table.font();
+    const bool isInUse = scrolled > 0 || m_table.viewport()->underMouse();
+    for (int column = 0; column < model.columnCount(); ++column) {
+        if (const auto format = m_formats(column); !format || format->isPlace)
+            continue;
+        int widest = 0;
+        for (int row = first; row < end; ++row)
+            widest = std::max(widest, delegate->contentWidth(option, model.index(row, column)));
+        Contents &contents = m_contents[column];
+        contents.needed = widest > 0 ? widest + 2 * Measures::cellPadding() : 0;
+        const bool isSmallStep =
+            widest > 0 && contents.recent - contents.needed < Measures::characters(6);
+        contents.recent = std::max(contents.needed, isInUse || isSmallStep ? contents.recent : 0);
+    }
+}
+
+/// No value: the column is not shown, whatever the room.
+std::optional<ColumnDemand> ColumnFitter::demandOf(int column) const
+{
+    const std::optional<ColumnFormat> format = m_formats(column);
+    if (!format || format->isPlace)
+        return std::nullopt;
+    const bool hasTitle = !m_table.model()->headerData(column, Qt::Horizontal).toString().isEmpty();
+    const Contents contents = m_contents.value(column);
+    const bool isEmpty = m_contents.contains(column) ? contents.recent == 0 : !hasTitle;
+    if (isEmpty && column > 0 && !format->isShownIfEmpty)
+        return std::nullopt;
+
+    const qsizetype kept = m_kept.indexOf(column);
+    constexpr int lastDropOrder = 1000;
+    ColumnDemand demand{.dropOrder = format->dropOrder > 0 && kept >= 0 ? lastDropOrder + int(kept)
+                                                                        : format->dropOrder,
+                        .canFill = hasTitle && !format->isNumber};
+    if (const double chosen = m_userWidths.value(keyOf(column)); chosen > 0) {
+        demand.floor = demand.minimum = demand.needed = demand.preferred = Measures::units(chosen);
+        demand.canFill = false;
+        return demand;
+    }
+    const int title =
+        hasTitle && !m_table.isHeaderHidden() ? m_table.header()->sectionSizeHint(column) : 0;
+    demand.needed = std::max({contents.needed, title, m_table.header()->minimumSectionSize()});
+    const auto atMost = [&](int characters) {
+        return std::min(std::max(Measures::characters(characters), title), demand.needed);
+    };
+    demand.minimum = atMost(format->minWidth > 0 ? format->minWidth : 70);
+    demand.floor = std::min(atMost(16), demand.minimum);
+    demand.preferred =
+        std::max({demand.needed, contents.recent, Measures::characters(format->width)});
+    return demand;
 }
 
 void ColumnFitter::fit()
 {
-    widen();
+    const QScopedValueRollback isArranging(m_isArranging, true);
     QHeaderView &header = *m_table.header();
-    header.setStretchLastSection(false); // Qt would not make it narrower than it was once
-    const auto missing = [&] { return header.length() - m_table.viewport()->width(); };
+    std::vector<int> columns;
+    std::vector<ColumnDemand> demands;
+    for (int place = 0; place < header.count(); ++place) {
+        const int column = header.logicalIndex(place);
+        if (const std::optional<ColumnDemand> demand = demandOf(column)) {
+            columns.push_back(column);
+            demands.push_back(*demand);
+        } else {
+            header.setSectionHidden(column, true);
+        }
+    }
+    const std::vector<int> widths = shareWidth(demands, m_table.viewport()->width());
+    m_dropped.clear();
     QStringList names;
-    for (const int column : m_going) {
-        if (missing() <= allSpare())
-            break;
-        if (column >= header.count() || m_table.isColumnHidden(column))
-            continue;
-        m_table.setColumnHidden(column, true);
-        m_gone.push_back(column);
-        names.append(m_table.model()->headerData(column, Qt::Horizontal).toString());
+    for (size_t i = 0; i < columns.size(); ++i) {
+        header.setSectionHidden(columns[i], widths[i] == 0);
+        if (widths[i] > 0) {
+            header.resizeSection(columns[i], widths[i]);
+        } else {
+            m_dropped += columns[i];
+            names += m_table.model()->headerData(columns[i], Qt::Horizontal).toString();
+        }
     }
-    std::vector<Yielding> yielding = allYielding();
-    yielding.push_back({m_table.visibleColumns().back(), 16}); // rather than a scroll bar
-    for (const Yielding &each : yielding) {
-        const int taken = std::min(missing(), spare(each));
-        if (taken <= 0)
-            continue;
-        const int width = header.sectionSize(each.column), narrow = width - taken;
-        m_narrowed.try_emplace(each.column, Narrowed{width / Measures::unit()})
-            .first->second.width = narrow / Measures::unit();
-        header.resizeSection(each.column, narrow);
-    }
-    header.setStretchLastSection(true);
     header.setToolTip(names.isEmpty() ? QString()
                                       : tr("Columns that do not fit: %1").arg(names.join(u", "_s)));
     if (const QModelIndex current = m_table.currentIndex();
@@ -138,56 +236,37 @@ void ColumnFitter::fit()
                                                   QItemSelectionModel::NoUpdate);
 }
 
-void ColumnFitter::widen()
+QStringList ColumnFitter::saveWidths(const QWidget &root, QStringList stored)
 {
-    QHeaderView &header = *m_table.header();
-    header.setStretchLastSection(false);
-    for (const int column : std::exchange(m_gone, {}))
-        m_table.setColumnHidden(column, false);
-    for (const auto &[column, narrowed] : std::exchange(m_narrowed, {})) {
-        const double moved = header.sectionSize(column) - narrowed.width * Measures::unit();
-        if (std::abs(moved) < 3) // else the user has changed the width meanwhile
-            header.resizeSection(column, qRound(narrowed.wanted * Measures::unit()));
+    if (stored.value(0) != widthsVersion)
+        stored = QStringList(widthsVersion);
+    for (const auto fitters = root.findChildren<ColumnFitter *>(); const auto *fitter : fitters) {
+        const QString table = fitter->m_table.objectName() + u' ';
+        stored.removeIf([&table](const QString &entry) { return entry.startsWith(table); });
+        const QHash<QString, double> &widths = fitter->m_userWidths;
+        for (auto each = widths.cbegin(); each != widths.cend(); ++each)
+            stored += QString(table + QString::number(*each) + u' ' + each.key());
     }
-    header.setStretchLastSection(true);
+    stored.sort(); // the version stays first
+    return stored;
 }
 
-/// The last column has what is left over. Unless it has a minimum, it needs only its title's width.
-std::vector<ColumnFitter::Yielding> ColumnFitter::allYielding() const
+void ColumnFitter::restoreWidths(const QWidget &root, const QStringList &stored)
 {
-    std::vector<Yielding> all = m_yielding;
-    if (const int last = m_table.visibleColumns().back();
-        std::ranges::count(all, last, &Yielding::column) == 0)
-        all.insert(all.begin(), {last, 0});
-    return all;
-}
-
-int ColumnFitter::spare(const Yielding &yielding) const
-{
-    const QHeaderView &header = *m_table.header();
-    const int least =
-        std::max(Measures::characters(yielding.least), header.sectionSizeHint(yielding.column));
-    return std::max(header.sectionSize(yielding.column) - least, 0); // a hidden one has no width
-}
-
-/// What all columns together can spare.
-int ColumnFitter::allSpare() const
-{
-    QHash<int, int> most; // of each column
-    for (const Yielding &each : allYielding())
-        most[each.column] = std::max(most[each.column], spare(each));
-    return std::accumulate(most.cbegin(), most.cend(), 0);
-}
-
-void ColumnFitter::keepLongest(int column)
-{
-    if (std::erase(m_going, column) > 0)
-        m_going.push_back(column);
-}
-
-bool ColumnFitter::hasRoom(int column) const
-{
-    return std::ranges::find(m_gone, column) == m_gone.end();
+    constexpr double minUnits = 20;
+    constexpr double maxUnits = 4000;
+    if (stored.value(0) != widthsVersion)
+        return;
+    for (const auto fitters = root.findChildren<ColumnFitter *>();
+         ColumnFitter * fitter : fitters) {
+        for (const QString &entry : stored) {
+            const double width = entry.section(u' ', 1, 1).toDouble();
+            if (entry.section(u' ', 0, 0) == fitter->m_table.objectName() && width > 0)
+                fitter->m_userWidths.insert(entry.section(u' ', 2),
+                                            std::clamp(width, minUnits, maxUnits));
+        }
+        fitter->refresh();
+    }
 }
 
 } // namespace EtcdRegistry

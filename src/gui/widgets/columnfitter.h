@@ -1,74 +1,74 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "gui/widgets/columnwidths.h"
+#include "model/items/tablemodel.h"
+
+#include <QHash>
 #include <QObject>
 #include <QTimer>
 
-#include <map>
-#include <vector>
-
-#include "model/items/tablemodel.h"
+#include <functional>
+#include <optional>
 
 namespace EtcdRegistry {
 
 class TableView;
 
-/// Fits the columns of a table into its width. Where there is little room, they are narrower than
-/// the user wants them; where that is not enough, whole columns go, and the header's tool tip has
-/// their names. The last column takes what is left over. Belongs to the table.
+/// Decides which columns of a table are shown, and how wide they are; see ColumnFormat. It follows
+/// the contents of the rows in sight. A width that the user has set stays, until a double click on
+/// the column's edge. The header's tool tip names the columns that have no room. The table owns it.
 class ColumnFitter : public QObject
 {
     Q_OBJECT
 public:
-    /// A column that is narrower where the table is. One may yield twice.
-    struct Yielding
-    {
-        int column;
-        int least; ///< in characters: it can still be read
-    };
+    /// No value: the column is never shown.
+    using Formats = std::function<std::optional<ColumnFormat>(int column)>;
 
-    /// The first ones yield or go first. The first column of the table never goes.
-    ColumnFitter(TableView &table, std::vector<Yielding> yielding, std::vector<int> going);
-    /// Also sets the widths. Columns yield from right to left. The table must have its model.
-    ColumnFitter(TableView &table, const QList<ColumnFormat> &formats);
+    ColumnFitter(TableView &table, Formats formats); ///< the table must have its model
 
-    void growWithContents(int column) { m_contents[column] = {}; }
-
-    void fit(); ///< to be called when columns have come, gone, or changed their widths
-    /// Makes the columns as the user wants them: to be called before they are changed or saved.
-    void widen();
+    /// Fits the columns before the next repaint. Call it when formats or texts change without a
+    /// signal of the model.
+    void refresh();
+    /// Calls a function that rearranges the header, and then fits the columns to new contents.
+    void rearrange(const std::function<void()> &change);
     void keepLongest(int column); ///< the others go first from now on
-    bool hasRoom(int column) const;
+    bool hasRoom(int column) const { return !m_dropped.contains(column); }
+    void setUserWidth(int column, int pixels);
+
+    /// The widths that the user has set in the tables below `root`, for the settings. They replace
+    /// those tables' entries in `stored`.
+    static QStringList saveWidths(const QWidget &root, QStringList stored);
+    static void restoreWidths(const QWidget &root, const QStringList &stored);
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    struct Narrowed
+    struct Contents ///< in pixels; 0: it is empty
     {
-        double wanted; ///< in units, as is the width that the column has instead
-        double width = 0;
+        int needed = 0;
+        int recent = 0; ///< the most that was needed lately, so that columns stand still
     };
 
-    struct Contents ///< widths in units
-    {
-        double needed = 0;
-        double chosen = 0; ///< by default or by the user
-    };
-
-    void followContents();
-    std::vector<Yielding> allYielding() const;
-    int spare(const Yielding &yielding) const;
-    int allSpare() const;
+    void refreshSoon();
+    void measure();
+    void fit();
+    std::optional<ColumnDemand> demandOf(int column) const;
+    QString keyOf(int column) const;
 
     TableView &m_table;
-    double m_unit; ///< in which the columns were measured
-    std::vector<Yielding> m_yielding;
-    std::vector<int> m_going;
-    std::vector<int> m_gone; ///< those of m_going that have no room now
-    std::map<int, Narrowed> m_narrowed;
-    std::map<int, Contents> m_contents; ///< of growing columns
-    QTimer m_growing;
+    Formats m_formats;
+    QHash<int, Contents> m_contents;     ///< empty: there are no rows
+    QHash<QString, double> m_userWidths; ///< in units, by keyOf()
+    QList<int> m_kept;                   ///< see keepLongest()
+    QList<int> m_dropped;
+    double m_unit;  ///< of the header's present widths
+    QTimer m_pause; ///< runs after measuring
+    bool m_isStale = true;
+    bool m_isQueued = false;
+    bool m_isArranging = false;
+    bool m_isDragging = false;
 };
 
 } // namespace EtcdRegistry

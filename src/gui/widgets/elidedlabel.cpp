@@ -18,7 +18,7 @@ void ElidedLabel::paintEvent(QPaintEvent *)
     const QString elided = fontMetrics().elidedText(text(), Qt::ElideMiddle, width());
     setToolTip(elided == text() ? QString() : plainTip(text()));
     painter.setPen(palette().color(foregroundRole()));
-    painter.drawText(rect(), Qt::AlignVCenter, elided);
+    painter.drawText(rect(), int(Qt::AlignVCenter | (alignment() & Qt::AlignRight)), elided);
 }
 
 } // namespace EtcdRegistry

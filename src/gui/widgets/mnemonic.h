@@ -3,6 +3,8 @@
 
 #include <QRegularExpression>
 
+class QWidget;
+
 namespace EtcdRegistry {
 
 /// A label as plain text: "Join" for "&Join". Chinese appends its mnemonic, as in "加入(&J)".
@@ -19,5 +21,9 @@ inline QString withMnemonic(const QString &label)
                ? QString(label + QStringLiteral("(&A)"))
                : QString(u'&' + label);
 }
+
+/// The label for a control that can appear beside any others: with a shortcut letter that no other
+/// control of its window has, or else no visible one, or else without a letter. It prefers its own.
+QString withFreeMnemonic(const QString &label, const QWidget &control);
 
 } // namespace EtcdRegistry

@@ -2,6 +2,7 @@
 #include "gui/widgets/noticebar.h"
 
 #include "gui/style/measures.h"
+#include "gui/widgets/mnemonic.h"
 #include "gui/widgets/signlabel.h"
 
 #include <QHBoxLayout>
@@ -48,7 +49,7 @@ void NoticeBar::inform(const QString &message, const QString &nextStep,
 {
     showSign({});
     m_message->setText(message);
-    m_next->setText(nextStep);
+    setLabel(m_next, nextStep);
     m_action = std::move(action);
     m_next->setVisible(!nextStep.isEmpty());
     m_dismiss->show();
@@ -75,7 +76,7 @@ void NoticeBar::setState(const QString &state)
 void NoticeBar::showState()
 {
     showSign(m_sign);
-    m_next->setText(m_stateStep);
+    setLabel(m_next, m_stateStep);
     m_next->setVisible(!m_stateStep.isEmpty());
     m_action = m_stateAction;
     m_dismiss->hide();
@@ -87,7 +88,23 @@ QPushButton *NoticeBar::addButton(const QString &text)
 {
     auto *button = new QPushButton(text);
     layout()->addWidget(button);
+    m_labels.insert(button, text);
     return button;
+}
+
+void NoticeBar::setLabel(QPushButton *button, const QString &label)
+{
+    if (std::exchange(m_labels[button], label) != label)
+        button->setText(isVisible() ? withFreeMnemonic(label, *button) : label);
+}
+
+void NoticeBar::showEvent(QShowEvent *event)
+{
+    QFrame::showEvent(event);
+    for (const auto buttons = findChildren<QPushButton *>(); QPushButton * button : buttons) {
+        if (const QString label = m_labels.value(button); label.contains(u'&'))
+            button->setText(withFreeMnemonic(label, *button));
+    }
 }
 
 void NoticeBar::setSign(std::optional<InstanceState> sign)

@@ -5,6 +5,7 @@
 
 #include <QFrame>
 
+#include <QHash>
 #include <functional>
 #include <optional>
 
@@ -36,7 +37,11 @@ public:
     QPushButton *addButton(const QString &text);     ///< a permanent one, which the bar owns
     void dismiss() { showState(); } ///< the notice of the last show() is out of date
 
+protected:
+    void showEvent(QShowEvent *event) override;
+
 private:
+    void setLabel(QPushButton *button, const QString &label);
     void showSign(std::optional<InstanceState> sign);
     void showState();
 
@@ -44,6 +49,7 @@ private:
     SignLabel *m_message;
     QPushButton *m_next;
     QPushButton *m_dismiss;
+    QHash<const QPushButton *, QString> m_labels; ///< with the shortcut letters that they prefer
     QString m_state;
     QString m_stateStep;
     std::function<void()> m_action;

@@ -3,6 +3,7 @@
 
 #include "base/plaintext.h"
 #include "gui/style/colors.h"
+#include "gui/style/fonts.h"
 #include "gui/style/measures.h"
 #include "gui/style/painting.h"
 #include "model/items/tablemodel.h"
@@ -18,11 +19,25 @@ namespace EtcdRegistry {
 
 QSize RowDelegate::sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const
 {
-    const QString text = index.data().toString();
-    // Rounded up, or a cell of this width would be elided.
-    const int width = qCeil(Theme::textWidth(option.font, text));
-    const int sign = index.data(TableModel::SignRole).isValid() ? Measures::signColumn() : 0;
-    return {sign + width + 2 * Measures::cellPadding(), Measures::rowHeight()};
+    return {contentWidth(option, index) + 2 * Measures::cellPadding(), Measures::rowHeight()};
+}
+
+int RowDelegate::contentWidth(const QStyleOptionViewItem &option, const QModelIndex &index) const
+{
+    const int width = NameFitter::widthOf(NameFitter::textsOf(index), fontOf(option, index));
+    return index.data(TableModel::SignRole).isValid() ? width + Measures::signColumn() : width;
+}
+
+QFont RowDelegate::fontOf(const QStyleOptionViewItem &option, const QModelIndex &) const
+{
+    return option.font;
+}
+
+void RowDelegate::setFilter(const InstanceFilter &filter)
+{
+    const auto *view = qobject_cast<QAbstractItemView *>(parent());
+    if (std::exchange(m_filter, filter) != filter && view)
+        view->viewport()->update();
 }
 
 void RowDelegate::setPale(bool pale)
@@ -39,13 +54,13 @@ void RowDelegate::paint(QPainter *painter, const QStyleOptionViewItem &given,
     option.palette = Theme::pale(given.palette, isPale(index));
     // The text of a selected row keeps its colour: on that ground a paler one can't be read.
     const QPalette &palette = isSelected(option) ? given.palette : option.palette;
-    if (isSelected(option))
-        painter->fillRect(option.rect, Theme::color(selectionRole(), palette));
-    else if (option.state & QStyle::State_MouseOver)
+    if (isSelected(option) && paintsSelection())
+        painter->fillRect(option.rect, Theme::color(Theme::Role::Selection, palette));
+    else if (!isSelected(option) && option.state & QStyle::State_MouseOver)
         painter->fillRect(option.rect, Theme::color(Theme::Role::Window, palette));
     painter->save();
     painter->setClipRect(option.rect); // stacked accents reach into other rows
-    painter->setFont(option.font);
+    painter->setFont(fontOf(option, index));
     painter->setPen(Theme::color(Theme::Role::Text, palette));
     const int padding = Measures::cellPadding();
     paintCell(*painter, option.rect.adjusted(padding, 0, -padding, 0), option, index);
@@ -58,7 +73,10 @@ bool RowDelegate::helpEvent(QHelpEvent *event, QAbstractItemView *view,
     if (event->type() != QEvent::ToolTip || !index.data(Qt::ToolTipRole).toString().isEmpty()
         || !isCut(option, index))
         return QStyledItemDelegate::helpEvent(event, view, option, index);
-    QToolTip::showText(event->globalPos(), plainTip(index.data().toString()), view,
+    const QString place = index.data(TableModel::PlaceRole).toString();
+    const QString text = index.data().toString();
+    QToolTip::showText(event->globalPos(),
+                       plainTip(place.isEmpty() ? text : QString(text + u'\n' + place)), view,
                        view->visualRect(index));
     return true;
 }
@@ -78,8 +96,58 @@ void RowDelegate::paintCell(QPainter &painter, const QRect &rect,
         Theme::paintState(painter,
                           QRect(rect.topLeft(), QSize(Measures::signWidth(), rect.height())),
                           InstanceState(sign.toInt()), option.palette);
-    paintText(painter, rect.adjusted(sign.isValid() ? Measures::signColumn() : 0, 0, 0, 0), option,
-              index);
+    const QRect text = rect.adjusted(sign.isValid() ? Measures::signColumn() : 0, 0, 0, 0);
+    if (index.data(TableModel::NameRole).toBool())
+        paintName(painter, text, option, index);
+    else
+        paintText(painter, text, option, index);
+}
+
+int RowDelegate::paintName(QPainter &painter, const QRect &rect, const QStyleOptionViewItem &option,
+                           const QModelIndex &index, Theme::Role role) const
+{
+    const QFont font = painter.font();
+    const NameFitter::Texts texts = m_names.fitted(index, font, rect.width());
+    if (!isSelected(option))
+        painter.setPen(Theme::color(role, option.palette));
+    paintMarked(painter, rect, texts.name, option.palette);
+    if (!texts.place.isEmpty()) {
+        const int left = NameFitter::widthOf({texts.name, {}}, font) + Measures::gap();
+        painter.setFont(Theme::smallFont(font));
+        if (!isSelected(option))
+            painter.setPen(Theme::color(Theme::Role::Dim, option.palette));
+        paintMarked(painter, rect.adjusted(left, 0, 0, 0), texts.place, option.palette);
+        painter.setFont(font);
+    }
+    return NameFitter::widthOf(texts, font);
+}
+
+void RowDelegate::paintMarked(QPainter &painter, const QRect &rect, const QString &text,
+                              const QPalette &palette) const
+{
+    for (const auto parts = m_filter.matchesIn(text); const auto &[start, length] : parts) {
+        const double left = Theme::textWidth(painter.font(), text.first(start));
+        const double right = Theme::textWidth(painter.font(), text.first(start + length));
+        QColor mark = Theme::color(InstanceState::Late, palette);
+        mark.setAlphaF(0.25F);
+        painter.fillRect(QRectF(rect.left() + left, rect.top() + Measures::narrowGap(),
+                                right - left, rect.height() - 2 * Measures::narrowGap()),
+                         mark);
+    }
+    painter.drawText(rect, Qt::AlignVCenter | Qt::TextDontClip, text);
+}
+
+int RowDelegate::signCellWidth()
+{
+    return Measures::units(14);
+}
+
+void RowDelegate::paintSignCell(QPainter &painter, const QStyleOptionViewItem &option,
+                                InstanceState state)
+{
+    const QRect sign(option.rect.left() + Measures::units(16), option.rect.top(),
+                     Measures::signWidth(), option.rect.height());
+    Theme::paintState(painter, sign, state, option.palette);
 }
 
 void RowDelegate::paintText(QPainter &painter, const QRect &rect,
@@ -88,7 +156,7 @@ void RowDelegate::paintText(QPainter &painter, const QRect &rect,
 {
     if (!isSelected(option))
         painter.setPen(Theme::color(role, option.palette));
-    const QString text = index.data().toString();
+    const QString text = NameFitter::textsOf(index).name;
     const auto alignment = index.data(Qt::TextAlignmentRole);
     painter.drawText(rect, alignment.isValid() ? alignment.toInt() : Qt::AlignVCenter,
                      Theme::elided(painter, text, rect.width()));

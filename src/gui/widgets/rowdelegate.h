@@ -2,6 +2,8 @@
 #pragma once
 
 #include "gui/style/colors.h"
+#include "gui/widgets/namefitter.h"
+#include "model/rows/instancefilter.h"
 
 #include <QStyledItemDelegate>
 
@@ -21,6 +23,9 @@ public:
 
     /// Pale rows have no colours: what they show was so once, and is not known now.
     void setPale(bool pale);
+    void setFilter(const InstanceFilter &filter); ///< whose matches are marked in names
+    /// The pixels that a cell needs to show everything, without its padding; 0: it is empty.
+    virtual int contentWidth(const QStyleOptionViewItem &option, const QModelIndex &index) const;
 
     /// Shows the whole text of a cell that is cut off, unless the model has a tool tip for it.
     bool helpEvent(QHelpEvent *event, QAbstractItemView *view, const QStyleOptionViewItem &option,
@@ -28,7 +33,8 @@ public:
 
 protected:
     virtual bool isPale(const QModelIndex &) const { return m_isPale; }
-    virtual Theme::Role selectionRole() const { return Theme::Role::Selection; }
+    virtual bool paintsSelection() const { return true; } ///< false: the view does
+    virtual QFont fontOf(const QStyleOptionViewItem &option, const QModelIndex &index) const;
     /// Whether a cell shows only a part of its text.
     virtual bool isCut(const QStyleOptionViewItem &option, const QModelIndex &index) const;
     /// Paints the contents into `rect`, which is the cell without its padding. The painter has the
@@ -40,6 +46,14 @@ protected:
     /// is selected.
     static void paintText(QPainter &painter, const QRect &rect, const QStyleOptionViewItem &option,
                           const QModelIndex &index, Theme::Role role = Theme::Role::Text);
+    /// Paints the cell's text and its place likewise, shortened so that they still differ from
+    /// other rows. Returns the pixels used.
+    int paintName(QPainter &painter, const QRect &rect, const QStyleOptionViewItem &option,
+                  const QModelIndex &index, Theme::Role role = Theme::Role::Text) const;
+    /// Paints a first column that has only the sign of a state, and is signCellWidth() wide.
+    static void paintSignCell(QPainter &painter, const QStyleOptionViewItem &option,
+                              InstanceState state);
+    static int signCellWidth();
     /// Paints the cell's text likewise in the painter's pen, with all digits equally wide.
     static void paintFigures(QPainter &painter, const QRect &rect, const QModelIndex &index);
 
@@ -49,6 +63,11 @@ protected:
     static bool isSelected(const QStyleOptionViewItem &option);
 
 private:
+    void paintMarked(QPainter &painter, const QRect &rect, const QString &text,
+                     const QPalette &palette) const;
+
+    mutable NameFitter m_names;
+    InstanceFilter m_filter;
     bool m_isPale = false;
 };
 

@@ -8,6 +8,7 @@
 #include "gui/widgets/exportdialog.h"
 #include "gui/widgets/rowdelegate.h"
 #include "model/base/savefile.h"
+#include "model/rows/registrytitles.h"
 
 #include <QAbstractButton>
 #include <QAction>
@@ -56,15 +57,23 @@ ColumnFitter &TableView::setTable(TableModel &table, const QString &id, const QS
     setContextMenuPolicy(Qt::ActionsContextMenu);
     m_copy = addAction(tr("Copy ro&ws"), QKeySequence::Copy, this, [this] {
         if (selectionModel()->hasSelection())
-            QGuiApplication::clipboard()->setText(selectedText(titledColumns()));
+            QGuiApplication::clipboard()->setText(selectedText());
     });
     m_copy->setShortcutContext(Qt::WidgetShortcut);
+    m_copy->setEnabled(false);
+    connect(selectionModel(), &QItemSelectionModel::selectionChanged, m_copy,
+            [this] { m_copy->setEnabled(selectionModel()->hasSelection()); });
     addAction(tr("E&xport table..."), this, &TableView::exportRows);
 
-    QList<ColumnFormat> formats;
-    for (int column = 0; column < table.columnCount(); ++column)
-        formats.append(table.format(column));
-    return *new ColumnFitter(*this, formats);
+    m_fitter = new ColumnFitter(*this, [this, &table](int column) {
+        return m_excluded.contains(column) ? std::nullopt : std::optional(table.format(column));
+    });
+    return *m_fitter;
+}
+
+void TableView::excludeColumn(int column)
+{
+    m_fitter->rearrange([this, column] { m_excluded += column; });
 }
 
 std::vector<int> TableView::titledColumns() const
@@ -141,15 +150,6 @@ void TableView::chooseAgain()
                              QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
 }
 
-void TableView::setColumnWidths(std::initializer_list<int> characters)
-{
-    int column = 0;
-    for (int count : characters) {
-        const int title = header()->sectionSizeHint(column);
-        header()->resizeSection(column++, std::max(Measures::characters(count), title));
-    }
-}
-
 std::pair<int, int> TableView::visibleRows() const
 {
     const int rows = model() ? model()->rowCount() : 0;
@@ -177,6 +177,35 @@ QString TableView::selectedText(const std::vector<int> &columns) const
     QString text;
     for (const QModelIndex &row : std::as_const(rows))
         text += tsvLine(cellsOf(row.row(), columns));
+    return text.chopped(text.isEmpty() ? 0 : 1);
+}
+
+QString TableView::selectedText() const
+{
+    std::vector<int> columns;
+    QStringList titles;
+    for (const int column : visibleColumns()) {
+        QString title = model()->headerData(column, Qt::Horizontal).toString();
+        if (title.isEmpty())
+            title = model()->headerData(column, Qt::Horizontal, Qt::AccessibleTextRole).toString();
+        if (!title.isEmpty()) {
+            columns.push_back(column);
+            titles += title;
+        }
+    }
+    QModelIndexList rows = selectionModel()->selectedRows();
+    std::ranges::sort(rows, {}, &QModelIndex::row);
+    QString text = rows.size() > 1 ? tsvLine(titles) : QString();
+    for (const QModelIndex &row : std::as_const(rows)) {
+        QStringList cells = cellsOf(row.row(), columns);
+        for (size_t i = 0; i < columns.size(); ++i) {
+            const QModelIndex cell = row.siblingAtColumn(columns[i]);
+            if (const QString place = cell.data(TableModel::PlaceRole).toString();
+                !place.isEmpty() && cell.data(TableModel::NameRole).toBool())
+                cells[qsizetype(i)].prepend(place + placeSeparator);
+        }
+        text += tsvLine(cells);
+    }
     return text.chopped(text.isEmpty() ? 0 : 1);
 }
 

@@ -27,11 +27,11 @@ public:
     /// Shows a ColumnModel: its columns sort and fit, and the context menu copies and exports.
     /// Call it once. `id` is the object name and the name of exports; `name` is read out.
     ColumnFitter &setTable(TableModel &table, const QString &id, const QString &name);
+    void excludeColumn(int column); ///< of setTable()'s model: it is exported, but never shown
     QAction *copyAction() const { return m_copy; } ///< null without setTable()
     void exportRows();                             ///< asks for a file
 
     void setModel(QAbstractItemModel *model) override;
-    void setColumnWidths(std::initializer_list<int> characters); ///< from the first column on
     /// The first and the last visible row; both -1 if there are none.
     std::pair<int, int> visibleRows() const;
     std::vector<int> visibleColumns() const; ///< from left to right
@@ -40,6 +40,8 @@ public:
 
     /// These cells of the selected rows, for a spreadsheet: with tabs between them.
     QString selectedText(const std::vector<int> &columns) const;
+    /// The same for the columns that are shown, below their titles if there are several rows.
+    QString selectedText() const;
 
     void doItemsLayout() override;
 
@@ -60,6 +62,8 @@ private:
     void rememberChosen();
     void chooseAgain();
 
+    ColumnFitter *m_fitter = nullptr;
+    QList<int> m_excluded;
     QAction *m_copy = nullptr;
     QItemSelection m_chosen; ///< while columns change: the selected cells of the first column
     QPersistentModelIndex m_current; ///< while columns change: the current cell

@@ -4,6 +4,7 @@
 #include "base/audience.h"
 #include "base/plaintext.h"
 #include "gui/actions/actions.h"
+#include "gui/actions/contextmenu.h"
 #include "gui/actions/pageactions.h"
 #include "gui/actions/paletteentries.h"
 #include "gui/actions/shortcutsdialog.h"
@@ -358,9 +359,12 @@ void MainWindow::showViewActions(const SessionPage &page)
     }
     const Ui::MainWindow &ui = *m_ui;
     using View = Browser::Page;
+    QList<QAction *> forServices{ui.joinAction, ui.inspectAction, ui.editAction};
+    forServices << drainActions(*m_actions) << ui.leaveAction;
+    if (ui.beatAction->isEnabled())
+        forServices += ui.beatAction;
     const QMap<View, QList<QAction *>> byView{
-        {View::Services,
-         {ui.joinAction, ui.inspectAction, ui.editAction, ui.drainAction, ui.leaveAction}},
+        {View::Services, forServices},
         {View::Problems, {ui.exportViewAction, ui.refreshAction}},
         {View::History, {ui.exportViewAction, ui.compareAction}},
         {View::Keys, {ui.newKeyAction, ui.editKeyAction, ui.deleteKeysAction, ui.refreshAction}},

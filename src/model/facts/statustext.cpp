@@ -167,6 +167,11 @@ static QString awayText(const LiveStatus &status, const QList<Node> &nodes)
                      .arg(names.join(StatusTexts::tr(", ")));
 }
 
+bool isCutOff(const LiveStatus &status, const QList<Node> &nodes)
+{
+    return (hasNoLeader(status) || isNoneThere(nodes)) && !troubleText(status, nodes).isEmpty();
+}
+
 QString troubleText(const LiveStatus &status, const QList<Node> &nodes)
 {
     if (hasNoLeader(status))

@@ -34,6 +34,8 @@ bool isNoneThere(const QList<Node> &nodes);
 /// The lasting trouble of the cluster and what to do about it: it has no leader, a node has
 /// raised an alarm, or does not answer. Empty: there is none. Pure.
 QString troubleText(const LiveStatus &status, const QList<Node> &nodes);
+/// Whether that is a lost connection or quorum, so that no state of a service is current.
+bool isCutOff(const LiveStatus &status, const QList<Node> &nodes);
 
 /// How the cluster and the view of it fare, for people who are far away: short, and without
 /// addresses. The sign is that of something alive only if all is well. Pure. `waiting`: see

@@ -389,8 +389,9 @@ void History::setVerdict(const RowsUpdate &update)
             m_alarms.insert(service.id(), stateOf(service));
     }
     const QList<Cause> causes = std::exchange(m_causes, update.causes);
+    const auto textOf = [](const Cause &cause) { return cause.text(); };
     if (alarms != m_alarms || expectations != m_expectations || wasDevelopment != m_isDevelopment
-        || !std::ranges::equal(causes, update.causes, {}, &Cause::text, &Cause::text))
+        || !std::ranges::equal(causes, update.causes, {}, textOf, textOf))
         Q_EMIT eventsWritten();
 }
 

@@ -24,6 +24,7 @@ public:
         QString help{};
         Getter<QString> toolTip{};
         Getter<std::optional<InstanceState>> sign{};
+        Getter<QString> shown{}; ///< what is painted; null: `text`
     };
 
     /// `idOf` identifies a row across calls of setRows(). Null: each call replaces all rows.
@@ -75,6 +76,12 @@ public:
         const Row &row = at(index.row());
         if (role == Qt::DisplayRole)
             return plainLine(column.text(row));
+        if (role == ShownRole)
+            return shownText(column, row);
+        if (const int next = index.column() + 1; role == PlaceRole)
+            return next < m_columns.size() && m_columns.at(next).format.isPlace
+                       ? shownText(m_columns.at(next), row)
+                       : QString();
         if (role == Qt::ToolTipRole)
             return column.toolTip ? plainTip(column.toolTip(row)) : QString();
         if (role == Qt::AccessibleDescriptionRole)
@@ -97,6 +104,8 @@ public:
         if (role == Qt::TextAlignmentRole)
             return int(Qt::AlignVCenter
                        | (column.format.isNumber ? Qt::AlignRight : Qt::AlignLeft));
+        if (role == NameRole)
+            return column.format.isName;
         return role == NumberRole ? column.format.isNumber : QVariant();
     }
 
@@ -109,6 +118,11 @@ protected:
     }
 
 private:
+    static QString shownText(const ColumnSpec &column, const Row &row)
+    {
+        return plainLine(column.shown ? column.shown(row) : column.text(row));
+    }
+
     QList<ColumnSpec> m_columns;
     Getter<Id> m_idOf;
     QList<Row> m_items;

@@ -1,20 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include "model/items/instancemodel.h"
 
-#include "base/plaintext.h"
-#include "layout/semantics.h"
-#include "model/base/durationtext.h"
-#include "model/rows/countdown.h"
-
 #include <QHash>
 
 #include <algorithm>
 
 namespace EtcdRegistry {
-
-using namespace Qt::StringLiterals;
-using std::chrono::duration_cast;
-using std::chrono::milliseconds;
 
 namespace {
 
@@ -23,6 +14,17 @@ namespace {
 constexpr int maxRanges = 32;
 
 constexpr size_t mostLeftBehind = 100; ///< as many rows as are in sight
+constexpr int firstExpired = -1 - int(mostLeftBehind);
+
+constexpr bool isExpiredIndex(int i)
+{
+    return i <= firstExpired;
+}
+
+constexpr bool isGoneIndex(int i)
+{
+    return i < 0 && !isExpiredIndex(i);
+}
 
 /// The number of runs of neighbours for which the predicate is true.
 template <typename Predicate>
@@ -63,13 +65,15 @@ InstanceModel::InstanceModel(FilteredRows &source)
 void InstanceModel::apply(const RowsUpdate &update)
 {
     m_titles = RegistryTitles(update.services);
-    if (m_steady)
+    if (update.movesRows())
         keepGone(update.newIndexes);
     removeIf([&](int i) { return i >= 0 && update.newIndexes[i] < 0; });
     for (int &i : m_order)
         i = i < 0 ? i : update.newIndexes[i];
     m_sorter.apply(update);
-    if (!m_gone.empty())
+    if (update.movesRows() || !update.changed.empty())
+        m_twinMarks.clear();
+    if (!m_gone.empty() || !m_expired.empty())
         takeBack(update.added);
     arrange();
     tellChanged(update.changed);
@@ -91,8 +95,11 @@ void InstanceModel::setScope(const Scope &scope)
 {
     m_changes.request([this, scope] {
         dropGone();
-        if (std::exchange(m_scope, scope) != scope)
-            arrange();
+        if (std::exchange(m_scope, scope) == scope)
+            return;
+        arrange();
+        if (rowCount() > 0) // places are relative to the scope
+            Q_EMIT dataChanged(index(0, Service), index(rowCount() - 1, Url));
     });
 }
 
@@ -112,13 +119,46 @@ void InstanceModel::setSteady(bool steady)
 
 void InstanceModel::keepGone(const std::vector<int> &newIndexes)
 {
-    for (size_t row = 0; row < m_order.size() && m_gone.size() < mostLeftBehind; ++row) {
+    for (size_t row = 0; row < m_order.size(); ++row) {
         int &i = m_order[row];
         if (i < 0 || newIndexes[i] >= 0)
             continue;
-        m_gone.push_back(m_sorter.rows()[i]);
-        i = -int(m_gone.size());
+        if (const Row &last = m_sorter.rows()[i]; last.state == InstanceState::Paused) {
+            i = firstExpired - int(m_expired.size()); // showExpired() checks it
+            m_expired.push_back(last);
+        } else if (m_steady && m_gone.size() < mostLeftBehind) {
+            m_gone.push_back(last);
+            i = -int(m_gone.size());
+        } else {
+            continue;
+        }
         Q_EMIT dataChanged(index(int(row), 0), index(int(row), columnCount() - 1));
+    }
+}
+
+/// Removes the expired rows that are no longer wanted, and appends new ones to `order`.
+void InstanceModel::showExpired(std::vector<int> &order)
+{
+    const Rows wanted = m_source.expiredRows(m_scope);
+    m_expiredCount = int(wanted.size());
+    if (wanted.isEmpty() && m_expired.empty())
+        return;
+    QSet<InstanceId> missing;
+    for (const Row &each : wanted)
+        missing.insert(each.instance->id());
+    const auto idAt = [this](int i) { return m_expired[firstExpired - i].instance->id(); };
+    removeIf([&](int i) { return isExpiredIndex(i) && !missing.contains(idAt(i)); });
+    for (const int i : m_order) {
+        if (isExpiredIndex(i))
+            missing.remove(idAt(i));
+    }
+    if (missing.size() == wanted.size())
+        m_expired.clear();
+    for (const Row &each : wanted) {
+        if (missing.contains(each.instance->id())) {
+            order.push_back(firstExpired - int(m_expired.size()));
+            m_expired.push_back(each);
+        }
     }
 }
 
@@ -143,7 +183,7 @@ void InstanceModel::dropGone()
 {
     if (m_gone.empty())
         return;
-    removeIf([](int i) { return i < 0; });
+    removeIf(isGoneIndex);
     m_gone.clear();
     m_isArranged = true;
 }
@@ -154,9 +194,26 @@ size_t InstanceModel::slotOf(int i) const
     return i >= 0 ? size_t(i) : m_sorter.rows().size() + size_t(-1 - i);
 }
 
+size_t InstanceModel::slotCount() const
+{
+    return m_sorter.rows().size() + mostLeftBehind + m_expired.size();
+}
+
+bool InstanceModel::isGone(int row) const
+{
+    return isGoneIndex(m_order[row]);
+}
+
+bool InstanceModel::isExpired(int row) const
+{
+    return isExpiredIndex(m_order[row]);
+}
+
 const Row &InstanceModel::row(int row) const
 {
     const int i = m_order[row];
+    if (isExpiredIndex(i))
+        return m_expired[firstExpired - i];
     return i >= 0 ? m_sorter.rows()[i] : m_gone[-1 - i];
 }
 
@@ -164,11 +221,13 @@ const Row &InstanceModel::row(int row) const
 void InstanceModel::arrange()
 {
     std::vector<int> order = sourceIndexes();
-    for (size_t row = 0; row < m_order.size() && !m_gone.empty(); ++row) {
+    m_scheme.reset();
+    showExpired(order);
+    for (size_t row = 0; row < m_order.size() && !(m_gone.empty() && m_expired.empty()); ++row) {
         if (m_order[row] < 0)
             order.insert(order.begin() + qptrdiff(std::min(row, order.size())), m_order[row]);
     }
-    std::vector<char> stays(m_sorter.rows().size() + m_gone.size());
+    std::vector<char> stays(slotCount());
     for (int i : order)
         stays[slotOf(i)] = true;
     removeIf([&](int i) { return !stays[slotOf(i)]; });
@@ -199,7 +258,7 @@ void InstanceModel::removeIf(Predicate goes)
 /// Takes over this order, which has all rows that are shown already and perhaps others.
 void InstanceModel::insertFrom(const std::vector<int> &order)
 {
-    std::vector<char> isThere(m_sorter.rows().size() + m_gone.size());
+    std::vector<char> isThere(slotCount());
     for (int i : m_order)
         isThere[slotOf(i)] = true;
     const auto isNew = [&](int i) { return !isThere[slotOf(i)]; };
@@ -236,7 +295,7 @@ void InstanceModel::reorder(std::vector<int> order)
     if (order == m_order)
         return;
     Q_EMIT layoutAboutToBeChanged({}, VerticalSortHint);
-    std::vector<int> places(m_sorter.rows().size() + m_gone.size());
+    std::vector<int> places(slotCount());
     for (size_t row = 0; row < order.size(); ++row)
         places[slotOf(order[row])] = int(row);
     const QModelIndexList from = persistentIndexList();
@@ -276,16 +335,18 @@ void InstanceModel::setOrder(int column, Qt::SortOrder order)
 {
     m_sorter.setOrder({.column = column < 0 || column == registryColumn() ? int(Service) : column,
                        .order = order,
-                       .field = m_fields.value(column - FixedColumns)});
+                       .field = m_fields.value(column - FixedColumns),
+                       .groupsByPlace = false});
 }
 
 int InstanceModel::find(const InstanceId &id) const
 {
-    const auto found = std::ranges::find_if(m_order, [&](int i) {
-        return i >= 0 && keyView(*m_sorter.rows()[i].instance) == id.key
-               && m_sorter.rows()[i].instance->registry == id.registry;
-    });
-    return found == m_order.end() ? -1 : int(found - m_order.begin());
+    for (int i = 0; i < rowCount(); ++i) {
+        const PackedInstance &instance = *row(i).instance;
+        if (keyView(instance) == id.key && instance.registry == id.registry && !isGone(i))
+            return i;
+    }
+    return -1;
 }
 
 QModelIndex InstanceModel::index(int row, int column, const QModelIndex &parent) const
@@ -337,165 +398,6 @@ int InstanceModel::rowCount(const QModelIndex &parent) const
 int InstanceModel::columnCount(const QModelIndex &parent) const
 {
     return parent.isValid() ? 0 : registryColumn() + 1;
-}
-
-QVariant InstanceModel::data(const QModelIndex &index, int role) const
-{
-    if (!checkIndex(index, CheckIndexOption::IndexIsValid))
-        return {};
-    const Row &row = this->row(index.row());
-    const bool isGone = this->isGone(index.row());
-    switch (role) {
-    case Qt::DisplayRole:
-        return isGone && index.column() == LivesOn ? tr("gone")
-                                                   : plainLine(text(row, index.column()));
-    case Qt::TextAlignmentRole:
-        return headerData(index.column(), Qt::Horizontal, role);
-    case Qt::ToolTipRole:
-        if (index.column() == Url)
-            return plainTip(endpointsOf(*row.instance).join(u'\n'));
-        if (index.column() != State && index.column() != LivesOn)
-            return meaningOf(index.column());
-        if (isGone)
-            return tr("Left or expired. The row is removed when the pointer leaves the table.");
-        if (row.instance->isDrained) // its sentence quotes the document
-            return plainTip(stateSentence(row, m_now, m_silentSince));
-        return row.ours
-                   ? tr("%1 Registered by this app.").arg(stateSentence(row, m_now, m_silentSince))
-                   : stateSentence(row, m_now, m_silentSince);
-    case Qt::AccessibleDescriptionRole:
-        return isGone ? tr("%1, %2, gone")
-                            .arg(plainLine(row.instance->service), plainLine(row.instance->host()))
-                      : spokenRow(row, m_now, m_silentSince);
-    case EndpointsRole:
-        return int(endpointsOf(*row.instance).size());
-    case KeyRole:
-        return row.instance->key();
-    case StateRole:
-        return int(row.state);
-    case UnreachableRole:
-        return row.reach == Reach::Unreachable;
-    case OursRole:
-        return row.ours;
-    case GoneRole:
-        return isGone;
-    case LifeRole:
-        return isGone || !hasCountdown(row, m_now) ? QVariant() : life(*row.instance);
-    case FreshnessRole:
-        return freshness(row);
-    default:
-        return {};
-    }
-}
-
-QString InstanceModel::text(const Row &row, int column) const
-{
-    const PackedInstance &instance = *row.instance;
-    const bool isUrgent = row.state == InstanceState::Late || row.state == InstanceState::Expiring
-                          || row.state == InstanceState::Paused;
-    const auto timeText = isUrgent ? &durationText : &wholeDurationText;
-    const auto since = [this](Clock::time_point then) {
-        return wholeDurationText(duration_cast<milliseconds>(m_now - then));
-    };
-    switch (column) {
-    case State:
-        return stateName(row.state);
-    case Service:
-        return instance.service;
-    case Host:
-        return instance.hostname();
-    case Port:
-        return instance.port();
-    case Url:
-        return instance.url().isEmpty() ? instance.host() : instance.url();
-    case UpFor:
-        if (row.state == InstanceState::Down || row.firstSeen == BootClock::time_point())
-            return {};
-        return row.older ? tr("> %1").arg(since(row.firstSeen)) : since(row.firstSeen);
-    case LivesOn:
-        if (row.state == InstanceState::Down)
-            return tr("gone");
-        if (!instance.hasTtl)
-            return tr("never");
-        return hasCountdown(row, m_now) && !m_silentSince
-                   ? timeText(duration_cast<milliseconds>(*instance.expires - m_now))
-                   : QString();
-    case LastBeat: {
-        const auto beat = lastBeat(instance);
-        return beat && hasCountdown(row, m_now) && !m_silentSince ? since(*beat) : QString();
-    }
-    case Store:
-        return instance.api == Api::V2 ? u"v2"_s : u"v3"_s;
-    default:
-        if (column == registryColumn())
-            return m_titles.location(instance.registry, instance.nameSpace);
-        return maskField(m_fields[column - FixedColumns],
-                         columnText(row, m_fields[column - FixedColumns]));
-    }
-}
-
-QVariant InstanceModel::life(const PackedInstance &instance) const
-{
-    if (m_silentSince || !instance.expires || !instance.ttl || instance.ttl->count() <= 0)
-        return {};
-    const auto left = duration_cast<milliseconds>(*instance.expires - m_now);
-    return std::clamp(double(left.count()) / double(instance.ttl->count()), 0.0, 1.0);
-}
-
-double InstanceModel::freshness(const Row &row) const
-{
-    const double age = double(duration_cast<milliseconds>(m_now - row.changed).count());
-    return std::clamp(1 - age / 500, 0.0, 1.0);
-}
-
-QStringList InstanceModel::fixedTitles()
-{
-    return {QString(),      tr("Service"),    tr("Host"),           tr("Port"), tr("Address"),
-            tr("Seen for"), tr("Expires in"), tr("Last heartbeat"), tr("API")};
-}
-
-QString InstanceModel::meaningOf(int column)
-{
-    switch (column) {
-    case UpFor:
-        return tr("Time since this app first saw the instance. > means it was registered before "
-                  "this app connected.");
-    case LivesOn:
-        return tr("Time until the instance expires, unless a heartbeat renews it.");
-    case LastBeat:
-        return tr("Time since the last heartbeat.");
-    case Store:
-        return tr("The etcd API used for the key. v2 and v3 have separate keyspaces.");
-    default:
-        return {};
-    }
-}
-
-QVariant InstanceModel::headerData(int section, Qt::Orientation orientation, int role) const
-{
-    if (orientation != Qt::Horizontal)
-        return {};
-    if (role == Qt::TextAlignmentRole) {
-        const bool number = section == Port || section == UpFor || section == LastBeat;
-        return int(Qt::AlignVCenter | (number ? Qt::AlignRight : Qt::AlignLeft));
-    }
-    const QString field = m_fields.value(section - FixedColumns);
-    if (role == Qt::ToolTipRole)
-        return field.isEmpty() ? meaningOf(section) : plainTip(field);
-    if (role != Qt::DisplayRole)
-        return {};
-    if (section == registryColumn())
-        return m_titles.registries().size() > 1 ? tr("Registry") : tr("Namespace");
-    const QStringList titles = fixedTitles();
-    if (field.isEmpty())
-        return titles.value(section);
-    // "Zone" for metadata.zone, unless another column would read the same
-    const auto lastName = [](const QString &path) { return path.section(u'.', -1).toLower(); };
-    const QString name = field.section(u'.', -1);
-    const QString word = name.left(1).toUpper() + name.mid(1);
-    const bool isClear = !name.isEmpty() && name.front().isLetter() && !titles.contains(word)
-                         && std::ranges::count(m_fields, lastName(field), lastName) == 1;
-    return plainLine(isClear ? word : field);
 }
 
 } // namespace EtcdRegistry

@@ -32,6 +32,7 @@ public:
         UnreachableRole, ///< bool: see Reach
         OursRole,        ///< bool: held by this client
         GoneRole,        ///< bool: see setSteady()
+        ExpiredRole,     ///< bool: see isExpired()
         EndpointsRole,   ///< int: how many URLs the instance has
         FreshnessRole,   ///< double: 1 right after a change, falling to 0 within half a second
     };
@@ -73,8 +74,12 @@ public:
     void setSteady(bool steady);
 
     const Row &row(int row) const;
-    bool isGone(int row) const { return m_order[row] < 0; } ///< see setSteady()
-    int find(const InstanceId &id) const;                   ///< its row; -1: not shown, or gone
+    bool isGone(int row) const; ///< see setSteady()
+    /// Whether it is a paused registration of ours that has expired. It keeps its row until it is
+    /// resumed or leaves.
+    bool isExpired(int row) const;
+    int expiredCount() const { return m_expiredCount; }
+    int find(const InstanceId &id) const; ///< its row; -1: not shown, or gone
 
     QModelIndex index(int row, int column, const QModelIndex &parent = {}) const override;
     bool hasChildren(const QModelIndex &parent = {}) const override;
@@ -100,13 +105,17 @@ private:
     void keepGone(const std::vector<int> &newIndexes);
     void takeBack(const std::vector<int> &added);
     void dropGone();
+    void showExpired(std::vector<int> &order);
     size_t slotOf(int i) const;
+    size_t slotCount() const;
     template <typename Predicate>
     void removeIf(Predicate goes);
     void insertFrom(const std::vector<int> &order);
     void reorder(std::vector<int> order);
     void tellChanged(const std::vector<int> &rows);
     QString text(const Row &row, int column) const;
+    QString addressOf(const PackedInstance &instance) const;
+    QString twinMarkOf(int row) const;
     QVariant life(const PackedInstance &instance) const;
     double freshness(const Row &row) const;
 
@@ -116,9 +125,13 @@ private:
     Scope m_scope;
     RegistryTitles m_titles;
     /// Indexes of the sorter's rows that are shown, by row; -1, -2, ...: the first, second,
-    /// ... of those in m_gone.
+    /// ... of those in m_gone; -101, -102, ...: of those in m_expired.
     std::vector<int> m_order;
     std::vector<Row> m_gone;
+    std::vector<Row> m_expired;
+    int m_expiredCount = 0;                  ///< of those that are shown
+    mutable std::optional<QString> m_scheme; ///< that all addresses share; no value: not known yet
+    mutable QHash<ServiceId, QHash<QString, QString>> m_twinMarks; ///< see twinMarkOf(); by key
     bool m_steady = false;
     bool m_isArranged = false; ///< arranged() is due
     Clock::time_point m_now;

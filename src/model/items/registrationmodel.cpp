@@ -4,6 +4,7 @@
 #include "base/plaintext.h"
 #include "layout/layouts.h"
 #include "model/base/durationtext.h"
+#include "model/rows/registrytitles.h"
 
 namespace EtcdRegistry {
 
@@ -50,6 +51,9 @@ QList<RegistrationModel::ColumnSpec> RegistrationModel::columns(const Connection
             .decode({.key = each.key, .value = each.document}, Api::V3, {})
             .url;
     };
+    const auto place = [](Item each) {
+        return RegistryTitles().briefPlace({idOf(each).registry, each.service.nameSpace, {}});
+    };
     const auto age = [](Item each) {
         return each.lastBeat.msecsTo(QDateTime::currentDateTimeUtc());
     };
@@ -60,12 +64,15 @@ QList<RegistrationModel::ColumnSpec> RegistrationModel::columns(const Connection
     const auto cause = [](Item each) { return causeText(each); };
     return {{.title = tr("State"),
              .text = state,
-             .format = Format::fitted(14, 14),
+             .format = Format{14, 14},
              .toolTip = cause,
              .sign = registrationSign},
             {tr("Service"), [](Item each) { return each.service.name; }, serviceFormat},
-            {tr("Namespace"), [](Item each) { return each.service.nameSpace; }, registryFormat},
-            {tr("URL"), url, Format::fitted(27, 22)},
+            {.title = tr("Namespace"),
+             .text = [](Item each) { return each.service.nameSpace; },
+             .format = registryFormat,
+             .shown = place},
+            {tr("URL"), url, Format::name(27, 22)},
             {tr("Last heartbeat"), lastBeat, Format::number(19, 4), age},
             {tr("Heartbeats"), [](Item each) { return QString::number(each.beatsSent); },
              Format::number(16, 1)},

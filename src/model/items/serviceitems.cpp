@@ -3,6 +3,7 @@
 
 #include "layout/layouts.h"
 #include "model/base/naturalorder.h"
+#include "model/rows/filteredrows.h"
 #include "model/rows/registrytitles.h"
 #include "model/rows/servicestate.h"
 
@@ -31,11 +32,18 @@ public:
             {Kind::Service, service.service, service.registry, service.counts, matching, sign});
     }
 
+    /// The row of all services still counts it, so that no filter hides an outage.
+    void skip(const ServiceCounts &service)
+    {
+        m_all.counts += service.counts;
+        m_all.matching = 0;
+    }
+
     std::vector<ServiceItem> take(bool worstFirst)
     {
-        ServiceItem all{.kind = Kind::All};
+        ServiceItem all = std::move(m_all);
         complete(all, m_root, worstFirst);
-        if (!m_root.items.empty())
+        if (!m_root.items.empty() || all.matching >= 0)
             m_root.items.insert(m_root.items.begin(), std::move(all));
         return std::move(m_root.items);
     }
@@ -51,7 +59,7 @@ private:
         ServiceBranch &parent = nameSpace.isEmpty() ? m_root : branchOf(registry, above);
         ServiceItem item{.kind = nameSpace.isEmpty() ? Kind::Registry : Kind::NameSpace,
                          .name = nameSpace.isEmpty()
-                                     ? titleOf(registry)
+                                     ? m_titles.label(registry)
                                      : nameSpace.sliced(above.isEmpty() ? 0 : above.size() + 1),
                          .registry = registry,
                          .branch = std::make_unique<ServiceBranch>()};
@@ -59,20 +67,6 @@ private:
         item.branch->parent = &parent;
         m_branches.insert({registry, nameSpace}, item.branch.get());
         return *parent.items.emplace_back(std::move(item)).branch;
-    }
-
-    QString shortTitleOf(RegistryId registry) const
-    {
-        return isInferred(registry) && !registry.root().isEmpty() ? registry.root()
-                                                                  : m_titles.registry(registry);
-    }
-
-    QString titleOf(RegistryId registry) const
-    {
-        const QString title = shortTitleOf(registry);
-        const auto namesakes = std::ranges::count(
-            m_titles.registries(), title, [this](RegistryId each) { return shortTitleOf(each); });
-        return namesakes > 1 ? m_titles.layout(registry) : title;
     }
 
     /// Sums up and sorts the rows of a branch.
@@ -93,6 +87,7 @@ private:
     }
 
     const RegistryTitles m_titles;
+    ServiceItem m_all{.kind = Kind::All};
     ServiceBranch m_root;
     QHash<std::pair<RegistryId, QString>, ServiceBranch *> m_branches;
     ServiceBranch *m_last = nullptr;
@@ -147,10 +142,16 @@ std::vector<ServiceItem> serviceItems(const QList<ServiceCounts> &services,
             registries += id.registry;
     }
     ServiceItemBuilder builder(registries);
-    for (qsizetype i = 0; i < services.size(); ++i)
-        builder.add(services[i], matching.empty() ? -1 : matching[i], summarySignOf(services[i]));
+    for (qsizetype i = 0; i < services.size(); ++i) {
+        if (matching.empty())
+            builder.add(services[i], -1, summarySignOf(services[i]));
+        else if (matching[i] == FilteredRows::noMatch)
+            builder.skip(services[i]);
+        else
+            builder.add(services[i], matching[i], summarySignOf(services[i]));
+    }
     for (const ServiceId &id : paused) {
-        if (!findService(services, id))
+        if (matching.empty() && !findService(services, id))
             builder.add({id.nameSpace, id.name, {}, id.registry}, -1, InstanceState::Paused);
     }
     return builder.take(worstFirst);

@@ -43,7 +43,7 @@ void ServiceModel::setServices(const QList<ServiceCounts> &services,
         items.clear();
         endRemoveRows();
     }
-    if (!wanted.empty())
+    if (wanted.size() > 1)
         m_hasRegistryLevel = hasRegistryLevel;
     merge(*m_root, std::move(wanted), {});
     m_ranked = m_worstFirst;
@@ -215,10 +215,11 @@ Scope ServiceModel::scopeOf(const QModelIndex &index) const
 QModelIndex ServiceModel::find(const Scope &scope) const
 {
     const Items &top = m_root->items;
+    if (!top.empty() && !scope.nameSpace)
+        return index(0, 0);
     if (top.size() < 2)
         return {};
-    if (!scope.nameSpace
-        || (scope.isRegistry() && !m_hasRegistryLevel && top[1].registry == scope.registry))
+    if (scope.isRegistry() && !m_hasRegistryLevel && top[1].registry == scope.registry)
         return index(0, 0);
     const ServiceItem *parent = itemAt(find(scope.parent()));
     if (!parent)

@@ -59,8 +59,8 @@ public:
     Qt::ItemFlags flags(const QModelIndex &index) const override;
 
 protected:
-    /// `matching`: see FilteredRows::matchCounts(). While held, services that are there already
-    /// keep their places, whatever their states.
+    /// `matching`: see FilteredRows::matchCounts(); services without a match get no row. While
+    /// held, services that are there already keep their places, whatever their states.
     void setServices(const QList<ServiceCounts> &services, const std::vector<int> &matching = {},
                      bool held = false);
 

@@ -5,6 +5,7 @@
 #include "model/base/durationtext.h"
 #include "model/base/naturalorder.h"
 #include "model/base/timetext.h"
+#include "model/rows/headline.h"
 #include "model/rows/servicestate.h"
 
 #include <QLocale>
@@ -34,14 +35,44 @@ static QString countedNames(const QMap<QString, int> &counts)
     return names.join(u", ");
 }
 
+/// "1.5.0 × 1, 1.4.0 × 3", the highest first.
+static QString versionMixText(const Summary &summary)
+{
+    const QMap<QString, int> &counts = summary.totals.stats.versions;
+    if (counts.size() <= 1)
+        return counts.isEmpty() ? QString() : counts.firstKey();
+    if (counts.size() > maxNamesPerCell)
+        return SummaryModel::tr("%Ln versions", nullptr, int(counts.size()));
+    QStringList names = counts.keys();
+    std::ranges::sort(names,
+                      [](const QString &a, const QString &b) { return compareNames(a, b) > 0; });
+    for (QString &name : names)
+        name = countedName(name.isEmpty() ? SummaryModel::tr("no version") : name, counts[name]);
+    return names.join(u", ");
+}
+
+/// "1.4.0 and 1 more", with the most common one.
+static QString commonVersionText(const Summary &summary)
+{
+    const QMap<QString, int> &counts = summary.totals.stats.versions;
+    if (counts.size() <= 1)
+        return versionMixText(summary);
+    const QString common = std::max_element(counts.cbegin(), counts.cend()).key();
+    return SummaryModel::tr("%1 and %2 more")
+        .arg(common.isEmpty() ? SummaryModel::tr("no version") : common,
+             QLocale().toString(counts.size() - 1));
+}
+
 SummaryModel::SummaryModel(Summary::Kind kind)
     : ColumnModel(columns(this, kind == Summary::Kind::Host))
     , m_kind(kind)
 {}
 
-void SummaryModel::apply(const SummaryTable &table, const RegistryTitles &titles)
+void SummaryModel::apply(const SummaryTable &table, const RegistryTitles &titles,
+                         const Scope &scope)
 {
     m_titles = titles;
+    m_scope = scope;
     for (const Summary &row : table.rows) {
         if (const auto &samples = row.totals.stats.samples;
             !samples.isEmpty() && samples.first().minute < minuteOf(m_start))
@@ -69,9 +100,11 @@ void SummaryModel::setNow(Instance::Clock::time_point now, bool isSilent, bool k
         m_silentMinutes.append(minute);
     m_now = now;
     updateTitles();
-    if (std::exchange(m_knowsPast, knowsPast) != knowsPast && rowCount() > 0)
-        Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, Summary::Status));
+    const bool hasChanged = m_knowsPast != knowsPast || m_isSilent != isSilent;
+    m_knowsPast = knowsPast;
     m_isSilent = isSilent;
+    if (hasChanged && rowCount() > 0)
+        Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, Summary::Status));
     if (isSilent && !m_silentMinutes.endsWith(minuteOf(now)))
         m_silentMinutes.append(minuteOf(now));
     m_silentMinutes.removeIf([now](std::chrono::minutes minute) {
@@ -87,29 +120,20 @@ InstanceState SummaryModel::sign(int row) const
     return signOf(shownState(state, m_isSilent, m_knowsPast));
 }
 
-QList<SummaryModel::VersionShare> SummaryModel::versions(const Summary &summary)
-{
-    const QMap<QString, int> &counts = summary.totals.stats.versions;
-    if (counts.size() == 1)
-        return {{plainLine(counts.firstKey()), counts.first()}};
-    if (counts.size() > maxNamesPerCell)
-        return {{tr("%Ln versions", nullptr, int(counts.size())), summary.totals.counts.total()}};
-    QStringList names = counts.keys();
-    std::ranges::sort(names,
-                      [](const QString &a, const QString &b) { return compareNames(a, b) > 0; });
-    QList<VersionShare> shares;
-    for (const QString &name : std::as_const(names))
-        shares.append(
-            {countedName(name.isEmpty() ? tr("no version") : name, counts[name]), counts[name]});
-    return shares;
-}
-
 QList<int> SummaryModel::lastHour(const Summary &summary) const
 {
     QList<int> counts = summary.totals.stats.lastHour(m_now);
     for (const std::chrono::minutes minute : m_silentMinutes)
         counts[counts.size() - 1 - (minuteOf(m_now) - minute).count()] = -1;
     return counts;
+}
+
+QList<int> SummaryModel::chart(const Summary &summary) const
+{
+    const QList<int> counts = lastHour(summary).mid(ServiceStats::window.count() - chartMinutes());
+    const int highest = std::ranges::max(counts);
+    const auto isLower = [highest](int count) { return count >= 0 && count < highest; };
+    return std::ranges::any_of(counts, isLower) ? counts : QList<int>();
 }
 
 int SummaryModel::chartMinutes() const
@@ -131,22 +155,44 @@ QString SummaryModel::lastHourText(const Summary &summary) const
         .arg(counts.size());
 }
 
+/// What is not as usual. Empty: nothing.
+static QStringList irregularitiesOf(const ServiceCounts &totals, Summary::Kind kind)
+{
+    QStringList parts = stateCountTexts(totals) + noteTexts(totals);
+    if (kind == Summary::Kind::Host && totals.counts.total() == 0)
+        parts.prepend(SummaryModel::tr("No instances, was %L1").arg(totals.lost));
+    else if (const QString shortage = shortageText(totals); !shortage.isEmpty())
+        parts.prepend(shortage);
+    if (parts.isEmpty() && stateOf(totals) != ServiceState::Healthy) // as during a switchover
+        parts += totals.counts.total() > 0 ? SummaryModel::tr("Checking...")
+                                           : SummaryModel::tr("No instances");
+    return parts;
+}
+
+/// The state in full, for exports and screen readers.
 QString SummaryModel::statusText(const Summary &summary) const
 {
     const ServiceCounts &totals = summary.totals;
-    QStringList parts = stateCountTexts(totals) + noteTexts(totals);
-    if (m_kind == Summary::Kind::Host && totals.counts.total() == 0)
-        parts.prepend(tr("No instances, was %L1").arg(totals.lost));
-    else if (const QString shortage = shortageText(totals); !shortage.isEmpty())
-        parts.prepend(shortage);
+    QStringList parts = irregularitiesOf(totals, m_kind);
     if (stateOf(totals) == ServiceState::Healthy)
         parts.prepend(m_knowsPast ? tr("Healthy") : tr("Checking..."));
-    else if (parts.isEmpty() && totals.counts.total() > 0) // as during a switchover
-        parts += tr("Checking...");
-    QString text = parts.isEmpty() ? tr("No instances") : parts.join(u" · ");
+    QString text = parts.join(u" · ");
     if (stateOf(totals) == ServiceState::Degraded)
         text = tr("Degraded: %1").arg(text);
     return m_isSilent ? tr("Unknown (was: %1)").arg(text) : text;
+}
+
+/// What the sign does not say.
+QString SummaryModel::attentionText(const Summary &summary) const
+{
+    const ServiceCounts &totals = summary.totals;
+    if (m_isSilent || (!m_knowsPast && stateOf(totals) == ServiceState::Healthy))
+        return statusText(summary);
+    QStringList parts = irregularitiesOf(totals, m_kind);
+    if (totals.counts.downServices > 0 || !totals.reasons.testFlag(Reason::BelowMinimum))
+        parts += monitoringText(totals.expectation);
+    parts.removeAll(QString());
+    return parts.join(u" · ");
 }
 
 QString SummaryModel::lastChangeText(const Summary &summary) const
@@ -168,9 +214,12 @@ QString SummaryModel::lastChangeText(const Summary &summary) const
 
 QString SummaryModel::spokenRow(int row) const
 {
-    return QStringList{index(row, Summary::Name).data().toString(), statusText(at(row)),
-                       instancesText(at(row).totals.counts.total())}
-        .join(u", ");
+    const QModelIndex name = index(row, Summary::Name);
+    const ServiceCounts &totals = at(row).totals;
+    QStringList parts{name.data().toString(), name.data(PlaceRole).toString(), statusText(at(row)),
+                      monitoringText(totals.expectation), instancesText(totals.counts.total())};
+    parts.removeAll(QString());
+    return parts.join(u", ");
 }
 
 QList<SummaryModel::ColumnSpec> SummaryModel::columns(SummaryModel *model, bool areHosts)
@@ -180,7 +229,7 @@ QList<SummaryModel::ColumnSpec> SummaryModel::columns(SummaryModel *model, bool 
         return each.totals.service.isEmpty() ? tr("(unknown)") : each.totals.service;
     };
     const auto path = [=](Item each) {
-        return areHosts ? QString() : model->m_titles.service(each.totals.id());
+        return areHosts ? QString() : model->m_titles.placeAndName(each.totals.id());
     };
     const auto registry = [model](Item each) {
         return model->m_titles.location(each.totals.registry, each.totals.nameSpace);
@@ -197,33 +246,38 @@ QList<SummaryModel::ColumnSpec> SummaryModel::columns(SummaryModel *model, bool 
             return tr("Went down %1").arg(each.totals.wentDown->text());
         return time.isValid() ? tr("Down since %1").arg(dateTimeText(time)) : status(each);
     };
-    const auto mix = [](Item each) {
-        QStringList labels;
-        for (const auto shares = versions(each); const VersionShare &share : shares)
-            labels.append(share.label);
-        return labels.join(u", ");
+    const auto place = [=](Item each) {
+        return areHosts ? QString() : model->m_titles.place(each.totals.id(), model->m_scope);
     };
     const auto chart = std::bind_front(&SummaryModel::lastHourText, model);
     using Format = ColumnFormat;
     return {{QString(), [](Item) { return QString(); }, Format{5}},
             {.title = areHosts ? tr("Host") : tr("Service"),
              .text = name,
-             .format = serviceFormat,
+             .format = areHosts ? Format::name(24, 30) : Format::name(44, 48),
              .toolTip = path},
-            {QString(), registry, registryFormat},
+            {.title = {}, .text = registry, .format = registryFormat, .shown = place},
             {tr("Instances"), count, Format::number(14, 4)},
-            {.title = tr("Status"), .text = status, .format = {38, 27}, .toolTip = downSince},
-            {areHosts ? QString() : tr("Versions"), mix, Format::fitted(12, 28, 3)},
-            {QString(), chart, Format{22, 16, 2}, nullptr,
+            {.title = tr("Status"),
+             .text = status,
+             .format = {30, 30},
+             .toolTip = downSince,
+             .shown = std::bind_front(&SummaryModel::attentionText, model)},
+            {.title = areHosts ? QString() : tr("Versions"),
+             .text = versionMixText,
+             .format = Format::name(22, 21, 3),
+             .toolTip = versionMixText,
+             .shown = commonVersionText},
+            {QString(), chart, Format{16, 14, 1}, nullptr,
              tr("Instances receiving traffic. A dotted line marks time that was not observed."),
              chart},
             {areHosts ? tr("Lost") : QString(),
-             [](Item each) { return countedNames(each.lostServices); }, Format::fitted(30, 40, 5),
-             nullptr, tr("Instances that were lost on this host and have not been replaced.")},
+             [](Item each) { return countedNames(each.lostServices); }, Format{30, 24, 5}, nullptr,
+             tr("Instances that were lost on this host and have not been replaced.")},
             {areHosts ? tr("Running") : QString(),
-             [](Item each) { return countedNames(each.services); }, Format::fitted(40, 40, 3)},
+             [](Item each) { return countedNames(each.services); }, Format{40, 30, 3}},
             {tr("Last change"), std::bind_front(&SummaryModel::lastChangeText, model),
-             Format{19, 19, 1}, nullptr,
+             Format{14, 19, 2}, nullptr,
              tr("When an instance last joined, changed, left or expired.")}};
 }
 

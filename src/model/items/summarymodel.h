@@ -13,26 +13,20 @@ class SummaryModel : public ColumnModel<Summary>
 {
     Q_OBJECT
 public:
-    struct VersionShare
-    {
-        QString label; ///< "v1.42 × 9"
-        int count = 0;
-    };
-
     explicit SummaryModel(Summary::Kind kind);
 
     Summary::Kind kind() const { return m_kind; }
     const QList<Summary> &rows() const { return items(); }
     /// `table` must have been made with rows() as the previous ones.
-    void apply(const SummaryTable &table, const RegistryTitles &titles);
+    void apply(const SummaryTable &table, const RegistryTitles &titles, const Scope &scope = {});
     /// Call it at least once a minute. Minutes in which the cluster was silent are gaps in
     /// lastHour(). No row is healthy until the past is known.
     void setNow(Instance::Clock::time_point now, bool isSilent, bool knowsPast = true);
     Instance::Clock::time_point now() const { return m_now; }
 
     InstanceState sign(int row) const;
-    static QList<VersionShare> versions(const Summary &summary); ///< the highest first
-    QList<int> lastHour(const Summary &summary) const;           ///< see ServiceStats::lastHour()
+    QList<int> lastHour(const Summary &summary) const; ///< see ServiceStats::lastHour()
+    QList<int> chart(const Summary &summary) const; ///< its end; empty: the count has not changed
     int chartMinutes() const; ///< fewer than 60 at first, when most of the hour would be empty
 
     void sort(int, Qt::SortOrder) override {} ///< summarize() sorts, in another thread
@@ -42,11 +36,13 @@ private:
     QString spokenRow(int row) const override;
     void updateTitles();
     QString statusText(const Summary &summary) const;
+    QString attentionText(const Summary &summary) const;
     QString lastHourText(const Summary &summary) const;
     QString lastChangeText(const Summary &summary) const;
 
     const Summary::Kind m_kind;
     RegistryTitles m_titles;
+    Scope m_scope;
     Instance::Clock::time_point m_start = Instance::Clock::now();
     Instance::Clock::time_point m_now = m_start;
     bool m_isSilent = false;

@@ -10,26 +10,29 @@
 
 namespace EtcdRegistry {
 
-/// How a view lays out a column. Widths are in characters.
+/// How a view lays out a column. A column gets the width of its contents if there is room, and none
+/// if it is empty. Widths are in characters.
 struct ColumnFormat
 {
-    int width = 12;
-    int minWidth = 0;   ///< in a narrow view; 0: it does not shrink
-    int dropOrder = 0;  ///< 1 is the first to be hidden in a narrow view; 0: never
-    bool grows = false; ///< to fit its contents
+    int width = 12;    ///< at least, if there is room to spare
+    int minWidth = 0;  ///< longer contents are shortened before a column is hidden; 0: 70
+    int dropOrder = 0; ///< 1 is the first to be hidden in a narrow view; 0: never
     bool isNumber = false;
+    bool isName = false;  ///< its texts still differ when they are shortened
+    bool isPlace = false; ///< it is exported, but shown beside the text of the previous column
+    bool isShownIfEmpty = false;
 
-    static constexpr ColumnFormat fitted(int width, int minWidth = 0, int dropOrder = 0)
+    static constexpr ColumnFormat name(int width, int minWidth, int dropOrder = 0)
     {
-        return {width, minWidth, dropOrder, true};
+        return {.width = width, .minWidth = minWidth, .dropOrder = dropOrder, .isName = true};
     }
     static constexpr ColumnFormat number(int width, int dropOrder = 0)
     {
         return {.width = width, .dropOrder = dropOrder, .isNumber = true};
     }
 };
-constexpr ColumnFormat serviceFormat{.width = 18, .minWidth = 40, .grows = true};
-constexpr ColumnFormat registryFormat{.width = 16, .minWidth = 16, .dropOrder = 9, .grows = true};
+constexpr ColumnFormat serviceFormat = ColumnFormat::name(24, 40);
+constexpr ColumnFormat registryFormat{.isPlace = true};
 
 /// The part of ColumnModel that does not depend on the row type. An "item" is an index into the
 /// unsorted rows. The model never resets, so views keep their selection and scroll position.
@@ -41,6 +44,10 @@ public:
     enum Role {
         SignRole = Qt::UserRole + 100, ///< int of InstanceState; -1: room for a sign, but none
         NumberRole,                    ///< bool
+        NameRole,                      ///< bool: see ColumnFormat::isName
+        ShownRole,     ///< the text to paint; invalid: that of Qt::DisplayRole, which is exported
+        PlaceRole,     ///< a dimmed text beside it, such as the namespace of a service
+        ColumnKeyRole, ///< of a header: identifies the column in settings; invalid: its index does
     };
     using QAbstractTableModel::QAbstractTableModel;
 

@@ -23,15 +23,18 @@ public:
         const auto registry = [](const Line &line) {
             return line.service() ? registryPath(*line.service()) : QString();
         };
-        return {{tr("Time"), [](const Line &line) { return line.when().text(); },
-                 ColumnFormat::fitted(10, 36),
-                 [](const Line &line) { return line.when().latest.toMSecsSinceEpoch(); }},
-                {tr("Service"), name, serviceFormat},
-                {tr("Registry"), registry, registryFormat},
-                {.title = tr("What happened"),
-                 .text = &Line::text,
-                 .format = {48, 48},
-                 .sign = &Line::sign}};
+        const auto place = [](const Line &line) {
+            return line.service() ? RegistryTitles().briefPlace(*line.service()) : QString();
+        };
+        return {
+            {tr("Time"), [](const Line &line) { return line.when().text(); }, ColumnFormat{10, 36},
+             [](const Line &line) { return line.when().latest.toMSecsSinceEpoch(); }},
+            {tr("Service"), name, serviceFormat},
+            {.title = tr("Registry"), .text = registry, .format = registryFormat, .shown = place},
+            {.title = tr("What happened"),
+             .text = &Line::text,
+             .format = {48, 48},
+             .sign = &Line::sign}};
     }
 };
 

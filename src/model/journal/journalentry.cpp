@@ -108,6 +108,8 @@ QString oursText(const JournalEntry &entry)
     case What::MadeOptional:
         return JournalEntryText::tr("%1 was marked as optional").arg(who);
     case What::MinimumSet:
+        if (entry.count == 0)
+            return JournalEntryText::tr("the monitoring of %1 was set to the default").arg(who);
         return JournalEntryText::tr("the minimum of %1 was set to %2")
             .arg(who, QString::number(entry.count));
     case What::AnswerUndone:

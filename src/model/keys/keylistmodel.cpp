@@ -9,10 +9,10 @@
 namespace EtcdRegistry {
 
 KeyListModel::KeyListModel(QObject *parent)
-    : ColumnModel(
-        {{tr("Key"), [](const Item &each) { return keyLine(each.key); }, ColumnFormat{150, 24}},
-         {tr("Used by"), &Item::usedBy, ColumnFormat::fitted(16, 44)}},
-        &Item::key, parent)
+    : ColumnModel({{tr("Key"), [](const Item &each) { return keyLine(each.key); },
+                    ColumnFormat::name(150, 24)},
+                   {tr("Used by"), &Item::usedBy, ColumnFormat{16, 44}}},
+                  &Item::key, parent)
 {}
 
 void KeyListModel::setItems(const QList<Item> &keys)

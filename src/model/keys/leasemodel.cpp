@@ -255,16 +255,15 @@ QList<LeaseModel::ColumnSpec> LeaseModel::columns(LeaseModel *model)
     const auto keys = [](Lease each) {
         return each.keys ? QLocale().toString(each.keys->size()) : QString();
     };
-    return {
-        {tr("Lease"), leaseIdText, ColumnFormat{23}, std::identity()},
-        {tr("Remaining"), std::bind_front(&LeaseModel::remainingText, model),
-         ColumnFormat{.width = 15, .grows = true, .isNumber = true},
-         ifRead([](Lease each) { return each.time.left.count(); })},
-        {tr("TTL"), ifRead([](Lease each) { return wholeDurationText(each.time.granted); }),
-         ColumnFormat::number(12, 2), ifRead([](Lease each) { return each.time.granted.count(); })},
-        {tr("Keys"), ifRead(keys), ColumnFormat::number(10, 1),
-         ifRead([](Lease each) { return each.keys ? each.keys->size() : 0; })},
-        {tr("Used by"), std::bind_front(&LeaseModel::usedBy, model), ColumnFormat::fitted(14, 38)}};
+    return {{tr("Lease"), leaseIdText, ColumnFormat{23}, std::identity()},
+            {tr("Remaining"), std::bind_front(&LeaseModel::remainingText, model),
+             ColumnFormat::number(15), ifRead([](Lease each) { return each.time.left.count(); })},
+            {tr("TTL"), ifRead([](Lease each) { return wholeDurationText(each.time.granted); }),
+             ColumnFormat::number(12, 2),
+             ifRead([](Lease each) { return each.time.granted.count(); })},
+            {tr("Keys"), ifRead(keys), ColumnFormat::number(10, 1),
+             ifRead([](Lease each) { return each.keys ? each.keys->size() : 0; })},
+            {tr("Used by"), std::bind_front(&LeaseModel::usedBy, model), ColumnFormat{14, 38}}};
 }
 
 } // namespace EtcdRegistry

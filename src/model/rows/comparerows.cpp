@@ -26,7 +26,7 @@ int compareValues(const std::optional<T> &a, const std::optional<T> &b)
     return a ? -1 : b ? 1 : 0;
 }
 
-int compareRows(const Row &a, const Row &b, int column, const QString &field)
+int compareRows(const Row &a, const Row &b, int column, const RowOrder &order)
 {
     const PackedInstance &left = *a.instance, &right = *b.instance;
     const auto compareTexts = [&](PackedInstance::Text text) {
@@ -36,6 +36,8 @@ int compareRows(const Row &a, const Row &b, int column, const QString &field)
     case InstanceColumn::State:
         return compareValues(severityOf(a.state), severityOf(b.state));
     case InstanceColumn::Service:
+        if (const int c = order.groupsByPlace ? 0 : compareNames(left.service, right.service))
+            return c;
         if (left.registry != right.registry)
             return compareValues(left.registry, right.registry);
         if (left.nameSpace.isEmpty() != right.nameSpace.isEmpty())
@@ -58,7 +60,7 @@ int compareRows(const Row &a, const Row &b, int column, const QString &field)
     case InstanceColumn::Store:
         return compareValues(left.api, right.api);
     default:
-        return compareNatural(columnText(a, field), columnText(b, field));
+        return compareNatural(columnText(a, order.field), columnText(b, order.field));
     }
 }
 
@@ -68,7 +70,7 @@ bool lessBy(int c, const RowOrder &order, const Rows &rows, int a, int b)
     if (c)
         return order.order == Qt::AscendingOrder ? c < 0 : c > 0;
     for (int column : {InstanceColumn::Service, InstanceColumn::Host, InstanceColumn::Port}) {
-        if ((c = compareRows(rows[a], rows[b], column, {})))
+        if ((c = compareRows(rows[a], rows[b], column, order)))
             return c < 0;
     }
     return a < b;
@@ -118,7 +120,7 @@ void restoreOrder(std::vector<int> &indexes, const Less &less, const std::stop_t
 
 bool RowOrder::less(const Rows &rows, int a, int b) const
 {
-    return lessBy(compareRows(rows[a], rows[b], column, field), *this, rows, a, b);
+    return lessBy(compareRows(rows[a], rows[b], column, *this), *this, rows, a, b);
 }
 
 std::vector<int> RowOrder::sorted(const Rows &rows, std::vector<int> indexes,

@@ -16,6 +16,8 @@ struct RowOrder
     int column = InstanceColumn::Service;
     Qt::SortOrder order = Qt::AscendingOrder;
     QString field; ///< the document's field, for a column after the fixed ones
+    /// Services sort by registry and namespace first, as the command lists them. Else by name.
+    bool groupsByPlace = true;
 
     bool less(const Rows &rows, int a, int b) const;
     /// Returns the indexes in the order of their rows. Many are sorted on all cores. Once a stop is

@@ -7,6 +7,20 @@
 
 namespace EtcdRegistry {
 
+bool acceptsAbsent(const InstanceFilter &filter, const StateFilter &state,
+                   const InstancePtr &instance)
+{
+    return (!state || state == StateFilter(InstanceState::Down))
+           && filter.matches({LiveInstance{.instance = instance}, InstanceState::Down});
+}
+
+bool acceptsAbsent(const InstanceFilter &filter, const StateFilter &state, const ServiceId &service)
+{
+    const Instance names{
+        .nameSpace = service.nameSpace, .service = service.name, .registry = service.registry};
+    return acceptsAbsent(filter, state, std::make_shared<const Instance>(names));
+}
+
 void FilteredRows::apply(const RowsUpdatePtr &update)
 {
     m_changes.request([this, update] {
@@ -77,11 +91,41 @@ std::vector<int> FilteredRows::matchCounts() const
     int row = 0;
     for (const ServiceCounts &service : services()) {
         int count = 0;
-        for (const int end = row + service.counts.rows(); row < end; ++row)
-            count += rows()[row].state != InstanceState::Down && passes(row, service);
-        counts.push_back(count);
+        bool isWanted =
+            service.counts.rows() == 0 && acceptsAbsent(m_filter, m_state, service.id());
+        for (const int end = row + service.counts.rows(); row < end; ++row) {
+            if (passes(row, service)) {
+                isWanted = true;
+                count += rows()[row].state != InstanceState::Down ? 1 : 0;
+            }
+        }
+        counts.push_back(isWanted ? count : noMatch);
     }
     return counts;
+}
+
+void FilteredRows::setPaused(const Rows &paused)
+{
+    m_changes.request([this, paused] {
+        const auto idOfRow = [](const Row &row) { return row.instance->id(); };
+        if (std::ranges::equal(m_paused, paused, {}, idOfRow, idOfRow))
+            return;
+        m_paused = paused;
+        Q_EMIT matchesChanged();
+    });
+}
+
+Rows FilteredRows::expiredRows(const Scope &scope) const
+{
+    const auto isBefore = [](const Row &a, const Row &b) {
+        return clusterLess(*a.instance, *b.instance);
+    };
+    Rows expired;
+    std::ranges::copy_if(m_paused, std::back_inserter(expired), [&](const Row &row) {
+        return !m_state && scope.contains(*row.instance) && m_filter.matches(row)
+               && !std::binary_search(rows().begin(), rows().end(), row, isBefore);
+    });
+    return expired;
 }
 
 bool FilteredRows::passes(int row, const ServiceCounts &service) const

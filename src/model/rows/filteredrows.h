@@ -14,6 +14,13 @@ namespace EtcdRegistry {
 /// Selects instances by their own state, or by that of their service. No value: all.
 using StateFilter = std::optional<std::variant<InstanceState, ServiceState>>;
 
+/// Whether the filters accept an instance that is no longer registered.
+bool acceptsAbsent(const InstanceFilter &filter, const StateFilter &state,
+                   const InstancePtr &instance);
+/// The same for a service without rows.
+bool acceptsAbsent(const InstanceFilter &filter, const StateFilter &state,
+                   const ServiceId &service);
+
 /// The rows of a RegistryModel, and which of them pass the user's filters. The tree and the table
 /// are both made from it. Many rows are filtered in other threads, and updates that arrive
 /// meanwhile are merged into the result.
@@ -38,8 +45,15 @@ public:
 
     /// For each row, whether it is in the scope and passes the filters.
     std::vector<char> matches(const Scope &scope) const;
-    /// For each service, how many of its instances pass the filters; empty: there is no filter.
+    /// For each service, how many of its instances pass the filters, or noMatch if none of its rows
+    /// does. Empty: there is no filter.
     std::vector<int> matchCounts() const;
+    static constexpr int noMatch = -1;
+
+    void setPaused(const Rows &paused); ///< our registrations whose heartbeat is paused
+    const Rows &paused() const { return m_paused; }
+    /// Those of them that have expired, are in the scope and pass the filters.
+    Rows expiredRows(const Scope &scope) const;
 
     ChangeQueue &changes() { return m_changes; } ///< for all models that read these rows
     bool isChanging() const { return m_changes.isChanging(); }
@@ -65,6 +79,7 @@ private:
 
     ChangeQueue m_changes;
     RowsUpdatePtr m_update = std::make_shared<const RowsUpdate>();
+    Rows m_paused;
     InstanceFilter m_filter;
     StateFilter m_state;
     std::vector<Match> m_matches; ///< one for each row; empty if the filter is

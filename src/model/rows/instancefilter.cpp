@@ -448,6 +448,29 @@ QString InstanceFilter::doubt(const Rows &rows) const
     return {};
 }
 
+QList<std::pair<qsizetype, qsizetype>> InstanceFilter::matchesIn(const QString &text) const
+{
+    static const QStringList shownFields{QString(), u"service"_s, u"namespace"_s, u"host"_s,
+                                         u"url"_s};
+    QList<std::pair<qsizetype, qsizetype>> parts;
+    for (const Term &term : m_terms) {
+        if (term.negated || !shownFields.contains(term.field, Qt::CaseInsensitive))
+            continue;
+        if (!term.pattern.text().isEmpty()) {
+            const QRegularExpressionMatch match = term.pattern.regex().match(text);
+            if (match.capturedLength() > 0)
+                parts.emplaceBack(match.capturedStart(), match.capturedLength());
+            continue;
+        }
+        for (const Spelling &spelling : term.spellings) {
+            const QString &wanted = spelling.value.text();
+            if (const qsizetype start = text.indexOf(wanted, 0, Qt::CaseInsensitive); start >= 0)
+                parts.emplaceBack(start, wanted.size());
+        }
+    }
+    return parts;
+}
+
 bool InstanceFilter::dependsOnState() const
 {
     return std::ranges::any_of(m_terms, [](const Term &term) { return term.isAbout(u"state"); });

@@ -46,6 +46,8 @@ public:
     /// one, as with a misspelt field or the syntax of another program. Otherwise empty.
     QString doubt(const Rows &rows) const;
     bool dependsOnState() const;
+    /// The start and length of each part of a name or address that a term searches for.
+    QList<std::pair<qsizetype, qsizetype>> matchesIn(const QString &text) const;
 
     /// Has the processor load the data of the rows that come after row `i`, as filtering many rows
     /// mostly waits for memory. Call it before matches() of row `i`.

@@ -304,21 +304,40 @@ QString countsText(const StateCounts &counts)
     return (parts + stateCountTexts(counts)).join(u" · ");
 }
 
+QString stateCountText(InstanceState state, int count)
+{
+    const QString number = QLocale().toString(count);
+    switch (state) {
+    case InstanceState::Late:
+        return InstanceStateText::tr("%1 late").arg(number);
+    case InstanceState::Expiring:
+        return InstanceStateText::tr("%1 expiring").arg(number);
+    case InstanceState::NoTtl:
+        return InstanceStateText::tr("%1 without TTL").arg(number);
+    case InstanceState::Broken:
+        return InstanceStateText::tr("%1 broken").arg(number);
+    case InstanceState::Failed:
+        return InstanceStateText::tr("%1 failed").arg(number);
+    case InstanceState::Paused:
+        return InstanceStateText::tr("%1 paused").arg(number);
+    case InstanceState::Drained:
+        return InstanceStateText::tr("%1 drained").arg(number);
+    case InstanceState::Unchecked:
+        return InstanceStateText::tr("%1 not checked").arg(number);
+    default:
+        return {};
+    }
+}
+
 QStringList stateCountTexts(const StateCounts &counts)
 {
+    using enum InstanceState;
     QStringList parts;
-    const auto add = [&](InstanceState state, const QString &phrase) {
-        if (counts[state])
-            parts.append(phrase.arg(QLocale().toString(counts[state])));
-    };
-    add(InstanceState::Late, InstanceStateText::tr("%1 late"));
-    add(InstanceState::Expiring, InstanceStateText::tr("%1 expiring"));
-    add(InstanceState::NoTtl, InstanceStateText::tr("%1 without TTL"));
-    add(InstanceState::Broken, InstanceStateText::tr("%1 broken"));
-    add(InstanceState::Failed, InstanceStateText::tr("%1 failed"));
-    add(InstanceState::Paused, InstanceStateText::tr("%1 paused"));
-    add(InstanceState::Drained, InstanceStateText::tr("%1 drained"));
-    add(InstanceState::Unchecked, InstanceStateText::tr("%1 not checked"));
+    for (const InstanceState state :
+         {Late, Expiring, NoTtl, Broken, Failed, Paused, Drained, Unchecked}) {
+        if (counts[state] > 0)
+            parts += stateCountText(state, counts[state]);
+    }
     return parts;
 }
 

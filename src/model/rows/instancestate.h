@@ -76,6 +76,7 @@ QString spokenRow(const Row &row, Instance::Clock::time_point now,
 
 QString instancesText(int count);                       ///< "5 instances"
 QString countsText(const StateCounts &counts);          ///< "5 instances · 1 late"
+QString stateCountText(InstanceState state, int count); ///< "1 late"; empty: it is never counted
 QStringList stateCountTexts(const StateCounts &counts); ///< "1 late", "2 drained"
 
 } // namespace EtcdRegistry

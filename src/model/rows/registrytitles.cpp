@@ -142,10 +142,15 @@ QString RegistryTitles::place(const ServiceId &id, const Scope &open) const
     return plainLine(segments.join(placeSeparator));
 }
 
-QString RegistryTitles::placeAndName(const ServiceId &id) const
+QString RegistryTitles::briefPlace(const ServiceId &id) const
 {
     const bool isClear = isNative(id.registry) && !isInBothStores(id.registry);
-    const QString above = place(id, isClear ? Scope{QString(), {}, id.registry} : Scope());
+    return place(id, isClear ? Scope{QString(), {}, id.registry} : Scope());
+}
+
+QString RegistryTitles::placeAndName(const ServiceId &id) const
+{
+    const QString above = briefPlace(id);
     return above.isEmpty() ? plainLine(id.name)
                            : QString(above + placeSeparator + plainLine(id.name));
 }

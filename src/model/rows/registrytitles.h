@@ -43,9 +43,9 @@ public:
     /// "etcd-registry / shop / eu", without what `open` has in common with it. The title of a
     /// single registry is left out.
     QString place(const ServiceId &id, const Scope &open = {}) const;
-    /// For sentences: "shop / eu / orders" or "Kratos / payment". The title of the native registry
-    /// is left out, unless the cluster has two.
-    QString placeAndName(const ServiceId &id) const;
+    /// The same without the title of the native registry, unless the cluster has two.
+    QString briefPlace(const ServiceId &id) const;
+    QString placeAndName(const ServiceId &id) const; ///< "shop / eu / orders", for sentences
 
 private:
     QString prefixOrTitle(RegistryId id) const;

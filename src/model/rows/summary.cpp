@@ -13,14 +13,6 @@ namespace EtcdRegistry {
 
 namespace {
 
-/// Whether the filters accept an instance that is no longer registered.
-bool acceptsAbsent(const SummaryRequest &request, const InstancePtr &instance)
-{
-    return request.scope.contains(*instance)
-           && (!request.state || request.state == StateFilter(InstanceState::Down))
-           && request.filter.matches({LiveInstance{.instance = instance}, InstanceState::Down});
-}
-
 QList<Summary> serviceSummaries(const SummaryRequest &request)
 {
     std::vector<bool> isShown(size_t(request.rows.size()));
@@ -29,11 +21,8 @@ QList<Summary> serviceSummaries(const SummaryRequest &request)
     QList<Summary> summaries;
     int index = 0;
     for (const ServiceCounts &service : request.services) {
-        bool isWanted = service.counts.rows() == 0
-                        && acceptsAbsent(request, std::make_shared<const Instance>(
-                                                      Instance{.nameSpace = service.nameSpace,
-                                                               .service = service.service,
-                                                               .registry = service.registry}));
+        bool isWanted = service.counts.rows() == 0 && request.scope.contains(service.id())
+                        && acceptsAbsent(request.filter, request.state, service.id());
         int matching = 0;
         for (const int end = index + service.counts.rows(); index < end; ++index) {
             if (isShown[size_t(index)]) {
@@ -57,7 +46,8 @@ QList<Summary> hostSummaries(const SummaryRequest &request)
     }
     for (const ServiceCounts &service : request.services) {
         for (const Lifetime &each : service.missing) {
-            if (each.hasFailed() && acceptsAbsent(request, each.instance))
+            if (each.hasFailed() && request.scope.contains(*each.instance)
+                && acceptsAbsent(request.filter, request.state, each.instance))
                 hosts[each.instance->hostname()];
         }
     }

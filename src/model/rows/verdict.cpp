@@ -17,12 +17,15 @@ struct CauseText
     Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::Cause)
 };
 
-static QString causeServiceNames(const QList<ServiceId> &services)
+static QString causeServiceNames(const QList<ServiceId> &services,
+                                 const std::function<QString(const ServiceId &)> &nameOf)
 {
     constexpr qsizetype maxNames = 5;
     QStringList names;
     for (const ServiceId &id : services.first(std::min(maxNames, services.size())))
-        names += plainLine(id.nameSpace.isEmpty() ? id.name : id.nameSpace + u'/' + id.name);
+        names += nameOf
+                     ? nameOf(id)
+                     : plainLine(id.nameSpace.isEmpty() ? id.name : id.nameSpace + u'/' + id.name);
     const QString text = names.join(CauseText::tr(", "));
     return services.size() > maxNames ? CauseText::tr("%1 and %2 more")
                                             .arg(text, QString::number(services.size() - maxNames))
@@ -102,11 +105,11 @@ QString Cause::evidence() const
     return isExact ? CauseText::tr("%1 within %2").arg(gone, length) : gone;
 }
 
-QString Cause::text() const
+QString Cause::text(const std::function<QString(const ServiceId &)> &nameOf) const
 {
     if (kind == Kind::Restarts)
         return CauseText::tr("%1 is restarting: %2.")
-            .arg(causeServiceNames(down + degraded), evidence());
+            .arg(causeServiceNames(down + degraded, nameOf), evidence());
     QString facts = evidence();
     if (const TimeBounds time = when();
         std::ranges::count(members, Exit::Running, &Lifetime::exit) == 0)
@@ -118,13 +121,13 @@ QString Cause::text() const
     QStringList effects;
     if (!down.isEmpty())
         effects += (down.size() == 1 ? CauseText::tr("%1 is down") : CauseText::tr("%1 are down"))
-                       .arg(causeServiceNames(down));
+                       .arg(causeServiceNames(down, nameOf));
     if (degraded.size() > 1 && kind != Kind::Etcd)
         effects += CauseText::tr("%1 services are degraded").arg(degraded.size());
     else if (!degraded.isEmpty())
         effects += (degraded.size() == 1 ? CauseText::tr("%1 is degraded")
                                          : CauseText::tr("%1 are degraded"))
-                       .arg(causeServiceNames(degraded));
+                       .arg(causeServiceNames(degraded, nameOf));
     const auto staysAway = [](const ServiceId &id) { return mayStayUnregistered(id.registry); };
     return (kind == Kind::Etcd && std::ranges::any_of(down + degraded, staysAway)
                 ? CauseText::tr("%1. %2. Restart the processes that did not register again.")

@@ -5,6 +5,7 @@
 
 #include <QFlags>
 #include <QMap>
+#include <functional>
 
 namespace EtcdRegistry {
 
@@ -81,7 +82,9 @@ struct Cause
     QString kindWord() const; ///< for scripts: "host", ...
     // Plain lines in the user's language:
     QString evidence() const; ///< "All 6 instances on 10.4.2.7 expired within 8 s"
-    QString text() const;     ///< sentences that add the time and the affected services
+    /// Sentences that add the time and the affected services. `nameOf` spells those; null:
+    /// "shop/orders".
+    QString text(const std::function<QString(const ServiceId &)> &nameOf = {}) const;
 
     bool operator==(const Cause &) const = default;
 };

@@ -132,25 +132,38 @@ void RegistryModel::updateTree()
     std::vector<int> matchCounts = m_rows.matchCounts();
     if (services == m_treeServices && matchCounts == m_matchCounts)
         return;
-    const auto significance = [](const QList<ServiceCounts> &all) {
-        return std::pair(RegistryTitles(all).registries().size(),
-                         std::ranges::count_if(all, [](const ServiceCounts &each) {
-                             return each.counts.downServices > 0;
-                         }));
-    };
-    const bool isUrgent = services.size() > m_treeServices.size()
-                          && significance(services) > significance(m_treeServices);
+    // Rows that the user filters or hides have not come or gone, and trouble must not wait.
+    const bool isAtOnce = !matchCounts.empty() || !m_matchCounts.empty() || isUrgent(services);
     m_treeServices = services;
     m_matchCounts = std::move(matchCounts);
     m_isOrderHeld = m_orderPause.isActive() || m_isHovered;
-    setLinger(isUrgent ? 0s : newsDuration);
-    showServices(m_isOrderHeld, m_isHovered && !isUrgent);
+    setLinger(isAtOnce ? 0s : newsDuration);
+    showServices(m_isOrderHeld, m_isHovered && !isAtOnce);
+}
+
+/// Whether a registry was added or hidden, or a service in trouble has no row yet.
+bool RegistryModel::isUrgent(const QList<ServiceCounts> &services) const
+{
+    const RegistryTitles before(m_treeServices);
+    const RegistryTitles after(services);
+    const auto wasHidden = [&](RegistryId each) {
+        return !after.registries().contains(each) && !m_registries.isShown(each);
+    };
+    const auto isUnseenTrouble = [this](const ServiceCounts &each) {
+        const StateCounts &counts = each.counts;
+        return counts.downServices + counts.shortServices + counts.questions > 0
+               && (!findService(m_treeServices, each.id())
+                   || (waiting() > 0 && !find(Scope::of(each.id())).isValid()));
+    };
+    return after.registries().size() > before.registries().size()
+           || std::ranges::any_of(before.registries(), wasHidden)
+           || std::ranges::any_of(services, isUnseenTrouble);
 }
 
 /// `isHeld`: services keep their order. `isSteady`: see setSteady().
 void RegistryModel::showServices(bool isHeld, bool isSteady)
 {
-    setSteady(isSteady);
+    setSteady(isSteady && m_matchCounts.empty());
     setServices(m_treeServices, m_matchCounts, isHeld);
     m_hasTreeChanged = true;
     if (!isHeld)
@@ -171,13 +184,19 @@ void RegistryModel::showNotes()
 void RegistryModel::showPausedServices(const QList<Registration> &all)
 {
     QList<ServiceId> services;
+    Rows rows;
     for (const Registration &each : all) {
         if (each.state != Registration::State::Paused)
             continue;
-        const ServiceId id = ServiceId::of(instanceOf(each));
-        if (!services.contains(id) && m_registries.isShown(id.registry))
+        const auto instance = std::make_shared<const Instance>(instanceOf(each));
+        const ServiceId id = ServiceId::of(*instance);
+        if (!m_registries.isShown(id.registry))
+            continue;
+        rows += Row{LiveInstance{.instance = instance}, InstanceState::Paused, true};
+        if (!services.contains(id))
             services += id;
     }
+    m_rows.setPaused(rows);
     m_rows.changes().request([this, services] {
         if (paused() == services)
             return;

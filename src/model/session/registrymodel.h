@@ -59,7 +59,7 @@ public:
     /// Whether the services with the worst state come first. They move at most once a second.
     void sortWorstFirst(bool isWorstFirst);
     /// While the pointer is over the tree, no row moves or goes, and new services are waiting().
-    /// A further registry or a stored outage is shown at once.
+    /// Registries, filters and services in trouble take effect at once.
     void setHovered(bool isHovered);
     void showWaiting();
 
@@ -109,6 +109,7 @@ Q_SIGNALS:
 private:
     void announceChange();
     void updateTree();
+    bool isUrgent(const QList<ServiceCounts> &services) const;
     void showServices(bool isHeld, bool isSteady);
     void releaseTree();
     void showNotes();

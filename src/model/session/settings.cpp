@@ -27,6 +27,8 @@ ViewSettings::ViewSettings(SettingsStore &store, const QString &group, const Vie
     , details(store, group + "details"_L1, model ? model->details.value() : QByteArray())
     , instanceColumns(store, group + "instanceColumns"_L1,
                       model ? model->instanceColumns.value() : QByteArray())
+    , columnWidths(store, group + "columnWidths"_L1,
+                   model ? model->columnWidths.value() : QStringList())
     , columnUnit(store, group + "columnUnit"_L1, model ? model->columnUnit.value() : 0)
     , hiddenColumns(store, group + "hiddenColumns"_L1, model ? model->hiddenColumns.value() : 0)
     , panels(store, group + "panels"_L1,

@@ -63,6 +63,7 @@ struct ViewSettings
     Setting<QByteArray> side;
     Setting<QByteArray> details; ///< used up to 1.2.0
     Setting<QByteArray> instanceColumns;
+    Setting<QStringList> columnWidths;   ///< that the user has set; see ColumnFitter::saveWidths()
     Setting<double> columnUnit;          ///< in pixels: that in which instanceColumns was saved
     Setting<int> hiddenColumns;          ///< see HiddenColumns
     Setting<QStringList> panels;         ///< those that are shown, and that are at the right

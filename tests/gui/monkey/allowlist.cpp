@@ -12,18 +12,11 @@ using namespace Qt::StringLiterals;
 
 namespace EtcdRegistry::Allowlist {
 
-constexpr std::array dialogs{"EtcdRegistry::CloseDialog",
-                             "EtcdRegistry::ConfirmDialog",
-                             "EtcdRegistry::EditDialog",
-                             "EtcdRegistry::InspectDialog",
-                             "EtcdRegistry::JoinDialog",
-                             "EtcdRegistry::LayoutDialog",
-                             "EtcdRegistry::NewKeyDialog",
-                             "EtcdRegistry::SignsDialog",
-                             "EtcdRegistry::RegistriesDialog",
-                             "EtcdRegistry::Wall",
-                             "QInputDialog",
-                             "QMessageBox"};
+constexpr std::array dialogs{
+    "EtcdRegistry::CloseDialog",      "EtcdRegistry::ConfirmDialog", "EtcdRegistry::EditDialog",
+    "EtcdRegistry::InspectDialog",    "EtcdRegistry::JoinDialog",    "EtcdRegistry::LayoutDialog",
+    "EtcdRegistry::MonitoringDialog", "EtcdRegistry::NewKeyDialog",  "EtcdRegistry::SignsDialog",
+    "EtcdRegistry::RegistriesDialog", "EtcdRegistry::Wall",          "QMessageBox"};
 
 /// The start page and the menu bar are not among them.
 constexpr std::array mainWindowParts{"EtcdRegistry::Browser", "EtcdRegistry::ClusterTabBar",
@@ -39,7 +32,8 @@ const QStringList &actionNames()
     static const QStringList names =
         u"showServices showInstances showHosts showProblems showNodes showKeys showLeases "
         "showHistory nextTab previousTab disconnect join joinLike inspect beat leave edit weight "
-        "drain undrain undo accept optional required registries hideRegistry showAsServices "
+        "drain undrain undo accept optional required monitoring registries hideRegistry "
+        "showAsServices "
         "newKey editKey deleteKeys searchKeys showKey revokeLease copyUrl copyKey copyDocument "
         "copyRows refresh pause journal present back forward widen nextPane previousPane filter "
         "showHeld clearFilter worstFirst flash schemeLight schemeDark signs"_s.split(u' ')

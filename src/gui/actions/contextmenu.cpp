@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: MIT
+#include "gui/actions/contextmenu.h"
+
+#include "gui/actions/actions.h"
+#include "layout/editrules.h"
+#include "model/session/session.h"
+
+#include <QAction>
+#include <QMenu>
+
+namespace EtcdRegistry {
+
+using namespace Qt::StringLiterals;
+
+QList<QAction *> drainActions(const Actions &actions)
+{
+    QAction *drain = actions["drain"_L1];
+    QAction *undrain = actions["undrain"_L1];
+    if (!undrain->isEnabled())
+        return {drain};
+    return drain->isEnabled() ? QList{drain, undrain} : QList{undrain};
+}
+
+/// Those of the selected rows, or else that of the place.
+static QSet<RegistryId> registriesOf(const Selection &selection)
+{
+    QSet<RegistryId> registries;
+    for (const Row &row : selection.rows)
+        registries.insert(row.instance->registry);
+    if (registries.isEmpty() && !selection.place.registry.isNull())
+        registries.insert(selection.place.registry);
+    return registries;
+}
+
+QList<QAction *> contextMenu(const Actions &actions, const SessionPage &page)
+{
+    constexpr qsizetype maxEntries = 12;
+    const Selection selection = page.selection();
+    const QSet<RegistryId> registries = registriesOf(selection);
+    const auto isPossible = [&registries](const auto &refusalOf) {
+        return registries.isEmpty() || std::ranges::any_of(registries, [&](RegistryId each) {
+                   return refusalOf(each).isEmpty();
+               });
+    };
+    const bool isWritable = isPossible(
+        [&page](RegistryId each) { return page.session()->model().layoutRefusal(each); });
+    const auto only = [&actions](bool isWanted, QLatin1StringView id) {
+        return isWanted ? QList{actions[id]} : QList<QAction *>();
+    };
+    QList<QList<QAction *>> groups{
+        only(true, "inspect"_L1) + only(isPossible(editRefusal), "edit"_L1)
+            + only(isPossible(weightRefusal), "weight"_L1)
+            + (isPossible(drainRefusal) ? drainActions(actions) : QList<QAction *>())
+            + only(page.offers().testFlag(SessionPage::Offer::Held), "beat"_L1)
+            + only(isWritable, "leave"_L1),
+        only(isWritable, "join"_L1) + only(isWritable, "joinLike"_L1),
+        only(!selection.areHosts, "monitoring"_L1) + only(!selection.areHosts, "notifyService"_L1),
+        {actions["showKey"_L1], actions["probe"_L1], actions.menu("copy"_L1)->menuAction()}};
+    groups.last() += only(actions["openUrl"_L1]->isEnabled(), "openUrl"_L1);
+
+    qsizetype excess = -maxEntries;
+    for (const QList<QAction *> &group : std::as_const(groups))
+        excess += group.size();
+    for (const QLatin1StringView id : {"notifyService"_L1, "openUrl"_L1, "showKey"_L1}) {
+        for (QList<QAction *> &group : groups)
+            excess -= excess > 0 ? group.removeAll(actions[id]) : 0;
+    }
+
+    QList<QAction *> separators = actions.menu("edit"_L1)->actions();
+    separators.removeIf(std::not_fn(&QAction::isSeparator));
+    QList<QAction *> entries;
+    for (const QList<QAction *> &group : std::as_const(groups)) {
+        if (!entries.isEmpty() && !group.isEmpty() && !separators.isEmpty())
+            entries += separators.takeFirst();
+        entries += group;
+    }
+    return entries;
+}
+
+} // namespace EtcdRegistry

@@ -1,0 +1,189 @@
+// SPDX-License-Identifier: MIT
+#include "model/rows/headline.h"
+
+#include "base/sentence.h"
+#include "model/rows/servicestate.h"
+
+#include <QCoreApplication>
+#include <QLocale>
+
+namespace EtcdRegistry {
+
+namespace {
+
+using Level = Headline::Level;
+
+struct HeadlineText
+{
+    Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::Headline)
+};
+
+/// "Both of its instances expired at 14:28:05." Empty: none has gone.
+QString departureSentence(const ServiceCounts &service)
+{
+    const int count = service.lost > 0 ? service.lost : service.departed;
+    if (count == 0)
+        return {};
+    const bool areAll = service.counts.total() == service.oursInTraffic;
+    QString who = instancesText(count);
+    if (areAll && count <= 2)
+        who = count == 1 ? HeadlineText::tr("Its only instance")
+                         : HeadlineText::tr("Both of its instances");
+    else if (areAll)
+        who = HeadlineText::tr("All %L1 of its instances").arg(count);
+
+    const auto allWere = [&service](Exit exit) {
+        return !service.missing.isEmpty()
+               && std::ranges::count(service.missing, exit, &Lifetime::exit)
+                      == service.missing.size();
+    };
+    QString what = HeadlineText::tr("%1 left or expired");
+    if (allWere(Exit::Expired))
+        what = HeadlineText::tr("%1 expired");
+    else if (allWere(Exit::Clean) || service.rule == Rule::Clean)
+        what = HeadlineText::tr("%1 left");
+
+    TimeBounds when = service.lastDeparture.bounds();
+    if (service.wentDown)
+        when = *service.wentDown;
+    else if (!when.latest.isValid())
+        when = {service.downSince, service.downSince};
+    if (!when.latest.isValid())
+        return withFullStop(what.arg(who));
+    return (when.isExact() ? HeadlineText::tr("%1 at %2.") : HeadlineText::tr("%1 %2."))
+        .arg(what.arg(who), when.text());
+}
+
+QString outageSentence(const ServiceCounts &service)
+{
+    if (service.lacksWeight)
+        return HeadlineText::tr("Its weights add up to 0 or less.");
+    if (service.reasons.testFlag(Reason::Failed))
+        return HeadlineText::tr("Its instances report a failure.");
+    if (service.reasons.testFlag(Reason::Absent) && service.lost == 0)
+        return HeadlineText::tr("It must run, but is not registered.");
+    if (service.downSince.isValid())
+        return departureSentence(service);
+    return service.counts[InstanceState::Drained] > 0
+               ? HeadlineText::tr("Its instances are drained or stopped.")
+               : HeadlineText::tr("Clients can use none of its instances.");
+}
+
+Level levelOf(const ServiceCounts &service)
+{
+    if (const ServiceState state = stateOf(service); state >= ServiceState::Degraded)
+        return state == ServiceState::Down ? Level::Down : Level::Degraded;
+    return service.counts.questions > 0 ? Level::Question : Level::Note;
+}
+
+bool wasUnobserved(const ServiceCounts &note)
+{
+    return !note.lastDeparture.isExact() && note.rule >= Rule::Clean && note.rule != Rule::Moved;
+}
+
+/// Something that can lead: a service, or a cause with its services.
+struct Subject
+{
+    Level level = Level::None;
+    QList<ServiceId> services{};
+    const ServiceCounts *service = nullptr;
+    const Cause *cause = nullptr;
+};
+
+} // namespace
+
+QString whatHappenedTo(const ServiceCounts &service, const QString &name)
+{
+    const Level level = levelOf(service);
+    QStringList sentences;
+    if (level == Level::Down) {
+        sentences = {HeadlineText::tr("%1 is down.").arg(name), outageSentence(service)};
+    } else if (service.reasons.testFlag(Reason::Restarting)) {
+        sentences = {HeadlineText::tr("%1 is restarting: %2 times so far.")
+                         .arg(name, QLocale().toString(service.restarts))};
+    } else if (level == Level::Degraded) {
+        const QStringList symptoms = shortageTexts(service).mid(0, 1) + stateCountTexts(service);
+        sentences = {HeadlineText::tr("%1 is degraded: %2.")
+                         .arg(name, symptoms.join(HeadlineText::tr(", "))),
+                     service.lost > 0 ? departureSentence(service) : QString()};
+    } else if (service.lost + service.departed == 0) {
+        sentences = {HeadlineText::tr("%1: %2.").arg(name, serviceSummary(service))};
+    } else {
+        sentences = {service.inTraffic == 0 ? HeadlineText::tr("%1 is gone.").arg(name)
+                                            : HeadlineText::tr("%1 is smaller.").arg(name),
+                     departureSentence(service)};
+    }
+    if (service.oursInTraffic > 0 && service.lost > 0)
+        sentences += HeadlineText::tr("Your test registration is no recovery.");
+    sentences.removeAll(QString());
+    return sentences.join(HeadlineText::tr(" ", "between sentences"));
+}
+
+Headline headlineOf(const RowsUpdate &update, const ServiceId &preferred)
+{
+    const QList<ServiceCounts> changes = changesOf(update);
+    QHash<ServiceId, Level> levels;
+    Subject worst;
+    const auto rankOf = [&preferred](const Subject &each) {
+        return std::tuple(each.level, each.services.contains(preferred), each.cause != nullptr);
+    };
+    const auto consider = [&](const Subject &subject) {
+        if (rankOf(subject) > rankOf(worst))
+            worst = subject;
+    };
+    for (const ServiceCounts &service : update.services) {
+        if (const Level level = levelOf(service); level >= Level::Degraded) {
+            levels.insert(service.id(), level);
+            consider({level, {service.id()}, &service});
+        }
+    }
+    for (const ServiceCounts &change : changes) {
+        if (levels.contains(change.id()))
+            continue;
+        const Level level = levelOf(change);
+        levels.insert(change.id(), level);
+        if (level == Level::Question || wasUnobserved(change))
+            consider({level, {change.id()}, &change});
+    }
+    for (const Cause &cause : update.causes) { // the worst first
+        const Level alarm = cause.down.isEmpty() ? Level::Degraded : Level::Down;
+        if (cause.isConfirmed || cause.kind != Cause::Kind::Restarts)
+            consider({.level = cause.isConfirmed ? alarm : Level::Question,
+                      .services = cause.down + cause.degraded,
+                      .cause = &cause});
+    }
+
+    Headline headline{.level = worst.level, .services = worst.services};
+    if (worst.level == Level::None)
+        return headline;
+    const RegistryTitles titles(update.services);
+    headline.text = worst.cause
+                        ? causeText(*worst.cause, titles)
+                        : whatHappenedTo(*worst.service, titles.placeAndName(worst.service->id()));
+    if (worst.level <= Level::Question)
+        headline.text =
+            (worst.level == Level::Note ? HeadlineText::tr("%1 Nothing points to a failure.")
+                                        : HeadlineText::tr("%1 Was this intended?"))
+                .arg(headline.text);
+    for (const ServiceId &id : std::as_const(worst.services))
+        levels.remove(id);
+    for (const Level level : std::as_const(levels))
+        ++(level == Level::Note       ? headline.notes
+           : level == Level::Question ? headline.questions
+                                      : headline.alarms);
+    return headline;
+}
+
+QString causeText(const Cause &cause, const RegistryTitles &titles)
+{
+    return cause.text([&titles](const ServiceId &id) { return titles.placeAndName(id); });
+}
+
+QString monitoringText(const Expectation &expectation)
+{
+    if (expectation.minimum > 0)
+        return HeadlineText::tr("Must run: %L1").arg(expectation.minimum);
+    return expectation.isOptional ? HeadlineText::tr("Comes and goes") : QString();
+}
+
+} // namespace EtcdRegistry

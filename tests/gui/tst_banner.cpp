@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: MIT
+#include "gui/overview/banner.h"
+#include "gui/problems/problemfinder.h"
+#include "layout/nativelayout.h"
+#include "model/session/session.h"
+#include "seededrandom.h"
+#include "widgets.h"
+
+#include <QLabel>
+#include <QTest>
+
+using namespace EtcdRegistry;
+using namespace Qt::StringLiterals;
+
+namespace BannerTests {
+
+class TestBanner : public QObject
+{
+    Q_OBJECT
+private Q_SLOTS:
+    void leadsWithTheWorst();
+    void listsCausesUnderOneHeading();
+};
+
+enum class Fate : quint8 { Healthy, Note, Question, Degraded, Down };
+
+static ServiceCounts serviceWith(Fate fate, int number, bool isVariant)
+{
+    ServiceCounts service{
+        u"shop"_s, u"s%1x"_s.arg(number, 2, 10, QChar(u'0')), {}, nativeLayout().id(Api::V3)};
+    const bool isAbsent = fate == Fate::Down || (fate == Fate::Question && isVariant);
+    if (isAbsent)
+        service.downSince = QDateTime::currentDateTimeUtc();
+    service.inTraffic = isAbsent ? 0 : 2;
+    if (fate == Fate::Degraded && isVariant) {
+        service.counts.shortServices = 1;
+        service.reasons = Reason::BelowMinimum;
+        service.expectation.minimum = 3;
+    } else if (fate != Fate::Healthy) {
+        service.departed = 2;
+        service.lost = fate == Fate::Note ? 0 : 2;
+        service.rule = fate >= Fate::Degraded ? Rule::Expired : Rule::Unknown;
+        service.reasons = fate == Fate::Note ? Reasons() : Reason::Lost;
+        service.lastDeparture.latest = 1'700'000'000'000;
+        service.counts.questions = fate == Fate::Question ? 1 : 0;
+        service.counts.shortServices = fate == Fate::Degraded ? 1 : 0;
+        service.counts.downServices = fate == Fate::Down ? 1 : 0;
+    }
+    return service;
+}
+
+static Cause hostCause(const QString &host)
+{
+    const Lifetime member{.instance = PackedInstancePtr(Instance{.hostname = host}),
+                          .exit = Exit::Expired};
+    return {.where = host, .members = {member, member}};
+}
+
+void TestBanner::leadsWithTheWorst()
+{
+    QRandomGenerator random = seededRandom();
+    Session session(connectionTo(u"127.0.0.1:1"_s)); // it is never started
+    Banner banner(session);
+    banner.show();
+    const QLabel &sentence = *child<QLabel>(banner, u"cause"_s);
+    const auto buttons = banner.findChildren<QPushButton *>();
+    const QPushButton &more = **std::ranges::find_if(
+        buttons, [](const QPushButton *each) { return each->property("link").toBool(); });
+    QSet<Fate> tried;
+    for (int round = 0; round < 2000; ++round) {
+        RowsUpdate update;
+        QHash<ServiceId, Fate> fates;
+        Cause cause = hostCause(u"10.0.0.9"_s);
+        const int worstAllowed = random.bounded(int(Fate::Down) + 1);
+        for (int i = 0, count = 1 + random.bounded(9); i < count; ++i) {
+            const auto fate = Fate(random.bounded(worstAllowed + 1));
+            const ServiceCounts &service =
+                update.services.emplaceBack(serviceWith(fate, i, random.bounded(2) == 0));
+            update.counts += service.counts;
+            fates.insert(service.id(), fate);
+            if (fate >= Fate::Degraded && random.bounded(3) == 0)
+                (fate == Fate::Down ? cause.down : cause.degraded) += service.id();
+        }
+        if (!cause.down.isEmpty() || !cause.degraded.isEmpty())
+            update.causes += cause;
+        const ServiceId open = update.services.at(random.bounded(update.services.size())).id();
+        session.model().apply(std::make_shared<const RowsUpdate>(update));
+        banner.setScope(random.bounded(2) == 0 ? Scope() : Scope::of(open));
+
+        const Fate worst = std::ranges::max(fates);
+        tried.insert(worst);
+        QCOMPARE(sentence.isVisible(), worst != Fate::Healthy);
+        if (worst == Fate::Healthy)
+            continue;
+        const QString text = sentence.text();
+        const QList<ServiceId> &subjects = banner.subjects();
+        const auto isWorst = [&](const ServiceId &id) { return fates.value(id) == worst; };
+        QVERIFY2(std::ranges::any_of(subjects, isWorst), qPrintable(text));
+        if (worst == Fate::Down || subjects.size() == 1)
+            QVERIFY2(text.contains(std::ranges::find_if(subjects, isWorst)->name),
+                     qPrintable(text));
+        const QStringList tones{{}, u"neutral"_s, u"neutral"_s, u"warning"_s, u"error"_s};
+        QCOMPARE(sentence.parentWidget()->property("tone"), tones.at(int(worst)));
+        QCOMPARE(text.contains(" down"_L1), worst == Fate::Down);
+        QCOMPARE(text.contains("Nothing points to a failure"_L1), worst == Fate::Note);
+        QCOMPARE(text.contains("Was this intended?"_L1), worst == Fate::Question);
+        const auto others =
+            fates.size() - std::ranges::count(fates, Fate::Healthy) - subjects.size();
+        QCOMPARE(more.isVisible() ? more.text() : u"0 more"_s, u"%1 more"_s.arg(others));
+    }
+    QCOMPARE(tried.size(), 5);
+}
+
+void TestBanner::listsCausesUnderOneHeading()
+{
+    RowsUpdate update;
+    update.services = {serviceWith(Fate::Degraded, 0, false), serviceWith(Fate::Down, 1, false)};
+    update.causes = {hostCause(u"10.0.0.9"_s), hostCause(u"10.0.0.1"_s)};
+    update.causes[0].down = {update.services[1].id()};
+    update.causes[1].degraded = {update.services[0].id()};
+    const std::vector<Problem> lines = ProblemFinder().find(
+        {.connection = {}, .rows = std::make_shared<const RowsUpdate>(update)});
+    QCOMPARE(std::ranges::count(lines, u"Causes"_s, &Problem::subject), 1);
+    QCOMPARE(lines.at(0).finding.severity, Finding::Severity::Error);
+    QCOMPARE(lines.at(1).subject, u"10.0.0.9"_s);
+}
+
+QTEST_MAIN(TestBanner)
+
+} // namespace BannerTests
+
+#include "tst_banner.moc"

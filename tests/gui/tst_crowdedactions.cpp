@@ -1,0 +1,381 @@
+// SPDX-License-Identifier: MIT
+// What the user does on the crowded cluster.
+#include "crowdedwindow.h"
+#include "gui/browser/leavedialog.h"
+#include "gui/problems/monitoringdialog.h"
+#include "gui/problems/problemmodel.h"
+#include "gui/problems/problemsview.h"
+#include "gui/widgets/noticebar.h"
+#include "layout/nativelayout.h"
+#include "model/rows/servicestate.h"
+
+#include <QMenuBar>
+#include <QRadioButton>
+#include <QSpinBox>
+#include <QTest>
+#include <QToolBar>
+
+using namespace EtcdRegistry;
+using namespace Qt::StringLiterals;
+
+namespace CrowdedActionsTests {
+
+class TestCrowdedActions : public QObject
+{
+    Q_OBJECT
+private Q_SLOTS:
+    void init();
+    void cleanup() { m_window.reset(); }
+    void reportsAnIncident();
+    void noKeyChangesAVerdict();
+    void showsAndChangesMonitoring();
+    void actsOnWhatIsShown();
+    void offersWhatTheFrameworkCanDo();
+    void keepsThePausedRow();
+    void acceptsAPermanentEntry();
+    void givesNoticesFreeLetters();
+
+private:
+    template <typename Dialog>
+    Dialog *openDialog() const
+    {
+        return qobject_cast<Dialog *>(QApplication::activeModalWidget());
+    }
+    QMenu *openContextMenu() const;
+    const ProblemModel &problems() const;
+    [[nodiscard]] bool selectProblem(const QString &subject) const;
+    const ServiceCounts &service(const QString &path) const
+    {
+        return *findService(m_window->session().services(), m_window->idOf(path));
+    }
+
+    std::unique_ptr<CrowdedCluster> m_cluster;
+    std::unique_ptr<CrowdedWindow> m_window;
+};
+
+void TestCrowdedActions::init()
+{
+    m_cluster = std::make_unique<CrowdedCluster>();
+    QVERIFY2(m_cluster->start(), qPrintable(m_cluster->error()));
+    QVERIFY(m_cluster->causeQuestion() && m_cluster->causeNote());
+    m_window = std::make_unique<CrowdedWindow>();
+    QVERIFY(m_window->open(*m_cluster));
+}
+
+QMenu *TestCrowdedActions::openContextMenu() const
+{
+    Q_EMIT m_window->panel().currentTable()->customContextMenuRequested({});
+    return qobject_cast<QMenu *>(QApplication::activePopupWidget());
+}
+
+const ProblemModel &TestCrowdedActions::problems() const
+{
+    return *m_window->browser().findChild<ProblemModel *>();
+}
+
+bool TestCrowdedActions::selectProblem(const QString &subject) const
+{
+    m_window->trigger("showProblems");
+    const auto row = [&] { return problems().find(subject, &Problem::subject); };
+    if (!eventually([&] { return row() >= 0; }))
+        return false;
+    child<TableView>(m_window->browser(), u"problems"_s)
+        ->setCurrentIndex(problems().index(row(), 0));
+    return true;
+}
+
+void TestCrowdedActions::reportsAnIncident()
+{
+    const CrowdedWindow &window = *m_window;
+    const QWidget &banner = *window.panel().banner();
+    const QLabel &sentence = *child<QLabel>(banner, u"cause"_s);
+    QVERIFY2(sentence.text().contains("warehouse / returns is gone. All 3 of its instances"_L1),
+             qPrintable(sentence.text()));
+    QVERIFY(button(banner, u"1 more"_s)->isVisible());
+
+    // A loss is an alarm only if the window has seen the lease run out.
+    QTRY_VERIFY(std::ranges::all_of(window.session().rows(), [](const Row &row) {
+        return row.state == InstanceState::Alive && row.instance->expires;
+    }));
+    m_cluster->crashService();
+    QTRY_VERIFY2(sentence.text().contains("shop / eu / orders is down. Both of its instances"_L1),
+                 qPrintable(sentence.text()));
+    QCOMPARE(sentence.parentWidget()->property("tone"), u"error"_s);
+    QCOMPARE(button(banner, u"2 more"_s)->toolTip(), u"1 question, 1 note"_s);
+
+    m_cluster->killHost();
+    QTRY_VERIFY2(sentence.text().contains("search is down; 2 services are degraded"_L1),
+                 qPrintable(sentence.text()));
+    QCOMPARE(button(banner, u"3 more"_s)->toolTip(), u"1 alarm, 1 question, 1 note"_s);
+    window.browser().setScope(Scope::of(window.idOf(u"warehouse/returns"_s)));
+    QCOMPARE(sentence.parentWidget()->property("tone"), u"error"_s);
+    QVERIFY(
+        child<QLabel>(window.panel(), u"explanation"_s)->text().startsWith("returns is gone."_L1));
+
+    // A broken key degrades a service, which the heading counts too.
+    QVERIFY(m_cluster->etcd().put(Api::V3, u"services/shop/cart/%1"_s.arg(QString(40, u'a')), "{",
+                                  600));
+    window.trigger("showProblems");
+    const auto sizeOf = [this](const QString &heading) {
+        const int row = problems().find(heading, &Problem::subject);
+        return row < 0 ? 0 : problems().problem(row).groupSize;
+    };
+    QTRY_COMPARE(sizeOf(u"Services degraded"_s), 3);
+    QCOMPARE(sizeOf(u"Services down"_s), 2);
+
+    // The host's services had 1, 3 and 6 instances.
+    QVERIFY(selectProblem(CrowdedCluster::doomedHost));
+    button(window.browser(), u"Must run..."_s)->click();
+    QCOMPARE(openDialog<MonitoringDialog>()->expectation().minimum, 1);
+    openDialog<MonitoringDialog>()->reject();
+
+    window.trigger("showServices");
+    QVERIFY(m_cluster->etcd().kill(0));
+    const auto *trouble = child<NoticeBar>(window.page(), u"trouble"_s);
+    QTRY_VERIFY(trouble->isVisible() && !sentence.isVisible());
+    QTRY_VERIFY(trouble->mapToGlobal(QPoint()).y() < window.panel().mapToGlobal(QPoint()).y());
+}
+
+void TestCrowdedActions::noKeyChangesAVerdict()
+{
+    const CrowdedWindow &window = *m_window;
+    Session &session = window.session();
+    session.expect(window.idOf(u"shop/eu/ledger"_s), {.minimum = 5}); // which Undo would remove
+    QTRY_COMPARE(stateOf(service(u"shop/eu/ledger"_s)), ServiceState::Degraded);
+    const auto verdicts = [&session] {
+        QStringList all;
+        for (const ServiceCounts &each : session.services())
+            all += u"%1 %2 %3 %4 %5 %6"_s.arg(each.service)
+                       .arg(each.inTraffic)
+                       .arg(each.lost)
+                       .arg(each.departed)
+                       .arg(each.expectation.minimum)
+                       .arg(each.expectation.isOptional);
+        return all;
+    };
+    const QStringList before = verdicts();
+    // These end the tab, or open another one.
+    const QList<QAction *> skipped{window.action(u"quit"_s), window.action(u"disconnect"_s),
+                                   window.action(u"connect"_s), window.action(u"demo"_s),
+                                   window.action(u"tour"_s)};
+    const auto closeOthers = [&window] {
+        for (const QWidgetList all = QApplication::topLevelWidgets(); QWidget * each : all) {
+            if (each != window.operator->() && each->isVisible())
+                each->close();
+        }
+        window.session().setPaused(false);
+        drainEvents();
+    };
+    int pressed = 0;
+    const auto pressEachKey = [&](const std::function<QMenu *()> &open) {
+        const QList<QAction *> entries = open()->actions();
+        closeOthers();
+        for (const QAction *entry : entries) {
+            const QKeySequence keys = QKeySequence::mnemonic(entry->text());
+            if (keys.isEmpty() || skipped.contains(entry))
+                continue;
+            QTest::keyClick(open(), char(keys[0].key()));
+            ++pressed;
+            closeOthers();
+        }
+    };
+    const auto popUp = [](QMenu *menu) {
+        menu->popup({});
+        return menu;
+    };
+    auto *edit = child<QMenu>(*window.operator->(), u"editMenu"_s);
+    for (const auto &[name, nameSpace] : {std::pair(u"orders"_s, u"shop/eu"_s),
+                                          {u"returns"_s, u"warehouse"_s},
+                                          {u"ledger"_s, u"shop/eu"_s}}) {
+        window.trigger("showServices");
+        QVERIFY(window.highlight(name, nameSpace));
+        pressEachKey([this] { return openContextMenu(); });
+        pressEachKey([&] { return popUp(edit); });
+    }
+    QVERIFY(selectProblem(u"returns"_s));
+    for (const char *answer : {"accept", "optional", "required"}) {
+        window.trigger(answer);
+        QVERIFY2(QApplication::activeModalWidget(), answer);
+        closeOthers();
+    }
+    for (const QList<QAction *> menus = window->menuBar()->actions(); const QAction *each : menus) {
+        if (each->isVisible())
+            pressEachKey([&] { return popUp(each->menu()); });
+    }
+    QCOMPARE_GT(pressed, 80);
+    const QFuture<void> flushed = session.flush();
+    QTRY_VERIFY(flushed.isFinished());
+    QCOMPARE(verdicts(), before);
+}
+
+void TestCrowdedActions::showsAndChangesMonitoring()
+{
+    const CrowdedWindow &window = *m_window;
+    SummaryView &overview = *window.panel().overview();
+    const auto status = [&] {
+        return paintedCell(overview, window.rowOf(u"inventory"_s), Summary::Status);
+    };
+    QVERIFY(window.highlight(u"inventory"_s));
+    QString current = u"standard"_s;
+    for (const auto &[choice, shown] : {std::pair(u"required"_s, u"Must run: 3"_s),
+                                        {u"optional"_s, u"Comes and goes"_s},
+                                        {u"standard"_s, QString()}}) {
+        window.trigger("monitoring");
+        const auto *dialog = openDialog<MonitoringDialog>();
+        QVERIFY(dialog);
+        QVERIFY(child<QRadioButton>(*dialog, std::exchange(current, choice))->isChecked());
+        QVERIFY(!button(*dialog, u"Save"_s)->isEnabled());
+        child<QRadioButton>(*dialog, choice)->click();
+        QCOMPARE(child<QLabel>(*dialog, u"effect"_s)->text().contains("nothing will raise"_L1),
+                 choice == "optional"_L1);
+        button(*dialog, u"Save"_s)->click();
+        QTRY_COMPARE(status(), shown);
+    }
+}
+
+void TestCrowdedActions::actsOnWhatIsShown()
+{
+    const CrowdedWindow &window = *m_window;
+    QVERIFY(window.highlight(u"orders"_s, u"shop"_s));
+    QCOMPARE(window.page().selection().rows.size(), 4);
+    window.filter(u"version=2.15.0"_s);
+    QTRY_COMPARE(window.page().selection().rows.size(), 1);
+    QCOMPARE(window.page().selection().hiddenInstances, 3);
+    window.filter({});
+
+    const Scope us = Scope::of(window.idOf(u"shop/us/orders"_s)).parent();
+    window.browser().setScope(us);
+    window.panel().setMode(InstancePanel::Mode::Hosts);
+    QTRY_COMPARE(window.panel().model().rowCount(), 4);
+    const QString host = window.panel().model().row(0).instance->hostname();
+    QVERIFY(window.highlight(host));
+    const Selection selection = window.page().selection();
+    for (const Row &row : selection.rows)
+        QVERIFY(us.contains(*row.instance));
+    QCOMPARE_GT(selection.hiddenInstances, 0);
+    const qsizetype total = window.session().rows().size();
+    window.trigger("leave");
+    auto *dialog = openDialog<LeaveDialog>();
+    QVERIFY(dialog);
+    dialog->accept();
+    QTRY_COMPARE(window.session().rows().size(), total - selection.rows.size());
+    QCOMPARE(std::ranges::count(window.session().rows(), host,
+                                [](const Row &row) { return row.instance->hostname(); }),
+             selection.hiddenInstances);
+}
+
+void TestCrowdedActions::offersWhatTheFrameworkCanDo()
+{
+    const CrowdedWindow &window = *m_window;
+    const auto entriesFor = [&](const QString &path) {
+        window.browser().setScope(Scope::of(window.idOf(path)));
+        QMenu *menu = openContextMenu();
+        QStringList ids;
+        for (const QList<QAction *> entries = menu->actions(); const QAction *entry : entries) {
+            if (!entry->isSeparator())
+                ids += entry->menu() ? u"copy"_s : entry->objectName().remove(u"Action"_s);
+        }
+        menu->close();
+        return ids.join(u' ');
+    };
+    QCOMPARE(entriesFor(u"blue/ledger"_s),
+             u"inspect monitoring notifyService showKey probe copy"_s);
+    QVERIFY(!entriesFor(u"shop/orders"_s).contains("weight"_L1));
+    for (const QString &path : {u"shop/orders"_s, u"pricing"_s, u"user.rpc"_s}) {
+        QCOMPARE_LE(entriesFor(path).split(u' ').size(), 12);
+        QVERIFY(entriesFor(path).contains("leave"_L1));
+    }
+
+    const auto *toolBar = child<QToolBar>(*window.operator->(), u"toolBar"_s);
+    window.browser().setScope(Scope::of(window.idOf(u"pricing"_s)));
+    window.trigger("drain");
+    QTRY_VERIFY(openDialog<QDialog>() && button(*openDialog<QDialog>(), u"Drain"_s)->isEnabled());
+    button(*openDialog<QDialog>(), u"Drain"_s)->click();
+    QTRY_VERIFY(toolBar->actions().contains(window.action(u"undrain"_s)));
+    QVERIFY(!toolBar->actions().contains(window.action(u"drain"_s)));
+}
+
+void TestCrowdedActions::keepsThePausedRow()
+{
+    const CrowdedWindow &window = *m_window;
+    InstancePanel &panel = window.panel();
+    TableView &table = *panel.table();
+    window.browser().setScope(Scope::of(window.idOf(u"shop/orders"_s)));
+    QVERIFY(CrowdedCluster::joinAndPause(window.session()));
+    const InstanceId ours = *window.session().model().ourInstances().cbegin();
+    panel.select(ours);
+    const auto row = [&] { return panel.model().find(ours); };
+    QTRY_COMPARE(service(u"shop/orders"_s).counts.total(), 4);
+    QCOMPARE(panel.model().rowCount(), 5);
+    QTRY_COMPARE(paintedCell(table, row(), InstanceModel::Url), u"10.9.0.5:8080 yours"_s);
+    QCOMPARE(panel.currentRow()->instance->id(), ours);
+    QCOMPARE(panel.shown().rows.size(), 4); // an export has only what is registered
+    QCOMPARE(window.action(u"beat"_s)->iconText(), u"Resume heartbeat"_s);
+    QVERIFY(window.action(u"leave"_s)->isEnabled() && !window.action(u"edit"_s)->isEnabled());
+
+    window.browser().setScope({});
+    window.browser().setScope(Scope::of(window.idOf(u"shop/orders"_s)));
+    QTRY_VERIFY(paintedCell(table, row(), InstanceModel::LivesOn).endsWith("Resume"_L1));
+    const QList<PaintedText> texts = paintedTexts(*table.viewport());
+    const auto link = std::ranges::find(texts, u"Resume"_s, &PaintedText::text);
+    QTest::mouseClick(table.viewport(), Qt::LeftButton, {}, link->rect.center().toPoint());
+    QTRY_COMPARE(service(u"shop/orders"_s).counts.total(), 5);
+    QCOMPARE(panel.model().rowCount(), 5);
+    QTRY_VERIFY(panel.currentRow() && panel.currentRow()->instance->id() == ours);
+
+    window.session().model().toggleBeats({ours});
+    QTRY_COMPARE(panel.model().expiredCount(), 1);
+    window.trigger("leave");
+    openDialog<LeaveDialog>()->accept();
+    QTRY_COMPARE(panel.model().rowCount(), 4);
+}
+
+void TestCrowdedActions::acceptsAPermanentEntry()
+{
+    const CrowdedWindow &window = *m_window;
+    const auto put = [this](int port) {
+        const auto record =
+            nativeLayout().encode({.name = u"db"_s, .hostname = u"10.4.7.7"_s, .port = port});
+        return m_cluster->etcd().put(Api::V3, record->key, record->value);
+    };
+    const auto *view = window.browser().findChild<ProblemsView *>();
+    QVERIFY(put(5432));
+    QVERIFY(selectProblem(u"db"_s));
+    const int count = view->count();
+    button(*view, u"Accept as normal..."_s)->click();
+    button(*openDialog<QDialog>(), u"Accept as normal"_s)->click();
+    QTRY_COMPARE(view->count(), count - 1);
+    QVERIFY(put(5433));
+    QTRY_COMPARE(view->count(), count);
+}
+
+void TestCrowdedActions::givesNoticesFreeLetters()
+{
+    const CrowdedWindow &window = *m_window;
+    window.browser().setScope(Scope::of(window.idOf(u"shop/orders"_s)));
+    const QStringList labels{u"Register agai&n"_s, u"Show the &journal"_s, u"Sho&w the nodes"_s,
+                             u"Retry no&w"_s, u"再次注册(&N)"_s};
+    for (const QString &label : labels) {
+        auto *bar = new NoticeBar;
+        window.page().layout()->addWidget(bar);
+        bar->show(u"A notice"_s, label, {});
+    }
+    QStringList letters;
+    for (const auto buttons = window->findChildren<QAbstractButton *>();
+         const auto *each : buttons) {
+        if (each->isVisible())
+            letters += QKeySequence::mnemonic(each->text()).toString();
+    }
+    for (const QList<QAction *> menus = window->menuBar()->actions(); const QAction *each : menus)
+        letters += each->isVisible() ? QKeySequence::mnemonic(each->text()).toString() : QString();
+    letters.removeAll(QString());
+    QCOMPARE_GE(letters.size(), 10);
+    const QString all = letters.join(u' ');
+    QVERIFY2(letters.removeDuplicates() == 0, qPrintable(all));
+}
+
+QTEST_MAIN(TestCrowdedActions)
+
+} // namespace CrowdedActionsTests
+
+#include "tst_crowdedactions.moc"
