@@ -137,6 +137,7 @@ etcd_registry_library(gui
         connections/startpage.cpp connections/startpage.h
         connections/testdialog.cpp connections/testdialog.h
         edit/confirmdialog.cpp edit/confirmdialog.h
+        edit/dialogtable.cpp edit/dialogtable.h
         edit/diffview.cpp edit/diffview.h
         edit/editcommands.cpp edit/editcommands.h
         edit/editdialog.cpp edit/editdialog.h

@@ -58,6 +58,7 @@ etcd_registry_tests(gui
         overview
         tabs
         confirmations
+        crowdeddialogs
         undo
         editwindow
         historyview

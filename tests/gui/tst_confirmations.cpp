@@ -151,9 +151,9 @@ void TestConfirmations::keysDoWhatItSays()
         ask(action);
         const bool isHarmful = isRaw || action == "leave" || action == "drain";
         QCOMPARE(confirmButton()->property("destructive").toBool(), isHarmful);
-        QCOMPARE(consequencesIn(*m_dialog) == u"Kratos/web, 2, 2 → 0, Last instances",
+        QCOMPARE(consequencesIn(*m_dialog) == u"Kratos / web, 2, 2 → 0, Last instances",
                  isHarmful && !isRaw);
-        QCOMPARE(consequencesIn(*m_dialog) == u"Kratos/web, 2, 0 → 2", action.startsWith("un"));
+        QCOMPARE(consequencesIn(*m_dialog) == u"Kratos / web, 2, 0 → 2", action.startsWith("un"));
         if (isProduction && isHarmful) {
             for (const QString &wrong : {QString(), u"web"_s, u"2"_s, u"prod (production)"_s}) {
                 type(wrong);
@@ -209,7 +209,8 @@ void TestConfirmations::undoesTheWholeAction()
     QCOMPARE(confirmButton()->text().endsWith(u"3 of 4 instances"_s), action == "drain");
     press(Qt::Key_Return);
     QTRY_VERIFY(!m_dialog);
-    QCOMPARE(shows(u"Drained 3 of 4 instances. user.rpc: go-zero can't"_s), action == "drain");
+    QCOMPARE(shows(u"Drained 3 of 4 instances. go-zero / user.rpc: go-zero can't"_s),
+             action == "drain");
     QTRY_COMPARE(entries(OwnChange::Drained) + entries(OwnChange::Deregistered), changed);
 
     ask("undo");

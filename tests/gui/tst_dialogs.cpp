@@ -124,7 +124,7 @@ private Q_SLOTS:
         const auto *list = dialog->findChild<InstanceList *>();
         QCOMPARE(list->topLevelItemCount(), keys.size());
         QCOMPARE(list->topLevelItem(0)->text(2), keys.first());
-        QCOMPARE(list->topLevelItem(0)->text(0), u"shop/web"_s);
+        QCOMPARE(list->topLevelItem(0)->text(0), u"shop / web"_s);
         QVERIFY(dialog->findChild<QLabel *>()->text().endsWith(u"from R&D?"));
         QVERIFY(button(*dialog, buttonText)->isDefault());
 

@@ -202,7 +202,8 @@ void TestEditWindow::drainsAHostInProduction()
         QTRY_VERIFY(selectHost());
         m_window->trigger(action);
         QTRY_VERIFY(shows(u"go-zero can't be drained"_s));
-        QVERIFY(shows(action == "drain"_ba ? u"Drain 127.0.0.2"_s : u"Undrain 127.0.0.2"_s));
+        QVERIFY(shows(action == "drain"_ba ? u"Drain 2 instances on 127.0.0.2"_s
+                                           : u"Undrain 2 instances on 127.0.0.2"_s));
         QVERIFY(!child(window(), u"nameField"_s)->isVisible()); // other instances stay in traffic
         QVERIFY(confirm());
         QTRY_COMPARE(row(key).instance->isDrained, action == "drain"_ba);
@@ -267,7 +268,7 @@ void TestEditWindow::showsAddressAndWarningsInFull()
     m_window->trigger("undo");
     const QTreeWidgetItem *item =
         child<InstanceList>(*child<PlanDialog>(window(), {}), {})->topLevelItem(0);
-    QCOMPARE(item->text(1), url);
+    QCOMPARE(item->text(1), url.section(u"://"_s, 1));
     QVERIFY(item->toolTip(0).remove(u'\n').endsWith(name));
 }
 

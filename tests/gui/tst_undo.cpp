@@ -282,10 +282,10 @@ void TestUndo::cancelsOnlyTheLastPendingLeave()
     settle();
     const QList<Instance> all = instances();
     commands().leave(all.mid(1));
-    QCOMPARE(consequencesIn(m_window->page()), u"Kratos/web, 2, 3 → 1"_s);
+    QCOMPARE(consequencesIn(m_window->page()), u"web, 2, 3 → 1"_s);
     confirm();
     commands().leave({all.first()});
-    QCOMPARE(consequencesIn(m_window->page()), u"Kratos/web, 1, 1 → 0, Last instance"_s);
+    QCOMPARE(consequencesIn(m_window->page()), u"web, 1, 1 → 0, Last instance"_s);
     confirm(u"prod"_s);
     undo();
     session().edits().undoStack().startPendingLeaves();

@@ -38,7 +38,7 @@ inline QPushButton *button(const QWidget &parent, const QString &text)
     qFatal("no button %s", qPrintable(text));
 }
 
-/// The table of the open confirmation: "Kratos/web, 2, 2 → 0, Last instances" for each row.
+/// The table of the open confirmation: "Kratos / web, 2, 2 → 0, Last instances" for each row.
 inline QString consequencesIn(const QWidget &window)
 {
     QStringList rows;

@@ -124,7 +124,8 @@ void PageActions::setUpInstanceActions()
     on("beat"_L1, [this] { m_page->session()->model().toggleBeats(selectedIds()); });
     on("leave"_L1, [this] {
         const Selection selected = m_page->selection();
-        m_page->commands()->leave(instancesOf(selected.registered()), selected.groupName);
+        m_page->commands()->leave(instancesOf(selected.registered()), selected.groupName,
+                                  selected.hiddenInstances);
     });
     on("copyUrl"_L1, [this] { copy(&urlToCopy); });
     on("copyKey"_L1, [this] { copy(&keyToCopy); });
@@ -156,7 +157,7 @@ void PageActions::setUpEditActions()
         on(id, [this, action = action] {
             const Selection selected = m_page->selection();
             m_page->commands()->edits()->run(action, instancesOf(selected.registered()),
-                                             selected.groupName);
+                                             selected.groupName, selected.hiddenInstances);
         });
     }
     on("undo"_L1, [this] { m_page->commands()->edits()->undoLast(); });

@@ -94,12 +94,13 @@ void Commands::confirmJoin(JoinDialog *dialog, const QList<Service> &services, b
     if (!m_session.guards().isProduction)
         return join(dialog, services, takeOver);
     const Instance first = plannedInstance(services.constFirst(), dialog->registry());
-    ConfirmDialog::Content content{
-        (services.size() == 1 ? tr("Register %1 at %2 on %3?")
-                              : tr("Register %1 at %2 and the following ports on %3?"))
-            .arg(plainLine(first.service), addressText(first), m_session.writeGuard().title()),
-        tr("&Join"),
-        {.warnings = {productionJoinWarning()}}};
+    ConfirmDialog::Content content{(services.size() == 1
+                                        ? tr("Register %1 on %2?")
+                                        : tr("Register %1 and the following ports on %2?"))
+                                       .arg(instancesTitle({first}, m_session.edits().titles()),
+                                            m_session.writeGuard().title()),
+                                   tr("&Join"),
+                                   {.warnings = {productionJoinWarning()}}};
     if (takeOver) {
         content.plan.warnings +=
             tr("This replaces the existing registration, and can't be undone.");
@@ -197,7 +198,8 @@ void Commands::inspectAll(const QList<Row> &rows)
     }
 }
 
-void Commands::leave(const QList<Instance> &instances, const QString &groupName)
+void Commands::leave(const QList<Instance> &instances, const QString &groupName,
+                     int hiddenInstances)
 {
     if (instances.isEmpty())
         return;
@@ -215,6 +217,7 @@ void Commands::leave(const QList<Instance> &instances, const QString &groupName)
         return proceed();
     auto *dialog = new LeaveDialog(m_session, instances, m_window);
     dialog->requireName(groupName);
+    dialog->setHiddenInstances(hiddenInstances);
     connect(dialog, &QDialog::accepted, this, proceed);
     dialog->open();
 }
@@ -230,7 +233,8 @@ void Commands::showCountdown()
     if (pending.isEmpty())
         return m_undo->dismiss();
     m_undo->show(tr("%1 will leave %2 in 5 seconds.")
-                     .arg(instancesTitle(pending), m_session.writeGuard().title()),
+                     .arg(instancesTitle(pending, m_session.edits().titles()),
+                          m_session.writeGuard().title()),
                  tr("Undo"), [this] { m_stack.cancelPendingLeaves(); });
 }
 

@@ -42,8 +42,9 @@ public:
     void inspect(const QList<Row> &rows);
     void copyAs(const CopyFormat &format, const QList<Row> &rows); ///< to the clipboard
     void openUrls(const QList<Row> &rows);                         ///< in a browser: see webUrls()
-    /// Asks first, unless the settings say no. `groupName`: see Selection.
-    void leave(const QList<Instance> &instances, const QString &groupName = {});
+    /// Asks first, unless the settings say no. `groupName`, `hiddenInstances`: see Selection.
+    void leave(const QList<Instance> &instances, const QString &groupName = {},
+               int hiddenInstances = 0);
     /// Writes the table to a file that the user chooses. `name`: see exportName().
     void exportTable(const InstanceTable &table, const QString &name);
     void exportTo(const QString &path, const InstanceTable &table); ///< returns at once

@@ -3,15 +3,15 @@
 
 #include "base/plaintext.h"
 #include "gui/style/colors.h"
-#include "gui/style/fonts.h"
 #include "gui/style/icons.h"
 #include "gui/style/measures.h"
 #include "gui/widgets/scrollview.h"
-#include "model/rows/registrytitles.h"
 #include "ui_confirmdialog.h"
 
+#include <QAction>
 #include <QHeaderView>
 #include <QKeyEvent>
+#include <QPainter>
 #include <QPushButton>
 #include <QStyle>
 
@@ -19,9 +19,29 @@ namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+enum TrafficColumn : quint8 {
+    TrafficService,
+    TrafficCount,
+    TrafficEffect,
+    TrafficRemark,
+    TrafficSign
+};
+
+/// The user can change the shortcut, so it is read from the window's action.
+QString undoKeysOf(const QWidget *widget)
+{
+    const auto *undo = widget ? widget->window()->findChild<QAction *>(u"undoAction"_s) : nullptr;
+    return undo ? undo->shortcut().toString(QKeySequence::NativeText) : QString();
+}
+
+} // namespace
+
 ConfirmDialog::ConfirmDialog(const QString &title, const WriteGuard &guard, QWidget *parent)
     : QDialog(parent)
     , m_guard(guard)
+    , m_undoKeys(undoKeysOf(parent))
     , m_ui(std::make_unique<Ui::ConfirmDialog>())
     , m_confirm(new QPushButton)
 {
@@ -35,8 +55,11 @@ ConfirmDialog::ConfirmDialog(const QString &title, const WriteGuard &guard, QWid
     m_notes->setAccessibleName(tr("Warnings"));
     m_notes->setMinimumHeight(Measures::rowHeight());
     m_ui->column->insertWidget(place, m_notes);
-    m_ui->traffic->setHeaderLabels({tr("Service"), tr("Instances"), tr("In traffic"), QString()});
-    m_ui->traffic->header()->setFont(Theme::smallFont(font()));
+    m_notes->viewport()->setAutoFillBackground(false);
+    m_ui->notes->setAutoFillBackground(false);
+    m_ui->traffic->setHeaderLabels(
+        {tr("Service"), tr("Instances"), tr("In traffic"), QString(), QString()});
+    m_ui->traffic->header()->moveSection(TrafficSign, 0);
     m_ui->prompt->setTextInteractionFlags(Qt::NoTextInteraction);
     m_ui->details->hide();
     m_confirm->setObjectName(u"confirmButton"_s);
@@ -58,6 +81,29 @@ void ConfirmDialog::requireName(const QString &name)
 {
     m_groupName = name;
     setContent(Content(m_content));
+}
+
+void ConfirmDialog::setHiddenInstances(int count)
+{
+    m_hiddenNote = count <= 0 ? QString()
+                   : count == 1
+                       ? tr("1 other instance is not shown in this view, and stays as it is.")
+                       : tr("%L1 other instances are not shown in this view, and stay as they are.")
+                             .arg(count);
+    setContent(Content(m_content));
+}
+
+void ConfirmDialog::setCountTitle(const QString &title)
+{
+    m_ui->traffic->headerItem()->setText(TrafficCount, title);
+}
+
+QString ConfirmDialog::undoHint(const EditPlan &plan) const
+{
+    if (plan.harm == Harm::Irreversible)
+        return {};
+    return m_undoKeys.isEmpty() ? tr("You can undo this in the Edit menu.")
+                                : tr("You can undo this with %1.").arg(m_undoKeys);
 }
 
 QDialog *ConfirmDialog::ask(const WriteGuard &guard, const Content &content, QWidget *parent,
@@ -94,29 +140,26 @@ QAbstractButton *ConfirmDialog::addDetails(QWidget *part, const QString &title)
 
 void ConfirmDialog::showTraffic()
 {
-    constexpr int maxVisibleRows = 8, maxNameWidth = 40; // characters
-    QTreeWidget *table = m_ui->traffic;
+    constexpr int maxVisibleRows = 8;
+    DialogTable *table = m_ui->traffic;
+    QFont strong;
+    strong.setWeight(QFont::DemiBold);
     table->clear();
     for (const TrafficChange &change : std::as_const(m_content.plan.traffic)) {
-        const QString name = plainLine(servicePath(change.service));
         auto *item =
-            new QTreeWidgetItem(table, {name, QLocale().toString(change.affected),
+            new QTreeWidgetItem(table, {change.title, QLocale().toString(change.affected),
                                         u"%L1 → %L2"_s.arg(change.before).arg(change.after)});
-        item->setToolTip(0, plainTip(name));
-        item->setSizeHint(3, {0, Measures::rowHeight()});
+        item->setToolTip(TrafficService, plainTip(change.title));
         if (change.isEmptied) {
-            item->setIcon(3, Theme::stateIcon(InstanceState::Late));
-            item->setText(3, change.affected > 1 ? tr("Last instances") : tr("Last instance"));
-            item->setForeground(2, Theme::color(Theme::Role::Error, palette()));
-            item->setForeground(3, Theme::color(InstanceState::Late, palette()));
+            item->setIcon(TrafficSign, Theme::stateIcon(InstanceState::Late));
+            item->setFont(TrafficEffect, strong);
+            item->setForeground(TrafficEffect, Theme::color(Theme::Role::Error, palette()));
+            item->setText(TrafficRemark,
+                          change.affected > 1 ? tr("Last instances") : tr("Last instance"));
+            item->setForeground(TrafficRemark, Theme::color(InstanceState::Late, palette()));
         }
     }
-    table->ensurePolished();
-    for (const int column : {0, 1, 2}) {
-        table->resizeColumnToContents(column);
-        table->setColumnWidth(column, std::min(table->columnWidth(column) + 2 * Measures::wideGap(),
-                                               Measures::characters(maxNameWidth)));
-    }
+    table->fitColumns();
     const auto heightOf = [table](int rows) {
         return table->header()->sizeHint().height() + Measures::narrowGap()
                + Measures::rowHeight() * std::min(table->topLevelItemCount(), rows);
@@ -136,8 +179,11 @@ void ConfirmDialog::setContent(const Content &content)
     m_confirm->setProperty("destructive", plan.harm != Harm::None);
     m_confirm->style()->polish(m_confirm); // for the style sheet to see the property
     m_ui->outcome->say(FieldMessage::Kind::Error, content.error);
-    const QStringList notes =
-        plan.warnings + (m_ui->details->isChecked() ? plan.notes : QStringList());
+    QStringList notes = plan.warnings;
+    if (!m_hiddenNote.isEmpty())
+        notes += m_hiddenNote;
+    if (content.showsNotes || m_ui->details->isChecked())
+        notes += plan.notes;
     if (std::exchange(m_shownNotes, notes) != notes) {
         qDeleteAll(m_notes->findChildren<FieldMessage *>());
         for (const QString &text : notes) {
@@ -190,6 +236,12 @@ void ConfirmDialog::keyPressEvent(QKeyEvent *event)
     m_ui->hint->say(
         FieldMessage::Kind::Error,
         tr("Nothing was changed. Type \"%1\" exactly, or press Escape to cancel.").arg(m_required));
+}
+
+/// The table has no frame, so the dialog has its background.
+void ConfirmDialog::paintEvent(QPaintEvent *)
+{
+    QPainter(this).fillRect(rect(), palette().base());
 }
 
 /// A window does not grow for wrapped text by itself.

@@ -30,8 +30,9 @@ public:
         QString button;
         EditPlan plan{}; ///< its harm decides on the button's colour and on a name to type
         QString error{};
-        QString blocker{}; ///< why it can't be confirmed now
-        QString hint{};    ///< beside the buttons
+        QString blocker{};       ///< why it can't be confirmed now
+        QString hint{};          ///< beside the buttons
+        bool showsNotes = false; ///< also while the details are folded
     };
 
     /// Calls `proceed` if the user confirms. The guard must outlive the returned dialog.
@@ -51,6 +52,8 @@ public:
     ~ConfirmDialog() override;
     /// The user must type this name of a namespace or registry, in any environment. Empty: none.
     void requireName(const QString &name);
+    /// Says that the change spares this many instances; see Selection::hiddenInstances.
+    void setHiddenInstances(int count);
 
 Q_SIGNALS:
     void confirmed(); ///< the dialog stays open
@@ -65,9 +68,12 @@ protected:
                const QString &title); ///< returns the switch that shows it and the notes
     void setContent(const Content &content);
     const Content &content() const { return m_content; }
+    void setCountTitle(const QString &title); ///< of the column that counts the affected instances
+    QString undoHint(const EditPlan &plan) const; ///< empty if the plan can't be undone
 
     bool event(QEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
+    void paintEvent(QPaintEvent *event) override;
 
 private:
     void showTraffic();
@@ -80,6 +86,8 @@ private:
     int m_neededHeight = 0;
     QWidget *m_firstPart = nullptr;
     QString m_groupName;
+    QString m_hiddenNote;
+    QString m_undoKeys; ///< the shortcut of Undo; empty: it has none
     std::unique_ptr<Ui::ConfirmDialog> m_ui;
     ScrollView *m_notes = nullptr;
     QPushButton *m_confirm;

@@ -45,16 +45,17 @@ void EditCommands::warn(const QString &message)
 }
 
 void EditCommands::run(Edit::Action action, const QList<Instance> &instances,
-                       const QString &groupName)
+                       const QString &groupName, int hiddenInstances)
 {
     if (instances.isEmpty())
         return;
     if (action == Edit::Action::Edit)
-        edit(instances.constFirst());
-    else
+        return edit(instances.constFirst());
+    PlanDialog *dialog =
         confirm({.action = action, .instances = instances},
-                actionText(action, instancesTitle(instances)))
-            ->requireName(groupName);
+                actionText(action, instancesTitle(instances, m_session.edits().titles())));
+    dialog->requireName(groupName);
+    dialog->setHiddenInstances(hiddenInstances);
 }
 
 void EditCommands::undoLast()
@@ -74,7 +75,9 @@ PlanDialog *EditCommands::undo(const Edit &edit)
 {
     const EditRequest request = m_session.edits().undoRequest(edit);
     return confirm(request,
-                   tr("Undo: %1").arg(actionText(edit.action, instancesTitle(request.instances))));
+                   tr("Undo: %1")
+                       .arg(actionText(edit.action, instancesTitle(request.instances,
+                                                                   m_session.edits().titles()))));
 }
 
 void EditCommands::undoEdits(const UserActionPtr &action, const Edit &edit)
@@ -117,7 +120,9 @@ void EditCommands::report(Edit::Action action, const EditPlan &result)
         return;
     const QString outcome = doneText(action, count, int(result.steps.size()));
     Q_EMIT done(outcome);
-    if (const QStringList problems = result.warnings + obstacleTexts(result); !problems.isEmpty()) {
+    if (const QStringList problems =
+            result.warnings + obstacleTexts(result, m_session.edits().titles());
+        !problems.isEmpty()) {
         const Edit edit =
             std::ranges::find(result.steps, EditStep::Status::Done, &EditStep::status)->edit;
         m_notice->inform(outcome + u' ' + problems.join(u' '),

@@ -23,8 +23,9 @@ public:
     /// The dialogs are children of `window`. The session must outlive them.
     EditCommands(Session &session, NoticeBar *notice, QWidget *window);
 
-    /// Edit takes only the first instance. `groupName`: see Selection.
-    void run(Edit::Action action, const QList<Instance> &instances, const QString &groupName = {});
+    /// Edit takes only the first instance. `groupName`, `hiddenInstances`: see Selection.
+    void run(Edit::Action action, const QList<Instance> &instances, const QString &groupName = {},
+             int hiddenInstances = 0);
     void undoLast();
     PlanDialog *undo(const Edit &edit);
     void probe(const QList<Instance> &instances, ProbeDialog::Scope scope);

@@ -11,32 +11,59 @@
 
 namespace EtcdRegistry {
 
-InstanceList::InstanceList(const QString &remarkTitle, const QList<Instance> &instances,
-                           QWidget *parent)
-    : QTreeWidget(parent)
+using namespace Qt::StringLiterals;
+
+static QStringList addressesWithoutCommonScheme(const QList<Instance> &instances)
 {
-    constexpr int maxCharacters = 36;
+    QStringList addresses;
+    for (const Instance &instance : instances)
+        addresses += addressText(instance);
+    const QString scheme = addresses.value(0).section("://"_L1, 0, 0) + "://"_L1;
+    if (std::ranges::all_of(addresses,
+                            [&](const QString &each) { return each.startsWith(scheme); })) {
+        for (QString &address : addresses)
+            address.remove(0, scheme.size());
+    }
+    return addresses;
+}
+
+InstanceList::InstanceList(const QString &remarkTitle, const QList<Instance> &instances,
+                           const RegistryTitles &titles, QWidget *parent)
+    : DialogTable(parent)
+{
     setHeaderLabels({tr("Service"), tr("Address"), remarkTitle});
     setAccessibleName(tr("Instances"));
-    setRootIsDecorated(false);
-    setUniformRowHeights(true);
-    setSelectionMode(NoSelection);
+    const QStringList addresses = addressesWithoutCommonScheme(instances);
+    QList<QStringList> rows;
+    QHash<QStringList, QStringList> keysOfRow;
+    for (qsizetype i = 0; i < instances.size(); ++i) {
+        rows += QStringList{plainLine(titles.placeAndName(ServiceId::of(instances.at(i)))),
+                            addresses.at(i)};
+        keysOfRow[rows.constLast()] += plainLine(instances.at(i).key);
+    }
+    // Only their keys distinguish instances of one service at one address.
+    QHash<QStringList, Shortener> twins;
+    for (auto each = keysOfRow.cbegin(); each != keysOfRow.cend(); ++each) {
+        if (each->size() > 1)
+            twins.insert(each.key(), Shortener(*each));
+    }
+    const auto isShort = [](const QString &key) {
+        constexpr qsizetype maxLength = 16;
+        return key.size() <= maxLength;
+    };
     QList<QTreeWidgetItem *> items;
-    for (const Instance &instance : instances) {
-        items +=
-            new QTreeWidgetItem({plainLine(servicePath({{}, instance.nameSpace, instance.service})),
-                                 addressText(instance)});
-        items.constLast()->setToolTip(0, plainTip(plainLine(servicePath(ServiceId::of(instance)))));
-        items.constLast()->setToolTip(1, plainTip(addressText(instance)));
-        items.constLast()->setSizeHint(2, {0, Measures::rowHeight()});
+    for (qsizetype i = 0; i < instances.size(); ++i) {
+        auto *item = new QTreeWidgetItem(rows.at(i));
+        if (const auto keys = twins.constFind(rows.at(i)); keys != twins.cend())
+            item->setText(
+                0, tr("%1 (%2)").arg(item->text(0),
+                                     keys->shortened(plainLine(instances.at(i).key), isShort)));
+        item->setToolTip(0, plainTip(item->text(0)));
+        item->setToolTip(1, plainTip(addressText(instances.at(i))));
+        items += item;
     }
     addTopLevelItems(items);
-    ensurePolished();
-    for (const int column : {0, 1}) {
-        resizeColumnToContents(column);
-        setColumnWidth(column, std::min(columnWidth(column) + Measures::wideGap(),
-                                        Measures::characters(maxCharacters)));
-    }
+    fitColumns();
 }
 
 QSize InstanceList::sizeHint() const

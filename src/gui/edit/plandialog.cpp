@@ -23,8 +23,9 @@ PlanDialog::PlanDialog(Session &session, EditRequest request, const QString &que
     , m_session(session)
     , m_request(session.edits().completed(std::move(request)))
     , m_consent(session.writeGuard().requiredConsent())
-    , m_question(tr("%1 on %2?").arg(question, session.writeGuard().title()))
-    , m_list(new InstanceList(tr("Change"), m_request.instances))
+    , m_question(
+          tr("%1 in %2?", "an action in a cluster").arg(question, session.writeGuard().title()))
+    , m_list(new InstanceList(tr("Change"), m_request.instances, m_request.titles))
 {
     if (m_request.action == Edit::Action::Weight) {
         m_weight = new QLineEdit(weightOf(m_request.instances.value(0)));
@@ -144,7 +145,8 @@ void PlanDialog::showPlan()
                               : withMnemonic(actionText(
                                   m_request.action, shareText(needsWeight ? total : count, total))),
                 .plan = {{},
-                         needsWeight ? QStringList() : m_plan.warnings + obstacleTexts(m_plan),
+                         needsWeight ? QStringList()
+                                     : m_plan.warnings + obstacleTexts(m_plan, m_request.titles),
                          m_plan.notes,
                          m_plan.traffic,
                          m_plan.harm},
@@ -154,7 +156,8 @@ void PlanDialog::showPlan()
                            : m_stage == Stage::Writing ? tr("Writing...")
                            : needsWeight               ? tr("Enter a weight.")
                            : count == 0 && !hasFailed ? tr("Nothing can be changed. Escape closes.")
-                                                      : QString()});
+                                                      : QString(),
+                .hint = m_request.action == Edit::Action::Undo ? QString() : undoHint(m_plan)});
 }
 
 void PlanDialog::write()

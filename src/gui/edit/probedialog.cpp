@@ -25,7 +25,7 @@ ProbeDialog::ProbeDialog(Session &session, const QList<Instance> &instances, Sco
     , m_path(new QLineEdit)
     , m_grpc(new QCheckBox(tr("Call the &gRPC health service instead")))
     , m_pathMessage(new FieldMessage(this))
-    , m_list(new InstanceList(tr("Result"), instances))
+    , m_list(new InstanceList(tr("Result"), instances, session.edits().titles()))
     , m_summary(new FieldMessage(this))
 {
     setAttribute(Qt::WA_DeleteOnClose);

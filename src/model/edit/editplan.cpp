@@ -418,6 +418,12 @@ std::map<TrafficPool, qint64> trafficPools(const QHash<InstanceId, Instance> &in
     return pools;
 }
 
+/// The window can act on namesakes in several places at once, so it also names the place.
+QString serviceNameIn(const EditRequest &request, const ServiceId &service)
+{
+    return request.countsTraffic ? request.titles.placeAndName(service) : service.name;
+}
+
 /// Sets the plan's traffic and harm. Returns the warnings about services that are left empty.
 QStringList compareTraffic(EditPlan &plan, const EditRequest &request,
                            QHash<InstanceId, Instance> present, QHash<InstanceId, Instance> planned)
@@ -445,6 +451,7 @@ QStringList compareTraffic(EditPlan &plan, const EditRequest &request,
         kept.insert(ServiceId::of(each));
     for (auto &[service, change] : changes) {
         change.service = service;
+        change.title = serviceNameIn(request, service);
         change.isEmptied = (change.before > 0 && change.after == 0)
                            || (plan.steps.isEmpty() && !kept.contains(service));
         if (change.isEmptied)
@@ -468,8 +475,9 @@ QStringList compareTraffic(EditPlan &plan, const EditRequest &request,
             continue;
         if (protocol.isEmpty())
             reported = service;
+        const QString title = serviceNameIn(request, service);
         const QString name =
-            plainLine(protocol.isEmpty() ? service.name : u"%1 (%2)"_s.arg(service.name, protocol));
+            plainLine(protocol.isEmpty() ? title : u"%1 (%2)"_s.arg(title, protocol));
         QString warning;
         if (!isEmpty)
             warning = StepPlanner::tr("This leaves %1 without a positive total weight.").arg(name);
@@ -571,18 +579,17 @@ EditPlan planLeave(const EditRequest &request, const QHash<InstanceId, Instance>
     QMap<QString, QStringList> warnings, notes; // the services that each applies to
     for (const Instance &instance : request.instances) {
         remaining.remove(instance.id());
+        const QString name = serviceNameIn(request, ServiceId::of(instance));
         if (request.ours.contains(instance.id()))
-            notes[StepPlanner::tr("This app will stop sending heartbeats.")] += instance.service;
+            notes[StepPlanner::tr("This app will stop sending heartbeats.")] += name;
         else if (!instance.hasTtl)
             notes[StepPlanner::tr(
-                "An instance without a heartbeat will not join again by itself.")] +=
-                instance.service;
+                "An instance without a heartbeat will not join again by itself.")] += name;
         else if (!isNative(instance.registry))
-            warnings[deleteConsequence(instance.registry)] += instance.service;
+            warnings[deleteConsequence(instance.registry)] += name;
         else
-            warnings[StepPlanner::tr(
-                "A process that still runs will join again at its next heartbeat.")] +=
-                instance.service;
+            notes[StepPlanner::tr(
+                "A process that still runs will join again at its next heartbeat.")] += name;
     }
     const auto texts = [&request](const QMap<QString, QStringList> &services) {
         QStringList all;

@@ -4,6 +4,7 @@
 #include "etcd/swap.h"
 #include "model/edit/editsurvey.h"
 #include "model/edit/writeguard.h"
+#include "model/rows/registrytitles.h"
 #include "model/rows/row.h"
 
 namespace EtcdRegistry {
@@ -34,6 +35,7 @@ struct EditRequest
     QSet<InstanceId> ours{};    ///< Undo: this app keeps them alive, on whichever lease
     QSet<InstanceId> leaving{}; ///< about to be deleted, so they don't count as in traffic
     bool countsTraffic = false; ///< fill in EditPlan::traffic, and omit the warnings that it covers
+    RegistryTitles titles{};    ///< with `countsTraffic`: they name services with their places
 };
 
 /// What a request means for one instance, and later how that ended.
@@ -70,6 +72,7 @@ struct TrafficChange
     int before = 0;   ///< in traffic
     int after = 0;
     bool isEmptied = false; ///< it loses its last instance
+    QString title{};        ///< the service with its place; a plain line
 };
 
 struct EditPlan

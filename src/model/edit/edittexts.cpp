@@ -4,6 +4,8 @@
 #include "base/plaintext.h"
 #include "model/edit/editplan.h"
 #include "model/rows/instancestate.h"
+#include "model/rows/registrytitles.h"
+#include "model/rows/rowoverlay.h"
 
 #include <QCoreApplication>
 
@@ -21,15 +23,26 @@ QString actionText(Edit::Action action, int count)
     return actionText(action, instancesText(count));
 }
 
-QString instancesTitle(const QList<Instance> &instances)
+QString instancesTitle(const QList<Instance> &instances, const RegistryTitles &titles)
 {
-    constexpr int maxLength = 80;
-    const Instance first = instances.value(0);
-    const QString address = instances.size() == 1 ? first.host : first.hostname;
-    const bool isShared =
-        std::ranges::count(instances, first.hostname, &Instance::hostname) == instances.size();
-    return isShared && !address.isEmpty() ? plainText(address, maxLength)
-                                          : instancesText(int(instances.size()));
+    QString count = instancesText(int(instances.size()));
+    if (instances.isEmpty())
+        return count;
+    const Instance &first = instances.constFirst();
+    const ServiceId service = ServiceId::of(first);
+    if (instances.size() == 1)
+        return EditText::tr("%1 at %2", "a service at an address")
+            .arg(plainLine(titles.placeAndName(service)),
+                 first.host.isEmpty() ? addressText(first) : plainLine(first.host));
+    if (std::ranges::all_of(instances,
+                            [&](const Instance &each) { return ServiceId::of(each) == service; }))
+        return EditText::tr("%1 of %2", "3 instances of a service")
+            .arg(count, plainLine(titles.placeAndName(service)));
+    if (!first.hostname.isEmpty()
+        && std::ranges::count(instances, first.hostname, &Instance::hostname) == instances.size())
+        return EditText::tr("%1 on %2", "3 instances on a host")
+            .arg(count, plainLine(first.hostname));
+    return count;
 }
 
 QString actionText(Edit::Action action, const QString &instances)
@@ -67,13 +80,13 @@ QString aboutServices(QStringList services, const QString &sentence)
         services.size() > maxNamed ? names + QStringLiteral("...") : names, sentence);
 }
 
-QStringList obstacleTexts(const EditPlan &plan)
+QStringList obstacleTexts(const EditPlan &plan, const RegistryTitles &titles)
 {
     constexpr qsizetype maxReasons = 10;
     QMap<QString, QStringList> services;
     for (const EditStep &step : plan.steps) {
         if (step.status > EditStep::Status::Unchanged && !step.awaitsOwner)
-            services[step.message] += step.edit.instance.service;
+            services[step.message] += titles.placeAndName(ServiceId::of(step.edit.instance));
     }
     QStringList texts;
     for (auto each = services.cbegin(); each != services.cend(); ++each)

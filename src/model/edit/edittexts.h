@@ -6,18 +6,20 @@
 namespace EtcdRegistry {
 
 struct EditPlan;
+class RegistryTitles;
 
 // Texts that the window and the command line share, in the user's language. Any thread.
 
 QString actionText(Edit::Action action, int count); ///< "Drain 2 instances"
-/// "10.0.0.1:80" for one instance, "10.0.0.1" for several on one host, else "3 instances".
-QString instancesTitle(const QList<Instance> &instances);
-QString actionText(Edit::Action action, const QString &instances); ///< "Drain 10.0.0.1"
+/// "shop / web at 10.0.0.1:80", "3 instances of shop / web", "3 instances on 10.0.0.1" or
+/// "3 instances". A plain line.
+QString instancesTitle(const QList<Instance> &instances, const RegistryTitles &titles);
+QString actionText(Edit::Action action, const QString &instances); ///< see instancesTitle()
 QString doneText(Edit::Action action, int count, int total); ///< "Drained 11 of 15 instances."
 QString shareText(int count, int total); ///< "11 of 15 instances", or "15 instances" for all
 QString aboutServices(QStringList services, const QString &sentence); ///< "cart, web: SENTENCE"
 /// Why steps can't be carried out: each reason once, with the services that it applies to.
-QStringList obstacleTexts(const EditPlan &plan);
+QStringList obstacleTexts(const EditPlan &plan, const RegistryTitles &titles);
 
 /// What the command asks for before it changes several instances in production: the name of their
 /// service, or `fallback` if there are several or it can't be typed as it is shown.

@@ -67,12 +67,18 @@ QString SessionEdits::refusal(Edit::Action action, const Rows &rows) const
     return refusal;
 }
 
+RegistryTitles SessionEdits::titles() const
+{
+    return RegistryTitles(m_session.registries().shown());
+}
+
 EditRequest SessionEdits::completed(EditRequest request) const
 {
     request.ours = m_session.model().ourInstances();
     for (const auto pending = m_undoStack.pendingLeaves(); const Instance &each : pending)
         request.leaving.insert(each.id());
     request.countsTraffic = true;
+    request.titles = titles();
     return request;
 }
 

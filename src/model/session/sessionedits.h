@@ -33,7 +33,8 @@ public:
 
     /// Why the action is not available for any of the rows, for the user; empty: it is.
     QString refusal(Edit::Action action, const Rows &rows) const;
-    /// Adds what only the session knows: its registrations and its pending leaves.
+    RegistryTitles titles() const; ///< for the registries that are shown
+    /// Adds what only the session knows: its registrations, pending leaves and titles().
     EditRequest completed(EditRequest request) const;
     EditPlan
     leavePlan(const QList<Instance> &instances) const; ///< planLeave() for the current rows

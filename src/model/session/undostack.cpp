@@ -115,7 +115,7 @@ void UndoStack::undoHeartbeats(const UserActionPtr &action)
     else
         finish(action,
                (resumes ? tr("Resumed the heartbeat of %1.") : tr("Paused the heartbeat of %1."))
-                   .arg(instancesTitle(instances)));
+                   .arg(instancesTitle(instances, m_session.edits().titles())));
 }
 
 void UndoStack::undoJoin(const UserActionPtr &action, Consent consent)
@@ -125,7 +125,7 @@ void UndoStack::undoJoin(const UserActionPtr &action, Consent consent)
         if (action->joined.contains(each.id))
             instances += m_session.model().instanceOf(each);
     }
-    const QString title = instancesTitle(instances);
+    const QString title = instancesTitle(instances, m_session.edits().titles());
     if (instances.isEmpty()) {
         Q_EMIT refused(action, tr("This app no longer keeps that registration alive."));
     } else if (consent < m_session.writeGuard().requiredConsent()) {
