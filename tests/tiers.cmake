@@ -68,7 +68,8 @@ set(long_tst_mainwindow FIRST saysThatNobodyAnswers livesALife:v3 filtersAndCoun
     copiesAs exportsTheTable goesStaleAndRecovers:gone asksBeforeClosing remembersWithoutPasswords
     namesEveryControl findsAnything)
 set(long_tst_overview FIRST showsWhatRanOnADeadHost)
-set(long_tst_ownregistrations FIRST actsOnTheRegistrationThatWasClicked offersThePreviousOnes)
+set(long_tst_ownregistrations FIRST actsOnTheRegistrationThatWasClicked offersThePreviousOnes
+    joinStartsFromTheLastRegistration)
 set(long_tst_program FIRST takesAPicture endsBySignal)
 set(long_tst_restore FIRST leavesARunningOwner:gateway yieldsToAReturningOwner
     writeOnlyRefreshesItsKeys exportsAPastRevision)

@@ -314,9 +314,8 @@ void TestConnections::showsOtherRegistries()
     auto *dialog = the<JoinDialog>();
     child<QLineEdit>(*dialog, u"name"_s)->setText(u"web"_s);
     child<QLineEdit>(*dialog, u"port"_s)->setText(u"91"_s);
-    const auto *key = child<QPlainTextEdit>(*dialog, u"keyView"_s);
-    QVERIFY2(key->toPlainText().startsWith(u"/microservices/web/"_s),
-             qPrintable(key->toPlainText()));
+    const auto *key = child<QLabel>(*dialog, u"key"_s);
+    QVERIFY2(key->text().startsWith(u"/microservices/web/"_s), qPrintable(key->text()));
     QVERIFY(child<FieldMessage>(*dialog, u"others"_s)->text().contains(u"breaks"_s));
     child<QPlainTextEdit>(*dialog, u"document"_s)->setPlainText(u"metadata=none"_s);
     QCOMPARE(child<FieldMessage>(*dialog, u"documentMessage"_s)->kind(), FieldMessage::Kind::Error);
@@ -364,7 +363,7 @@ void TestConnections::showsRegistriesSideBySide()
     action(u"joinAction"_s)->trigger();
     auto *dialog = the<JoinDialog>();
     child<QLineEdit>(*dialog, u"port"_s)->setText(u"91"_s);
-    const QString key = child<QPlainTextEdit>(*dialog, u"keyView"_s)->toPlainText();
+    const QString key = child<QLabel>(*dialog, u"key"_s)->text();
     QVERIFY2(key.startsWith(u"/microservices/web/"_s), qPrintable(key));
     QTest::mouseClick(button(*dialog, u"Join"_s), Qt::LeftButton);
     QTRY_COMPARE(places().count(u"Kratos/web"_s), 2);

@@ -229,7 +229,7 @@ void TestIncident::joinsTheRegistryInUse()
     child(dialog, u"name"_s)->setText(u"trial"_s);
     child(dialog, u"port"_s)->setText(u"91"_s);
     auto *selector = child<QComboBox>(dialog, u"registry"_s);
-    const auto key = [&] { return child<QPlainTextEdit>(dialog, u"keyView"_s)->toPlainText(); };
+    const auto key = [&] { return child<QLabel>(dialog, u"key"_s)->text(); };
     QVERIFY(selector->isVisible());
     QCOMPARE(selector->currentText(), u"Kratos"_s);
     QTest::keyClick(selector, Qt::Key_Down);

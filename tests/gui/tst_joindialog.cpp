@@ -232,7 +232,7 @@ private Q_SLOTS:
         expected.heartbeat = 2500ms;
         QCOMPARE(requested.takeFirst().first().value<QList<Service>>(), QList<Service>{expected});
         const auto record = nativeLayout().encode(expected).value();
-        QCOMPARE(child<QPlainTextEdit>(dialog, u"keyView"_s)->toPlainText(), record.key);
+        QCOMPARE(child<QLabel>(dialog, u"key"_s)->text(), record.key);
         const auto shown = child<DocumentView>(dialog, u"documentView"_s)->toPlainText().toUtf8();
         QCOMPARE(Json::compact(shown), record.value);
         QCOMPARE(shown, Json::indented(record.value));
@@ -403,11 +403,11 @@ private Q_SLOTS:
         QCOMPARE(child(dialog, u"hostname"_s)->text(), u"10.0.3.18"_s);
         QCOMPARE(child(dialog, u"port"_s)->text(), u"8081"_s);
         QCOMPARE(child(dialog, u"protocol"_s)->text(), u"https"_s);
-        const auto *key = child<QPlainTextEdit>(dialog, u"keyView"_s);
-        QCOMPARE(key->toPlainText(), written.key);
+        const auto *key = child<QLabel>(dialog, u"key"_s);
+        QCOMPARE(key->text(), written.key);
         child(dialog, u"port"_s)->setText(u"8082"_s);
         original.port = 8082;
-        QCOMPARE(key->toPlainText(), nativeLayout().encode(original).value().key);
+        QCOMPARE(key->text(), nativeLayout().encode(original).value().key);
     }
 
     void joinLikeOneWithItsOwnUrl()
@@ -419,8 +419,7 @@ private Q_SLOTS:
         const auto written = nativeLayout().encode(like);
         QVERIFY(!written); // the name is only in the document, and goes to its field
         like.name = u"web"_s;
-        QCOMPARE(child<QPlainTextEdit>(dialog, u"keyView"_s)->toPlainText(),
-                 nativeLayout().encode(like).value().key);
+        QCOMPARE(child<QLabel>(dialog, u"key"_s)->text(), nativeLayout().encode(like).value().key);
     }
 };
 

@@ -3,6 +3,7 @@
 #include "await.h"
 #include "etcdcluster.h"
 #include "gui/browser/browser.h"
+#include "gui/browser/commands.h"
 #include "gui/browser/joindialog.h"
 #include "gui/browser/panels.h"
 #include "gui/edit/confirmdialog.h"
@@ -17,6 +18,8 @@
 #include "testwindow.h"
 
 #include <QComboBox>
+#include <QLabel>
+#include <QPlainTextEdit>
 #include <QSignalSpy>
 #include <QTabWidget>
 
@@ -112,6 +115,44 @@ private Q_SLOTS:
         if (m_window)
             leaveWithSession();
         m_window.reset();
+    }
+
+    void joinStartsFromTheLastRegistration()
+    {
+        QVERIFY(reopen(u"?api=v3"_s));
+        QPointer<JoinDialog> dialog;
+        const auto start = [&](const QString &nameSpace, const QString &name) {
+            delete dialog;
+            m_window->page().commands()->join({.name = name, .nameSpace = nameSpace});
+            dialog = child<JoinDialog>(m_window->page(), {});
+            return QStringList{child(*dialog, u"name"_s)->text(),
+                               child(*dialog, u"hostname"_s)->text(),
+                               child(*dialog, u"port"_s)->text(),
+                               child<QPlainTextEdit>(*dialog, u"document"_s)->toPlainText()}
+                .join(u'|');
+        };
+        QCOMPARE(start(u"shop"_s, u"web"_s), u"web|||"_s);
+        QVERIFY(
+            child<QLabel>(*dialog, u"headline"_s)->text().startsWith(u"Register an instance on "));
+        child(*dialog, u"hostname"_s)->setText(u"10.9.0.4"_s);
+        child(*dialog, u"port"_s)->setText(u"8080"_s);
+        child<QPlainTextEdit>(*dialog, u"document"_s)->setPlainText(u"zone=eu-1a\nshard:=5"_s);
+        button(*dialog, u"Join"_s)->click();
+        QTRY_VERIFY(!dialog && session().model().row(session().model().instanceOf(last())));
+
+        QCOMPARE(start(u"shop"_s, u"web"_s), u"web|10.9.0.4|8081|zone=eu-1a\nshard:=5"_s);
+        QCOMPARE(start(u"shop"_s, {}), u"|10.9.0.4|8081|zone=eu-1a\nshard:=5"_s);
+        QCOMPARE(start(u"warehouse"_s, u"web"_s), u"web|||"_s);
+
+        const Instance ours = session().model().instanceOf(last());
+        QCOMPARE(unusedPortFrom(ours, {}, {ours}, [](quint16) { return false; }), 8081); // expired
+        session().model().leave({ours});
+        QTRY_VERIFY(!session().model().row(ours) && session().model().registrations().isEmpty());
+        QCOMPARE(start(u"shop"_s, u"web"_s), u"web|10.9.0.4|8080|zone=eu-1a\nshard:=5"_s);
+
+        for (const QString &document :
+             {uR"({"a":"x\ny"})"_s, uR"({"a=b":"c"})"_s, uR"({"a":{}})"_s})
+            QCOMPARE(asFieldLines(document, session().connection()), document);
     }
 
     void heartbeatsCarryChanges_data()

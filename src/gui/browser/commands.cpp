@@ -59,21 +59,49 @@ Commands::Commands(Session &session, const Settings &settings, NoticeBar *notice
     connect(&m_stack, &UndoStack::leaveStarted, this, &Commands::followLeave);
 }
 
-void Commands::join(Service prefilled, RegistryId registry, int port)
+constexpr qsizetype maxJoinDocument = 100'000; // layout time grows with the square of a line
+
+void Commands::join(const Service &place, RegistryId registry)
 {
-    constexpr qsizetype mostEdited = 100'000; // layout time grows with the square of a line
-    if (prefilled.document.size() > mostEdited || prefilled.name.size() > longestLine) {
-        return m_notice->show(tr("The document or name is too long to edit here. Save the document "
-                                 "to a file and register it with etcd-registry join --doc."),
-                              tr("Copy document"), [document = prefilled.document] {
-                                  QGuiApplication::clipboard()->setText(
-                                      QString::fromUtf8(plainJson(document)));
-                              });
+    JoinDialog *dialog = makeJoinDialog(place, registry, 0);
+    if (!dialog)
+        return;
+    const RegistryModel &model = m_session.model();
+    QList<Instance> ours;
+    for (const auto all = model.registrations(); const Registration &each : all) {
+        const Instance now = model.instanceOf(each);
+        // A drain may have removed the address.
+        ours += now.isDrained ? plannedInstance(each.service, now.registry) : now;
+    }
+    const Scope scope{place.nameSpace, place.name.isEmpty() ? QString() : place.name,
+                      registry.isNull() ? m_session.registries().own() : registry};
+    const QList<Instance> candidates = m_joined + ours;
+    const auto last =
+        std::find_if(candidates.rbegin(), candidates.rend(), [&](const Instance &each) {
+            return scope.contains(each) && each.document.size() <= maxJoinDocument;
+        });
+    if (last != candidates.rend())
+        dialog->continueFrom(serviceLike(*last, model.connectionOf(registry)),
+                             unusedPortFrom(*last, m_session.rows(), ours, &isPortTaken));
+    dialog->open();
+}
+
+/// Returns null, and says why, if the dialog can't show the service.
+JoinDialog *Commands::makeJoinDialog(Service prefilled, RegistryId registry, int port)
+{
+    if (prefilled.document.size() > maxJoinDocument || prefilled.name.size() > longestLine) {
+        m_notice->show(tr("The document or name is too long to edit here. Save the document "
+                          "to a file and register it with etcd-registry join --doc."),
+                       tr("Copy document"), [document = prefilled.document] {
+                           QGuiApplication::clipboard()->setText(
+                               QString::fromUtf8(plainJson(document)));
+                       });
+        return nullptr;
     }
     auto *dialog = new JoinDialog(m_session.model().connectionOf(registry), m_window);
     const RegistryTitles titles(m_session.registries().joinable());
     for (const RegistryId each : titles.registries())
-        dialog->addRegistry(titles.registry(each), m_session.model().connectionOf(each));
+        dialog->addRegistry(titles.label(each), m_session.model().connectionOf(each));
     dialog->setCluster(m_session.writeGuard().title());
     dialog->setRegistered(m_session.rows());
     if (prefilled.hostname.isEmpty())
@@ -86,7 +114,7 @@ void Commands::join(Service prefilled, RegistryId registry, int port)
             [this, dialog](const QList<Service> &services, bool takeOver) {
                 confirmJoin(dialog, services, takeOver);
             });
-    dialog->open();
+    return dialog;
 }
 
 void Commands::confirmJoin(JoinDialog *dialog, const QList<Service> &services, bool takeOver)
@@ -126,7 +154,11 @@ void Commands::join(JoinDialog *dialog, const QList<Service> &services, bool tak
         m_session.writeGuard().requiredConsent());
     connect(batch, &Batch::progressed, dialog, &JoinDialog::joined);
     connect(batch, &Batch::finished, this, [=, this, service = services.last()] {
-        Q_EMIT joined(plannedInstance(service, registry));
+        const Instance instance = plannedInstance(service, registry);
+        m_joined.removeIf(
+            [&](const Instance &each) { return ServiceId::of(each) == ServiceId::of(instance); });
+        m_joined += instance;
+        Q_EMIT joined(instance);
     });
     connect(batch, &Batch::failed, this,
             [=, this, dialog = QPointer(dialog)](const Error &error, int done) {
@@ -162,8 +194,10 @@ void Commands::taken(JoinDialog *dialog, RegistryId registry, const Service &ser
 
 void Commands::joinLike(const Instance &instance)
 {
-    join(serviceLike(instance, m_session.model().connectionOf(instance.registry)),
-         instance.registry, freePortLike(instance, m_session.rows(), &isPortTaken));
+    if (JoinDialog *dialog = makeJoinDialog(
+            serviceLike(instance, m_session.model().connectionOf(instance.registry)),
+            instance.registry, freePortLike(instance, m_session.rows(), &isPortTaken)))
+        dialog->open();
 }
 
 /// Opens a window for each row; asks the user first if those are more than a screen has room for.

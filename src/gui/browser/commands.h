@@ -37,8 +37,10 @@ public:
     void setDefaultHostname(const QString &hostname) { m_hostname = hostname; } ///< for join()
     EditCommands *edits() const { return m_edits; }
 
-    void join(Service prefilled, RegistryId registry = {}, int port = 0); ///< see JoinDialog
-    void joinLike(const Instance &instance);                              ///< on a free port
+    /// `place` has the name and namespace to start from. The host and fields are those of the
+    /// user's last registration there.
+    void join(const Service &place, RegistryId registry = {});
+    void joinLike(const Instance &instance); ///< on a free port
     void inspect(const QList<Row> &rows);
     void copyAs(const CopyFormat &format, const QList<Row> &rows); ///< to the clipboard
     void openUrls(const QList<Row> &rows);                         ///< in a browser: see webUrls()
@@ -60,6 +62,7 @@ Q_SIGNALS:
     void leavingEnded(bool isDone);                      ///< false: not all could be deleted
 
 private:
+    JoinDialog *makeJoinDialog(Service prefilled, RegistryId registry, int port);
     void inspectAll(const QList<Row> &rows);
     void confirmJoin(JoinDialog *dialog, const QList<Service> &services, bool takeOver);
     void join(JoinDialog *dialog, const QList<Service> &services, bool takeOver);
@@ -75,6 +78,7 @@ private:
     const Settings &m_settings;
     UndoStack &m_stack;
     QString m_hostname;
+    QList<Instance> m_joined; ///< the last one of each service, oldest first; they may have left
     NoticeBar *m_notice;
     QWidget *m_window;
     NoticeBar *m_undo; ///< of its own, so that no other notice takes the button away

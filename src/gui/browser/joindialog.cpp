@@ -14,9 +14,11 @@
 #include "model/join/joinlike.h"
 #include "ui_joindialog.h"
 
+#include <QAction>
 #include <QClipboard>
 #include <QCompleter>
 #include <QGuiApplication>
+#include <QPainter>
 #include <QPushButton>
 
 namespace EtcdRegistry {
@@ -35,6 +37,7 @@ JoinDialog::JoinDialog(const ConnectionString &connection, QWidget *parent)
         if (!label->buddy() || qobject_cast<FieldMessage *>(label))
             continue;
         label->setMinimumHeight(m_ui->name->sizeHint().height()); // level with its field
+        label->setForegroundRole(QPalette::PlaceholderText);
         // Qt finds only the label that has the same parent as a field.
         label->buddy()->setAccessibleName(withoutMnemonic(label->text()));
     }
@@ -45,9 +48,10 @@ JoinDialog::JoinDialog(const ConnectionString &connection, QWidget *parent)
     m_ui->form->setMinimumWidth(std::max(m_ui->form->minimumWidth(), needed));
     auto *view = new ScrollView(m_ui->columns, 0);
     view->setFocusPolicy(Qt::NoFocus); // it follows the focus
+    view->viewport()->setAutoFillBackground(false);
+    m_ui->columns->setAutoFillBackground(false);
     m_ui->outer->insertWidget(1, view, 1);
     m_ui->footer->setAlignment(m_ui->buttons, Qt::AlignRight);
-    m_ui->headline->setText(windowTitle());
     setAttribute(Qt::WA_DeleteOnClose);
     m_joinButton = m_ui->buttons->addButton(QString(), QDialogButtonBox::AcceptRole);
     m_joinButton->setDefault(true);
@@ -64,10 +68,13 @@ JoinDialog::JoinDialog(const ConnectionString &connection, QWidget *parent)
     m_ui->document->setFont(Theme::documentFont());
     // It then asks for four lines. The default of 192 pixels would make the form scroll.
     m_ui->document->setSizeAdjustPolicy(QAbstractScrollArea::AdjustToContentsOnFirstShow);
-    m_ui->keyView->setFont(Theme::documentFont());
-    m_ui->keyView->setWordWrapMode(QTextOption::WrapAnywhere);
-    m_ui->keyView->setFixedHeight(2 * m_ui->keyView->fontMetrics().lineSpacing()
-                                  + Measures::dialogMargin());
+    m_ui->key->setFont(Theme::documentFont());
+    m_ui->key->setForegroundRole(QPalette::PlaceholderText);
+    m_ui->key->setMinimumHeight(m_ui->name->sizeHint().height()); // level with the first field
+    m_ui->key->addAction(tr("&Copy key"), this, [this] {
+        if (m_plan.record)
+            QGuiApplication::clipboard()->setText(clipboardValue(m_plan.record->key));
+    });
     new JsonHighlighter(m_ui->document);
 
     JoinForm form;
@@ -151,9 +158,24 @@ void JoinDialog::selectRegistry(int index)
 
 void JoinDialog::setTemplate(const Service &service, int port)
 {
-    JoinForm form = formOf(service);
+    start(formOf(service), port);
+}
+
+void JoinDialog::continueFrom(const Service &previous, int port)
+{
+    const JoinForm earlier = formOf(previous);
+    JoinForm next = form();
+    next.hostname = earlier.hostname;
+    next.protocol = earlier.protocol;
+    next.document = earlier.document;
+    start(next, port);
+}
+
+void JoinDialog::start(JoinForm form, int port)
+{
     if (port > 0)
         form.port = QString::number(port);
+    form.document = asFieldLines(form.document, m_connection);
     setForm(form);
     m_given = form;
     QLineEdit *next = form.name.isEmpty() ? m_ui->name : m_ui->port;
@@ -163,8 +185,23 @@ void JoinDialog::setTemplate(const Service &service, int port)
 
 void JoinDialog::setCluster(const QString &title)
 {
-    setWindowTitle(tr("Join on %1").arg(title));
-    m_ui->headline->setText(windowTitle());
+    m_cluster = title;
+    showHeadline();
+}
+
+void JoinDialog::showHeadline()
+{
+    const int count = m_ui->count->value();
+    m_ui->headline->setText(m_cluster.isEmpty() ? windowTitle()
+                            : count == 1
+                                ? tr("Register an instance on %1").arg(m_cluster)
+                                : tr("Register %1 on %2").arg(instancesText(count), m_cluster));
+}
+
+/// It has the background of a confirmation.
+void JoinDialog::paintEvent(QPaintEvent *)
+{
+    QPainter(this).fillRect(rect(), palette().base());
 }
 
 /// Not QFormLayout::setRowVisible(), which corrupts the heap in Qt 6.4.
@@ -330,6 +367,7 @@ void JoinDialog::refresh()
             && field != JoinPlan::Field::Document)
             m_ui->options->setChecked(true);
     }
+    showHeadline();
     showRemarks();
     showPreview();
     showButtons();
@@ -350,12 +388,12 @@ void JoinDialog::showRemarks()
 void JoinDialog::showPreview()
 {
     if (!m_plan.record) {
-        m_ui->keyView->clear();
+        m_ui->key->setText(tr("A preview of the key appears here."));
         m_ui->documentView->setDocument({}, Secrets::Shown);
         m_ui->others->clear();
         return;
     }
-    m_ui->keyView->setPlainText(m_plan.record->key);
+    m_ui->key->setText(plainText(m_plan.record->key, longestTip, Secrets::Shown));
     m_ui->documentView->setDocument(m_plan.record->value, Secrets::Shown);
 
     const auto more = m_plan.services.size() - 1;

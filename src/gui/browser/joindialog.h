@@ -41,6 +41,8 @@ public:
 
     /// Fills the form with this service. `port` takes the place of its own port, unless it is 0.
     void setTemplate(const Service &service, int port = 0);
+    /// Takes only the host, protocol and fields of an earlier registration. `port` is 0 for none.
+    void continueFrom(const Service &previous, int port);
 
     void setCluster(const QString &title);
     /// In production the address needs a port.
@@ -63,7 +65,12 @@ Q_SIGNALS:
     /// `takeOver`: replace what others have registered at the keys of these services.
     void joinRequested(const QList<EtcdRegistry::Service> &services, bool takeOver);
 
+protected:
+    void paintEvent(QPaintEvent *event) override;
+
 private:
+    void start(JoinForm form, int port);
+    void showHeadline();
     void selectRegistry(int index);
     JoinForm form() const;
     void setForm(const JoinForm &form);
@@ -87,6 +94,7 @@ private:
     QPushButton *m_elsewhere; ///< joins on m_freePort
     int m_freePort = 0;
     ConnectionString m_connection;
+    QString m_cluster;
     JoinForm m_given; ///< the form before anything was typed
     Rows m_registered;
     JoinPlan m_plan;

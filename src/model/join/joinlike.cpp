@@ -168,6 +168,22 @@ int freePortLike(const Instance &instance, const Rows &rows, bool (*isTakenHere)
     return 0;
 }
 
+int unusedPortFrom(Instance instance, const Rows &rows, const QList<Instance> &ours,
+                   bool (*isTakenHere)(quint16 port))
+{
+    const auto isOurs = [&instance](const Instance &each) {
+        return each.hostname == instance.hostname && each.port == instance.port;
+    };
+    const auto isListed = [&instance](const Row &row) {
+        return row.instance->view(PackedInstance::Hostname) == instance.hostname
+               && row.instance->port() == instance.port;
+    };
+    while (instance.port.toInt() > 0
+           && (std::ranges::any_of(ours, isOurs) || std::ranges::any_of(rows, isListed)))
+        instance.port = QString::number(freePortLike(instance, rows, isTakenHere));
+    return instance.port.toInt();
+}
+
 QString duplicateWarning(const Instance &planned, const Rows &rows)
 {
     const bool isTaken = !planned.host.isEmpty() && std::ranges::any_of(rows, [&](const Row &row) {

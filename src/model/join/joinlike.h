@@ -39,6 +39,11 @@ std::optional<Service> movedService(const Registration &registration, const Inst
 /// there is none, or the instance has no port.
 int freePortLike(const Instance &instance, const Rows &rows, bool (*isTakenHere)(quint16 port));
 
+/// The instance's own port if no row and none of `ours` has its address, else the next such port
+/// by freePortLike(). `ours` covers registrations that have no row, such as paused ones.
+int unusedPortFrom(Instance instance, const Rows &rows, const QList<Instance> &ours,
+                   bool (*isTakenHere)(quint16 port));
+
 /// Says that a key is taken, since when, and how the document there differs from ours. `row` is the
 /// instance that has the key; null if it is not listed.
 QString takenText(const Layout::Record &ours, const QByteArray &theirs, const Row *row);

@@ -374,6 +374,24 @@ JoinForm formOf(const Service &service)
     return form;
 }
 
+QString asFieldLines(const QString &document, const ConnectionString &connection)
+{
+    const auto fields = Json::fields(document.toUtf8());
+    if (!fields)
+        return document;
+    QStringList lines;
+    for (const Json::Field &field : *fields) {
+        if (field.value.startsWith('{') || field.value.startsWith('['))
+            return document;
+        lines += field.value.startsWith('"')
+                     ? u"%1=%2"_s.arg(field.name, Json::text(field.value))
+                     : u"%1:=%2"_s.arg(field.name, QString::fromUtf8(field.value));
+    }
+    const QString text = lines.join(u'\n');
+    const auto parsed = documentOf(text, connection);
+    return parsed && *parsed == Json::object(*fields) ? text : document;
+}
+
 QString secondsText(milliseconds duration)
 {
     return QString::number(double(duration.count()) / 1000, 'g', 12);

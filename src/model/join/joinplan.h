@@ -70,6 +70,10 @@ struct JoinPlan
 /// follow from it (host, url), are taken out, so that changing the port changes the URL too.
 JoinForm formOf(const Service &service);
 
+/// A JSON object with one field on each line, as users type it. Any text that those lines could not
+/// express exactly is returned unchanged.
+QString asFieldLines(const QString &document, const ConnectionString &connection);
+
 /// The duration in seconds, without a unit: "10" or "2.5".
 QString secondsText(std::chrono::milliseconds duration);
 
