@@ -77,7 +77,8 @@ set(long_tst_scopes FIRST says aMissReadsNoWholeRegistry)
 set(long_tst_selection FIRST joinsMovesLeavesAndUndoes deletesNothingWhileItAsks opensTheManual)
 set(long_tst_tabs FIRST actsOnTheVisibleClusterOnly notifiesOfLostQuorumAndRegistrations
     savesTheOpenConnection closesOntoATabThatWasNeverShown closesUnderAContextMenu)
-set(long_tst_undo FIRST takesBackTheLastActionOrSaysWhy)
+set(long_tst_undo FIRST takesBackTheLastActionOrSaysWhy asksBeforeItRemovesAMinimum
+    asksBeforeItDeletesAnAdoptedKey)
 
 # The label "guards": the part of the second tier that .ci/run keeps. These classes protect a
 # cluster from the user's mistakes, or the user from a hidden outage.

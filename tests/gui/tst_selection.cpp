@@ -365,8 +365,14 @@ private Q_SLOTS:
         tree().setFocus();
         for (const QString &url : {u"http://127.0.0.9:8002"_s, u"http://127.0.0.9:8001"_s}) {
             QTRY_VERIFY(!session().edits().undoStack().last()->batch);
+            QTRY_VERIFY(action(u"undo"_s)->text().startsWith(u"&Undo address change ("));
+            const QSignalSpy done(m_window->page().commands(), &Commands::done);
             QTest::keySequence((*m_window)->window(), QKeySequence::Undo);
             QTRY_COMPARE(ourUrls(), QStringList{url});
+            QTRY_VERIFY(!done.isEmpty());
+            QVERIFY(done.constLast().at(0).toString().startsWith(u"Undid the address change"));
+            QTRY_VERIFY(panel().currentRow()
+                        && url.endsWith(panel().currentRow()->instance->port()));
         }
     }
 

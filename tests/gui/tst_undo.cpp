@@ -6,6 +6,7 @@
 #include "gui/edit/editdialog.h"
 #include "gui/keys/keycommands.h"
 #include "isolatedtest.h"
+#include "layout/nativelayout.h"
 #include "model/session/sessionedits.h"
 #include "rawkeys.h"
 #include "seededrandom.h"
@@ -36,6 +37,9 @@ private Q_SLOTS:
     void keepsADrainThroughLaterUndos();
     void onlyOffersAChangeOfAnEarlierSession();
     void anIrreversibleSaveNeedsTheName();
+    void namesWhatItTakesBack();
+    void asksBeforeItRemovesAMinimum();
+    void asksBeforeItDeletesAnAdoptedKey();
 
 private:
     enum Kind {
@@ -357,6 +361,59 @@ void TestUndo::anIrreversibleSaveNeedsTheName()
     confirm(u"prod"_s);
     QTRY_VERIFY(!m_window->page().findChild<EditDialog *>());
     QCOMPARE(RawKeys::get(m_etcd, "flag"), "off"_ba);
+}
+
+void TestUndo::namesWhatItTakesBack()
+{
+    open();
+    const auto *entry = child<QAction>(*m_window->operator->(), u"undoAction"_s);
+    QCOMPARE(entry->text(), u"&Undo last change"_s);
+    perform(Weight, instances(), 7);
+    QTRY_COMPARE(entry->text(), u"&Undo Set weight (3 instances)"_s);
+    settle();
+    perform(Leave, instances().first(1), 0);
+    QTRY_COMPARE(entry->text(), u"&Undo Leave (web at 127.0.0.1:1)"_s);
+    session().model().join({{.name = u"R&D"_s, .hostname = u"127.0.0.1"_s, .port = 80}});
+    QTRY_COMPARE(entry->text(), u"&Undo Join (R&&D at 127.0.0.1:80)"_s);
+    QTRY_COMPARE(session().model().ourInstances().size(), 1);
+    perform(Pause, {}, 0);
+    QTRY_COMPARE(entry->text(), u"&Undo Pause heartbeat (R&&D at 127.0.0.1:80)"_s);
+    perform(Minimum, instances().last(1), 2);
+    QTRY_COMPARE(entry->text(), u"&Undo Monitoring (web)"_s);
+}
+
+void TestUndo::asksBeforeItRemovesAMinimum()
+{
+    open();
+    perform(Minimum, instances(), 5);
+    QTRY_VERIFY(snapshot().contains(u"minimum 5"));
+    m_window->trigger("undo");
+    QTRY_VERIFY(dialog() && shows(u"takes back the minimum of 5"_s));
+    dialog()->reject();
+    QTRY_VERIFY(!dialog());
+    QVERIFY(session().edits().undoStack().last());
+    undo();
+    QTRY_VERIFY(!snapshot().contains(u"minimum 5"));
+
+    session().expect(ServiceId::of(instances().constFirst()), {.isOptional = true});
+    session().edits().undoStack().undo(); // this can only bring alarms back
+    QVERIFY(!dialog() && !session().edits().undoStack().last());
+}
+
+void TestUndo::asksBeforeItDeletesAnAdoptedKey()
+{
+    const Service service{.name = u"cart"_s, .hostname = u"127.0.0.1"_s, .port = 80};
+    const Layout::Record record = nativeLayout().encode(service).value();
+    QVERIFY(RawKeys::put(m_etcd, record.key.toUtf8(), record.value));
+    QVERIFY(m_window->open(m_etcd.connectionString(u"?layout=native"_s)));
+    QTRY_COMPARE(session().rows().size(), 1);
+    QVERIFY(QSignalSpy(session().model().join({service}), &Batch::finished).wait(hangLimit));
+    QTRY_VERIFY(!session().edits().undoStack().last()->batch);
+    session().edits().undoStack().undo();
+    QVERIFY(dialog() && shows(u"Another client had registered"_s));
+    QCOMPARE(RawKeys::get(m_etcd, record.key.toUtf8()), record.value);
+    confirm();
+    QTRY_VERIFY(!RawKeys::get(m_etcd, record.key.toUtf8()));
 }
 
 QTEST_MAIN(TestUndo)

@@ -6,6 +6,7 @@
 #include "gui/edit/editdialog.h"
 #include "gui/edit/plandialog.h"
 #include "gui/widgets/noticebar.h"
+#include "model/base/shortener.h"
 #include "model/base/timetext.h"
 #include "model/edit/edittexts.h"
 #include "model/join/joinlike.h"
@@ -14,6 +15,8 @@
 #include "model/session/sessionedits.h"
 
 namespace EtcdRegistry {
+
+using namespace Qt::StringLiterals;
 
 EditCommands::EditCommands(Session &session, NoticeBar *notice, QWidget *window)
     : QObject(window)
@@ -30,6 +33,7 @@ EditCommands::EditCommands(Session &session, NoticeBar *notice, QWidget *window)
             [this](const QString &reason) { warn(noUndoWarning(reason)); });
     UndoStack *stack = &session.edits().undoStack();
     connect(stack, &UndoStack::undone, this, &EditCommands::done);
+    connect(stack, &UndoStack::movedBack, this, &EditCommands::moved);
     connect(stack, &UndoStack::refused, this, &EditCommands::explain);
     connect(stack, &UndoStack::planNeeded, this, &EditCommands::undoEdits);
     connect(stack, &UndoStack::consentNeeded, this,
@@ -56,6 +60,18 @@ void EditCommands::run(Edit::Action action, const QList<Instance> &instances,
                 actionText(action, instancesTitle(instances, m_session.edits().titles())));
     dialog->requireName(groupName);
     dialog->setHiddenInstances(hiddenInstances);
+}
+
+QString EditCommands::undoText(const Session *session)
+{
+    const QString title = session ? session->edits().undoStack().lastTitle() : QString();
+    if (title.isEmpty())
+        return tr("&Undo last change");
+    const auto fitsMenu = [](const QString &text) {
+        constexpr qsizetype maxLength = 64;
+        return text.size() <= maxLength;
+    };
+    return tr("&Undo %1").arg(Shortener().shortened(title, fitsMenu).replace(u'&', u"&&"_s));
 }
 
 void EditCommands::undoLast()

@@ -26,6 +26,8 @@ public:
     /// Edit takes only the first instance. `groupName`, `hiddenInstances`: see Selection.
     void run(Edit::Action action, const QList<Instance> &instances, const QString &groupName = {},
              int hiddenInstances = 0);
+    /// The menu entry for undoLast(), with its mnemonic. `session` is null without a connection.
+    static QString undoText(const Session *session);
     void undoLast();
     PlanDialog *undo(const Edit &edit);
     void probe(const QList<Instance> &instances, ProbeDialog::Scope scope);

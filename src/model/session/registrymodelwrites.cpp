@@ -3,6 +3,7 @@
 #include "base/continuation.h"
 #include "base/ready.h"
 #include "layout/editrules.h"
+#include "model/join/joinlike.h"
 #include "model/session/batch.h"
 #include "model/session/registrylist.h"
 #include "model/session/registrymodel.h"
@@ -99,6 +100,10 @@ Batch *RegistryModel::join(QList<Service> services, RegistryId registry, Upkeep 
         if (const Result<void> allowed = m_writeGuard.check(consent, layoutRefusal(registry));
             !allowed)
             return ready(allowed);
+        // Without a lease, the reply does not show that an equal document was there already.
+        const Instance planned =
+            plannedInstance(services[i], isOwn ? m_registries.own() : registry);
+        action->hasAdopted |= row(planned) && !m_ours.contains(planned.id());
         const auto report = [=, this, name = services[i].name](const auto &written) {
             if (written)
                 recordJoin(*action, *written, earlier);

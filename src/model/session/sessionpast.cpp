@@ -108,7 +108,7 @@ void Session::answer(const QList<ServiceId> &services,
             });
         });
     };
-    m_edits->undoStack().add({.undoAnswer = undo});
+    m_edits->undoStack().add({.undoAnswer = undo, .answered = services, .setting = expectation});
 }
 
 void Session::acceptPermanent(const QList<InstanceId> &instances)

@@ -3,6 +3,7 @@
 
 #include "layout/layouts.h"
 #include "model/edit/edittexts.h"
+#include "model/rows/instancestate.h"
 #include "model/session/session.h"
 #include "model/session/sessionedits.h"
 
@@ -64,6 +65,79 @@ QString UndoStack::refusal() const
     return writes ? m_session.accessRefusal() : QString();
 }
 
+QString UndoStack::lastTitle() const
+{
+    const UserActionPtr action = last();
+    if (!action)
+        return {};
+    const RegistryTitles titles = m_session.edits().titles();
+    if (action->undoAnswer) {
+        if (action->answered.isEmpty())
+            return tr("Accept as normal");
+        return (action->setting ? tr("Monitoring (%1)") : tr("Accept as normal (%1)"))
+            .arg(servicesTitle(action->answered));
+    }
+    if (action->movedFrom)
+        return tr("address change (%1)").arg(instancesTitle({*action->movedFrom}, titles));
+    if (!action->pending.isEmpty())
+        return actionText(Edit::Action::Delete, instancesTitle(action->pending, titles));
+    if (const qsizetype count = action->left.size() + action->edits.size(); !action->left.isEmpty())
+        return actionText(
+            Edit::Action::Delete,
+            count > 1 ? instancesText(int(count))
+                      : instancesTitle({m_session.model().instanceOf(action->left.constFirst())},
+                                       titles));
+    if (!action->joined.isEmpty())
+        return tr("Join (%1)").arg(registrationsTitle(action->joined));
+    if (!action->paused.isEmpty())
+        return tr("Pause heartbeat (%1)").arg(registrationsTitle(action->paused));
+    if (!action->resumed.isEmpty())
+        return tr("Resume heartbeat (%1)").arg(registrationsTitle(action->resumed));
+    return editsTitle(action->edits);
+}
+
+/// Several are only counted, because the title is needed after every update.
+QString UndoStack::registrationsTitle(const QList<qint64> &ids) const
+{
+    if (ids.size() == 1) {
+        const QList<Registration> all = m_session.model().registrations();
+        if (const auto found = std::ranges::find(all, ids.constFirst(), &Registration::id);
+            found != all.end())
+            return instancesTitle({m_session.model().instanceOf(*found)},
+                                  m_session.edits().titles());
+    }
+    return instancesText(int(ids.size()));
+}
+
+QString UndoStack::editsTitle(const QStringList &ids) const
+{
+    const Edits &edits = m_session.edits().editor().edits();
+    const auto edit = std::ranges::find(edits.rbegin(), edits.rend(), ids.value(0), &Edit::id);
+    if (edit == edits.rend())
+        return {};
+    const QString instances = ids.size() == 1
+                                  ? instancesTitle({edit->instance}, m_session.edits().titles())
+                                  : instancesText(int(ids.size()));
+    switch (edit->action) {
+    case Edit::Action::Delete:
+        return actionText(edit->action, instances);
+    case Edit::Action::Weight:
+        return tr("Set weight (%1)").arg(instances);
+    case Edit::Action::Drain:
+        return tr("Drain (%1)").arg(instances);
+    case Edit::Action::Undrain:
+        return tr("Undrain (%1)").arg(instances);
+    default:
+        return tr("Edit (%1)").arg(instances);
+    }
+}
+
+QString UndoStack::servicesTitle(const QList<ServiceId> &services) const
+{
+    return services.size() == 1 ? m_session.edits().titles().placeAndName(services.constFirst())
+                                : tr("%L1 services").arg(services.size());
+}
+
 void UndoStack::undo()
 {
     if (const UserActionPtr action = last(); action && !m_isUndoing)
@@ -78,9 +152,7 @@ void UndoStack::undo(const UserActionPtr &action, Consent consent)
         connect(action->batch.data(), &QObject::destroyed, this,
                 [=, this] { undo(action, consent); });
     } else if (action->undoAnswer) {
-        skip(action);
-        action->undoAnswer();
-        Q_EMIT undone(tr("Undid the last change to alerts."));
+        undoAnswer(action, consent);
     } else if (!action->pending.isEmpty() || action->isEmpty()) {
         finish(action, tr("Cancelled. Nothing was changed."));
         Q_EMIT pendingLeavesChanged();
@@ -97,6 +169,28 @@ void UndoStack::undo(const UserActionPtr &action, Consent consent)
     } else {
         undoHeartbeats(action);
     }
+}
+
+/// Undoing an acceptance or "comes and goes" can only bring alarms back. Any other setting may have
+/// replaced one that raises fewer.
+void UndoStack::undoAnswer(const UserActionPtr &action, Consent consent)
+{
+    if (consent == Consent::Ordinary && action->setting && !action->setting->isOptional) {
+        Q_EMIT consentNeeded(
+            action,
+            tr("Restore the previous monitoring of %1 on %2?")
+                .arg(servicesTitle(action->answered), m_session.writeGuard().title()),
+            {.warnings = {
+                 action->setting->minimum > 0
+                     ? tr("This takes back the minimum of %L1, so an outage may no longer raise an "
+                          "alarm.")
+                           .arg(action->setting->minimum)
+                     : tr("With the previous setting, an outage may no longer raise an alarm.")}});
+        return;
+    }
+    skip(action);
+    action->undoAnswer();
+    Q_EMIT undone(tr("Undid the last change to alerts."));
 }
 
 void UndoStack::undoHeartbeats(const UserActionPtr &action)
@@ -128,13 +222,24 @@ void UndoStack::undoJoin(const UserActionPtr &action, Consent consent)
     const QString title = instancesTitle(instances, m_session.edits().titles());
     if (instances.isEmpty()) {
         Q_EMIT refused(action, tr("This app no longer keeps that registration alive."));
-    } else if (consent < m_session.writeGuard().requiredConsent()) {
-        Q_EMIT consentNeeded(action, tr("Undo Join: %1 will leave").arg(title),
-                             m_session.edits().leavePlan(instances));
+    } else if (consent < (action->hasAdopted ? Consent::Production
+                                             : m_session.writeGuard().requiredConsent())) {
+        EditPlan plan = m_session.edits().leavePlan(instances);
+        if (action->hasAdopted)
+            plan.warnings += tr("Another client had registered the same key before you joined, so "
+                                "this also takes its instance out of traffic.");
+        Q_EMIT consentNeeded(
+            action, tr("Deregister %1 from %2?").arg(title, m_session.writeGuard().title()), plan);
     } else {
         const QScopedValueRollback unrecorded(m_target, std::make_shared<UserAction>());
-        follow(action, m_session.model().leave(instances, consent),
-               [=, this] { finish(action, tr("Undid Join: %1 left.").arg(title)); });
+        follow(action, m_session.model().leave(instances, consent), [=, this] {
+            if (!action->movedFrom)
+                return finish(action, tr("Undid Join: %1 left.").arg(title));
+            finish(action,
+                   tr("Undid the address change: restored %1.")
+                       .arg(instancesTitle({*action->movedFrom}, m_session.edits().titles())));
+            Q_EMIT movedBack(*action->movedFrom);
+        });
     }
 }
 
@@ -142,12 +247,16 @@ void UndoStack::undoJoin(const UserActionPtr &action, Consent consent)
 void UndoStack::undoLeave(const UserActionPtr &action, Consent consent)
 {
     if (consent < m_session.writeGuard().requiredConsent()) {
-        Q_EMIT consentNeeded(
-            action,
-            action->joined.isEmpty()
-                ? tr("Undo Leave: %1 will join again").arg(instancesText(int(action->left.size())))
-                : tr("Undo Edit: the instance will return to its previous address"),
-            {});
+        const QString question = action->movedFrom
+                                     ? tr("Undo the address change, and register %1 on %2 again?")
+                                     : tr("Register %1 on %2 again?");
+        QList<Instance> instances;
+        for (const Registration &each : std::as_const(action->left))
+            instances += m_session.model().instanceOf(each);
+        Q_EMIT consentNeeded(action,
+                             question.arg(instancesTitle(instances, m_session.edits().titles()),
+                                          m_session.writeGuard().title()),
+                             {});
         return;
     }
     const Registration before = action->left.constFirst();
@@ -224,7 +333,7 @@ void UndoStack::holdCountdown(bool isHeld)
 
 Batch *UndoStack::move(const Instance &from, const Service &service, Consent consent)
 {
-    const UserActionPtr action = add();
+    const UserActionPtr action = add({.movedFrom = from});
     const QScopedValueRollback inPlace(m_target, action);
     Batch *batch = m_session.model().join({service}, from.registry,
                                           RegistryModel::Upkeep::Heartbeats, consent);

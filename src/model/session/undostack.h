@@ -26,6 +26,12 @@ struct UserAction
     QList<Registration> left{};
     QStringList edits{}; ///< IDs in the EditLog
 
+    // These only describe the parts above.
+    QList<ServiceId> answered{};          ///< the services of `undoAnswer`, if they are known
+    std::optional<Expectation> setting{}; ///< what `undoAnswer` takes back; none: an acceptance
+    std::optional<Instance> movedFrom{};  ///< see UndoStack::move()
+    bool hasAdopted = false;              ///< one of `joined` was another client's key before
+
     bool isEmpty() const;
 };
 
@@ -45,6 +51,8 @@ public:
     UserActionPtr last() const;                ///< null: there is nothing to undo
     void skip(const UserActionPtr &action);    ///< forgets it without undoing it
     QString refusal() const; ///< why the guards forbid undoing last(); empty: they don't
+    /// Names last(): "Leave (3 instances)". A plain line; empty if there is nothing to name.
+    QString lastTitle() const;
 
     /// Takes back last(). Ends with undone(), refused() or a request for confirmation.
     void undo();
@@ -67,14 +75,20 @@ Q_SIGNALS:
     void leaveStarted(EtcdRegistry::Batch *batch, const QList<EtcdRegistry::Instance> &instances,
                       EtcdRegistry::Consent consent);
     void undone(const QString &message);
+    void movedBack(const EtcdRegistry::Instance &instance); ///< follows undone() for a move()
     void refused(const EtcdRegistry::UserActionPtr &action, const QString &reason);
-    /// In production: ask, and call undo() again with the consent.
+    /// Ask, and call undo() again with Consent::Production. Needed in production, and wherever the
+    /// undo could silence an alarm or deregister an instance of another client.
     void consentNeeded(const EtcdRegistry::UserActionPtr &action, const QString &question,
                        const EtcdRegistry::EditPlan &plan);
     /// Stored edits are undone through the Editor: confirm and apply SessionEdits::undoRequest().
     void planNeeded(const EtcdRegistry::UserActionPtr &action, const EtcdRegistry::Edit &edit);
 
 private:
+    QString registrationsTitle(const QList<qint64> &ids) const;
+    QString editsTitle(const QStringList &ids) const;
+    QString servicesTitle(const QList<ServiceId> &services) const;
+    void undoAnswer(const UserActionPtr &action, Consent consent);
     void undoHeartbeats(const UserActionPtr &action);
     void undoJoin(const UserActionPtr &action, Consent consent);
     void undoLeave(const UserActionPtr &action, Consent consent);
