@@ -96,6 +96,13 @@ QString textIn(const QWidget *widget)
     return text;
 }
 
+qsizetype retryButtonsIn(const QWidget &window)
+{
+    return std::ranges::count_if(window.findChildren<QPushButton *>(), [](const QPushButton *each) {
+        return each->isVisible() && withoutMnemonic(each->text()).startsWith(u"Retry");
+    });
+}
+
 } // namespace
 
 class TestMainWindow : public ApiTest
@@ -284,6 +291,7 @@ void TestMainWindow::saysThatNobodyAnswers()
     // and again
     auto *retry = the<StartPage>()->findChild<QPushButton *>(u"retryButton"_s);
     QVERIFY(retry && retry->isVisible());
+    QCOMPARE(textIn(m_window.get()).count(failed.constFirst().at(0).toString()), 1);
 }
 
 void TestMainWindow::livesALife()
@@ -645,6 +653,9 @@ void TestMainWindow::goesStaleAndRecovers()
     QTRY_VERIFY(textIn(line).contains(u"Stale since"_s));
     const QString told = cause + cluster.endpoints().first().authority();
     QTRY_VERIFY2(textIn(trouble).contains(told), qPrintable(textIn(trouble)));
+    QTRY_VERIFY2(!textIn(line).contains(u": "_s), qPrintable(textIn(line))); // no second reason
+    QCOMPARE(textIn(m_window.get()).count(told), 1);
+    QCOMPARE(retryButtonsIn(*m_window), 1);
     if (hangs)
         cluster.resume(0);
     else

@@ -59,10 +59,12 @@ void StatusLine::setScenarioRunning(bool isRunning)
 void StatusLine::show(const Session &session)
 {
     const auto now = Session::Clock::now();
-    const StatusText told = statusText(session.status(), session.isPaused(), now);
+    const StatusText told = statusText(session.status(), session.isPaused(), now, session.nodes());
     m_sign->setSign(told.sign);
     m_freshness->setText(plainLine(told.text));
-    m_retry->setVisible(session.freshness() == Session::Freshness::Stale);
+    // If no node is reachable, the bar above the table has the button.
+    m_retry->setVisible(session.freshness() == Session::Freshness::Stale
+                        && !isNoneThere(session.nodes()));
     m_cluster->setText(plainText(clusterText(session.status(), session.nodes().size(), now), 120));
 }
 

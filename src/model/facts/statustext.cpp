@@ -38,15 +38,25 @@ QString liveText(const LiveStatus &status, Instance::Clock::time_point now)
         durationText(std::chrono::duration_cast<std::chrono::milliseconds>(now - status.heard)));
 }
 
+bool hasNoLeader(const LiveStatus &status)
+{
+    return status.freshness == LiveStatus::Freshness::Stale && status.error
+           && status.error->code == Error::Code::NoLeader;
+}
+
 } // namespace
 
-StatusText statusText(const LiveStatus &status, bool isPaused, Instance::Clock::time_point now)
+StatusText statusText(const LiveStatus &status, bool isPaused, Instance::Clock::time_point now,
+                      const QList<Node> &nodes)
 {
-    const QString why = status.error ? status.error->message() : QString();
+    const bool isExplained = hasNoLeader(status) || isNoneThere(nodes);
+    const QString why = status.error && !isExplained ? status.error->message() : QString();
     if (status.freshness == LiveStatus::Freshness::Connecting)
         return {{}, StatusTexts::tr("Connecting...")};
     if (status.isSilent(now)) {
         const QString since = clockText(status.heardAt);
+        if (isExplained)
+            return {InstanceState::Late, StatusTexts::tr("Stale since %1").arg(since)};
         return {InstanceState::Late, why.isEmpty()
                                          ? StatusTexts::tr("No response since %1").arg(since)
                                          : StatusTexts::tr("Stale since %1: %2").arg(since, why)};
@@ -98,12 +108,6 @@ static std::pair<const Node *, QString> alarmOf(const LiveStatus &status, const 
             return {&node, *alarm};
     }
     return {};
-}
-
-static bool hasNoLeader(const LiveStatus &status)
-{
-    return status.freshness == LiveStatus::Freshness::Stale && status.error
-           && status.error->code == Error::Code::NoLeader;
 }
 
 static bool isStranger(const Node &node) ///< and not used

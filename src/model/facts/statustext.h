@@ -19,7 +19,9 @@ struct StatusText
 };
 
 /// Pure. `isPaused`: see Session::setPaused(); `now` is the time at which the sentence is read.
-StatusText statusText(const LiveStatus &status, bool isPaused, Instance::Clock::time_point now);
+/// It leaves out the error if troubleText() explains it, given these nodes.
+StatusText statusText(const LiveStatus &status, bool isPaused, Instance::Clock::time_point now,
+                      const QList<Node> &nodes = {});
 
 /// Says that the view is paused, and how many changes wait to be shown.
 QString pausedText(int waiting);
