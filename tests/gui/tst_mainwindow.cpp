@@ -1047,6 +1047,14 @@ void TestMainWindow::findsAnything()
     QVERIFY(palette->isVisible());
     QTest::keyClick(field, Qt::Key_Escape);
     QTRY_VERIFY(!palette);
+
+    action("findAction")->trigger();
+    palette = m_window->findChild<Palette *>();
+    QVERIFY(palette->windowFlags().testFlag(Qt::FramelessWindowHint));
+    QTRY_COMPARE(QApplication::activeWindow(), palette.data());
+    QVERIFY(m_window->geometry().contains(palette->geometry()));
+    m_window->activateWindow(); // as a click beside the popup does
+    QTRY_VERIFY(!palette);
 }
 
 void TestMainWindow::enablesWhatThereIsToActOn()

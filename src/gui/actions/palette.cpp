@@ -22,7 +22,7 @@ constexpr int matchesShown = 12;
 constexpr size_t mostFound = 50;
 
 Palette::Palette(const QList<PaletteEntry> &entries, QWidget *parent)
-    : QDialog(parent)
+    : QDialog(parent, Qt::Dialog | Qt::FramelessWindowHint) // Qt::Popup hinders input methods
     , m_entries(entries)
     , m_field(new QLineEdit)
     , m_list(new QTreeWidget)
@@ -50,12 +50,28 @@ Palette::Palette(const QList<PaletteEntry> &entries, QWidget *parent)
     connect(m_field, &QLineEdit::returnPressed, this, &Palette::choose);
     connect(m_list, &QTreeWidget::itemClicked, this, &Palette::choose);
 
-    auto *layout = new QVBoxLayout(this);
+    auto *card = new QFrame;
+    card->setProperty("card", true);
+    Measures::withoutGaps(new QVBoxLayout(this))->addWidget(card);
+    auto *layout = new QVBoxLayout(card);
     Measures::fitDialog(*layout);
     layout->addWidget(m_field);
     layout->addWidget(m_list);
-    Measures::resizeOnScreen(*this, 84);
+    Measures::resizeOnScreen(*this, 112);
+    if (parent) {
+        const QWidget *window = parent->window();
+        move(window->mapToGlobal(
+            QPoint((window->width() - width()) / 2,
+                   std::clamp(window->height() - height(), 0, Measures::units(80)))));
+    }
     search({});
+}
+
+bool Palette::event(QEvent *event)
+{
+    if (event->type() == QEvent::WindowDeactivate && isVisible())
+        reject();
+    return QDialog::event(event);
 }
 
 void Palette::search(const QString &text)

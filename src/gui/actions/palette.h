@@ -44,7 +44,8 @@ struct PaletteEntry
 };
 
 /// Finds actions, services, namespaces, connections and settings by a few characters of their
-/// names. Show it with open(); it deletes itself when it closes.
+/// names. It is a popup over its parent: show it with show(). A click elsewhere closes it, and it
+/// then deletes itself.
 class Palette : public QDialog
 {
     Q_OBJECT
@@ -55,6 +56,7 @@ Q_SIGNALS:
     void chosen(const EtcdRegistry::PaletteEntry::Target &target); ///< after it has closed
 
 protected:
+    bool event(QEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
 
 private:

@@ -263,7 +263,8 @@ void MainWindow::showPalette()
     auto *palette =
         new Palette(paletteEntries(*m_actions, m_tabs->pages(), m_settings, names), this);
     connect(palette, &Palette::chosen, this, &MainWindow::goTo);
-    palette->open();
+    palette->show();
+    palette->activateWindow();
 }
 
 void MainWindow::goTo(const PaletteEntry::Target &target)
