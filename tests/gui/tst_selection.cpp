@@ -26,6 +26,7 @@
 #include <QRandomGenerator>
 #include <QScrollBar>
 #include <QTextBrowser>
+#include <QTextTable>
 #include <QToolBar>
 
 using namespace EtcdRegistry;
@@ -421,6 +422,9 @@ private Q_SLOTS:
         QVERIFY(!view->loadResource(QTextDocument::ImageResource, name).value<QImage>().isNull());
         Q_EMIT view->anchorClicked(QUrl(u"../reference/cli.md#wait"_s));
         QTRY_VERIFY(view->verticalScrollBar()->value() > 0);
+        const auto *table =
+            qobject_cast<QTextTable *>(view->document()->rootFrame()->childFrames().value(0));
+        QVERIFY(table && table->format().borderCollapse());
         view->backward();
         QCOMPARE(view->source().fileName(), u"tutorial.md"_s);
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "gui/window/manual.h"
 
+#include "gui/style/colors.h"
 #include "gui/style/icons.h"
 #include "gui/style/measures.h"
 
@@ -13,6 +14,7 @@
 #include <QRegularExpression>
 #include <QTextBlock>
 #include <QTextBrowser>
+#include <QTextTable>
 #include <QToolBar>
 
 namespace EtcdRegistry {
@@ -62,9 +64,29 @@ public:
             cursor.movePosition(QTextCursor::NextCharacter, QTextCursor::KeepAnchor);
             cursor.mergeCharFormat(anchor);
         }
+        ruleTables();
     }
 
 private:
+    /// By default, each cell has a border of its own.
+    void ruleTables()
+    {
+        for (const auto frames = document()->rootFrame()->childFrames();
+             QTextFrame * frame : frames) {
+            auto *table = qobject_cast<QTextTable *>(frame);
+            if (!table)
+                continue;
+            QTextTableFormat format = table->format();
+            format.setBorderCollapse(true);
+            format.setBorder(1);
+            format.setBorderStyle(QTextFrameFormat::BorderStyle_Solid);
+            format.setBorderBrush(Theme::color(Theme::Role::Line, palette()));
+            format.setCellSpacing(0);
+            format.setCellPadding(Measures::smallGap());
+            table->setFormat(format);
+        }
+    }
+
     void follow(const QUrl &link)
     {
         const QUrl url = source().resolved(link);
