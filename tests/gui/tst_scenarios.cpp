@@ -21,6 +21,7 @@
 #include <QFileDialog>
 #include <QLabel>
 #include <QMessageBox>
+#include <QMimeData>
 #include <QSignalSpy>
 #include <QTemporaryDir>
 #include <QTest>
@@ -39,6 +40,7 @@ private Q_SLOTS:
     void init();
     void cleanup();
     void opensAndRuns();
+    void onlyOpensADroppedFile();
     void runsAnotherOne();
     void leavesAnotherOwnersKey();
     void savesWhatIsHeld();
@@ -110,6 +112,29 @@ void TestScenarios::choose(const char *actionName, const QString &file)
     Q_EMIT files->fileSelected(file);
     files->close();
     QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+}
+
+void TestScenarios::onlyOpensADroppedFile()
+{
+    const auto drop = [this](const QList<QUrl> &urls) {
+        QMimeData data;
+        data.setUrls(urls);
+        const Qt::DropActions actions = Qt::CopyAction | Qt::MoveAction;
+        QDragEnterEvent enter({}, actions, &data, Qt::LeftButton, Qt::ShiftModifier);
+        QCoreApplication::sendEvent(m_window.get(), &enter);
+        QDropEvent release({}, actions, &data, Qt::LeftButton, Qt::ShiftModifier);
+        if (enter.isAccepted())
+            QCoreApplication::sendEvent(m_window.get(), &release);
+        return release.isAccepted() ? release.dropAction() : Qt::IgnoreAction;
+    };
+    const QUrl scenario = QUrl::fromLocalFile(file(R"({"registrations": [{"name": "dropped"}]})"));
+    QCOMPARE(drop({scenario, scenario}), Qt::IgnoreAction);
+    QCOMPARE(drop({QUrl(u"about:blank"_s)}), Qt::IgnoreAction);
+    QVERIFY(!dialog()->isVisible());
+    QCOMPARE(drop({scenario}), Qt::CopyAction);
+    QVERIFY(dialog()->isVisible());
+    QVERIFY(dialog()->findChild<ScenarioEditor *>()->toPlainText().contains(u"dropped"));
+    QVERIFY(!action("stopScenarioAction")->isEnabled() && registry().registrations().isEmpty());
 }
 
 void TestScenarios::opensAndRuns()

@@ -53,6 +53,14 @@ void Scenarios::edit()
     m_dialog->activateWindow();
 }
 
+void Scenarios::open(const QString &path)
+{
+    whenSaved([this, path] {
+        edit();
+        m_dialog->load(path);
+    });
+}
+
 void Scenarios::openAndRun()
 {
     whenSaved([this] {

@@ -30,6 +30,7 @@ public:
 
     void openAndRun();
     void edit();
+    void open(const QString &path); ///< in the editor, without running it
     /// Leaves the scenario's instances, and then calls `next`. If this is called again meanwhile,
     /// only the latest `next` is called.
     void stop(const std::function<void()> &next = [] {});

@@ -14,6 +14,7 @@
 #include "gui/connections/startpage.h"
 #include "gui/demo/demochoice.h"
 #include "gui/page/sessionpage.h"
+#include "gui/scenario/scenarios.h"
 #include "gui/settings/appearance.h"
 #include "gui/settings/settingsdialog.h"
 #include "gui/settings/windowplace.h"
@@ -38,6 +39,7 @@
 #include <QClipboard>
 #include <QCloseEvent>
 #include <QComboBox>
+#include <QMimeData>
 #include <QStackedWidget>
 #include <QStyle>
 #include <QToolButton>
@@ -59,6 +61,7 @@ MainWindow::MainWindow(Settings &settings, QWidget *parent)
     QGuiApplication::setApplicationDisplayName(tr("etcd registry browser"));
     QGuiApplication::setWindowIcon(Theme::applicationIcon());
     m_ui->setupUi(this);
+    setAcceptDrops(true);
     setUpActions();
     m_tabs = new PageTabs(settings, this);
     m_ui->centralLayout->addWidget(m_tabs, 1);
@@ -326,6 +329,29 @@ void MainWindow::closeEvent(QCloseEvent *event)
         return m_settingsNotice->show(store.error(), tr("&Quit anyway"), [this] { close(); });
     }
     QMainWindow::closeEvent(event);
+}
+
+/// Accepts a single local file if a scenario can be edited now, and returns its path.
+QString MainWindow::acceptScenario(QDropEvent *event) const
+{
+    const QList<QUrl> urls = event->mimeData()->urls();
+    if (urls.size() != 1 || !urls.constFirst().isLocalFile()
+        || !m_ui->editScenarioAction->isEnabled())
+        return {};
+    event->setDropAction(Qt::CopyAction); // after a move, the source would delete the file
+    event->accept();
+    return urls.constFirst().toLocalFile();
+}
+
+void MainWindow::dragEnterEvent(QDragEnterEvent *event)
+{
+    acceptScenario(event);
+}
+
+void MainWindow::dropEvent(QDropEvent *event)
+{
+    if (const QString path = acceptScenario(event); !path.isEmpty())
+        m_tabs->currentPage()->scenarios()->open(path);
 }
 
 bool MainWindow::event(QEvent *event)

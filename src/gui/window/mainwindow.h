@@ -55,6 +55,8 @@ Q_SIGNALS:
 
 protected:
     void closeEvent(QCloseEvent *event) override;
+    void dragEnterEvent(QDragEnterEvent *event) override;
+    void dropEvent(QDropEvent *event) override;
     bool event(QEvent *event) override;
     bool eventFilter(QObject *watched, QEvent *event) override;
 
@@ -72,6 +74,7 @@ private:
     void goTo(const PaletteEntry::Target &target);
     SettingsDialog *showSettings();
     void showRegistries();
+    QString acceptScenario(QDropEvent *event) const;
 
     std::unique_ptr<Ui::MainWindow> m_ui;
     Settings &m_settings;
