@@ -121,6 +121,8 @@ void useKeyboard(MainWindow &window, const Tour &tour)
     if (const auto *action = window.findChild<QAction *>(place.object)) {
         if (action->shortcut().isEmpty())
             return chooseInMenu(window, *action, true);
+        if (action->shortcutContext() == Qt::WidgetShortcut) // the tour has focused its button
+            return QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
         return QTest::keySequence(&window, action->shortcut());
     }
     const TourTarget target = tour.target();
@@ -295,11 +297,11 @@ void TestTour::isWalked()
     QVERIFY(connected.wait(hangLimit));
     auto *tour = window.findChild<Tour *>();
     QVERIFY(tour && tour->isRunning());
-    QCOMPARE(tour->steps().size(), 8);
+    QCOMPARE(tour->steps().size(), 10);
     QCOMPARE(unknownIn(*tour, window), QStringList());
-    for (int i = 0; i < 8; ++i) {
+    for (int i = 0; i < 10; ++i) {
         QCOMPARE(tour->at(), i);
-        if (i == 2) { // left, and taken up again
+        if (i == 4) { // left, and taken up again
             QTest::keyClick(bubbleOf(window), Qt::Key_Escape);
             QVERIFY(!tour->isRunning());
             QVERIFY(!bubbleOf(window));
@@ -309,9 +311,11 @@ void TestTour::isWalked()
         doStep(window, *tour, hand);
         if (QTest::currentTestFailed())
             return;
+        if (tour->steps().at(i).name == u"crash") // without a port, Problems would warn
+            QCOMPARE(window.session()->model().registrations().value(0).service.port, 8080);
         if (tour->steps().at(i).name == u"host" && hand == &useKeyboard)
             checkTutorial(*window.session());
-        QPushButton *next = button(*bubbleOf(window), i < 7 ? u"Next"_s : u"Finish"_s);
+        QPushButton *next = button(*bubbleOf(window), i < 9 ? u"Next"_s : u"Finish"_s);
         QVERIFY(next->property("primary").toBool());
         if (hand == &useMouse)
             next->click();
@@ -339,7 +343,7 @@ void TestTour::changesNothingOnARealCluster()
     QStringList names;
     for (const TourStep &step : tour->steps())
         names.append(step.name);
-    QCOMPARE(names, QStringList({u"inspect"_s, u"problems"_s, u"history"_s}));
+    QCOMPARE(names, QStringList({u"tree"_s, u"inspect"_s, u"problems"_s, u"history"_s}));
     const auto *bubble = bubbleOf(window);
     QVERIFY(bubble->accessibleDescription().contains(u"real cluster"_s));
     for (int i = 0; i < names.size(); ++i) {

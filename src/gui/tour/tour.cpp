@@ -17,6 +17,7 @@
 #include <QAction>
 #include <QDialog>
 #include <QFile>
+#include <QLineEdit>
 #include <QScrollArea>
 #include <QTreeView>
 
@@ -40,6 +41,15 @@ QList<TourStep> readSteps()
     return *steps;
 }
 
+void fillEmptyFields(const QWidget &window, const QJsonObject &texts)
+{
+    for (auto each = texts.begin(); each != texts.end(); ++each) {
+        if (auto *field = window.findChild<QLineEdit *>(each.key());
+            field && field->text().isEmpty())
+            field->setText(each.value().toString());
+    }
+}
+
 } // namespace
 
 Tour &Tour::of(SessionPage &page)
@@ -54,8 +64,10 @@ Tour::Tour(SessionPage &page)
     , m_steps(readSteps())
 {
     m_steps.removeIf([&page](const TourStep &step) {
+        const QString &start = step.places.last().object;
         return (step.isChanging && !page.isDemo())
-               || !page.window()->findChild<QObject *>(step.places.last().object);
+               || (!page.window()->findChild<QObject *>(start)
+                   && tourWidgets(page, start).isEmpty());
     });
     m_timer.setInterval(200ms);
     connect(&m_timer, &QTimer::timeout, this, [this] { follow(); });
@@ -153,8 +165,10 @@ void Tour::show(const TourStep::Place &place)
     if (isNew) {
         makeBubble(target ? *target.widget->window() : *m_page.window());
         reveal(target);
-        if (target)
+        if (target) {
             m_bubble->comeAfter(*target.widget);
+            fillEmptyFields(*target.widget->window(), place.fill);
+        }
         if (qobject_cast<QAbstractButton *>(target.widget) && !isDone()) // Enter presses it
             target.widget->setFocus(Qt::OtherFocusReason);
     }

@@ -3,6 +3,7 @@
 
 #include "gui/browser/browser.h"
 #include "gui/browser/instancepanel.h"
+#include "gui/browser/servicetree.h"
 #include "gui/demo/demopanel.h"
 #include "gui/page/sessionpage.h"
 #include "model/rows/instancefilter.h"
@@ -131,6 +132,8 @@ int tourRow(const SessionPage &page, const QString &filter)
 
 QList<QWidget *> tourWidgets(const SessionPage &page, const QString &name)
 {
+    if (name == "serviceTree"_L1)
+        return {page.findChild<ServiceTree *>()};
     return page.findChildren<QWidget *>(name) + page.tools()->findChildren<QWidget *>(name);
 }
 

@@ -61,14 +61,15 @@ private:
 
     TourStep::Place place(const QJsonValue &value)
     {
-        const QJsonObject fields =
-            object(value, {u"object"_s, u"row"_s, u"when"_s, u"wait"_s, u"text"_s, u"type"_s});
+        const QJsonObject fields = object(
+            value, {u"object"_s, u"row"_s, u"when"_s, u"wait"_s, u"text"_s, u"type"_s, u"fill"_s});
         const TourStep::Place place{.object = fields["object"_L1].toString(),
                                     .row = fields["row"_L1].toString(),
                                     .when = conditions(fields["when"_L1]),
                                     .isWaiting = fields["wait"_L1].toBool(),
                                     .text = fields["text"_L1].toString(),
-                                    .type = fields["type"_L1].toString()};
+                                    .type = fields["type"_L1].toString(),
+                                    .fill = fields["fill"_L1].toObject()};
         if (place.text.isEmpty())
             fail(value, u"a place needs a text"_s);
         return place;

@@ -3,7 +3,7 @@
 
 #include "base/result.h"
 
-#include <QJsonValue>
+#include <QJsonObject>
 #include <QList>
 #include <QString>
 
@@ -31,6 +31,7 @@ struct TourStep
         bool isWaiting = false; ///< there is nothing to do but to wait
         QString text;           ///< in English; the names of controls are between asterisks
         QString type;           ///< what the user is to type there, and then Enter; empty: nothing
+        QJsonObject fill;       ///< texts for the empty fields of its window, by their object names
 
         bool operator==(const Place &) const = default;
     };
