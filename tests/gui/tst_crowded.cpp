@@ -214,7 +214,7 @@ void TestCrowded::showsPlacesAndNoEmptyColumn()
     QTRY_COMPARE(cell(u"orders"_s, u"shop/eu"_s, Summary::Name),
                  u"orders %1 / shop / eu"_s.arg(native));
     QCOMPARE(cell(u"ledger"_s, u"blue"_s, Summary::Name), u"ledger /acme/discovery / blue"_s);
-    QCOMPARE(cell(u"orders"_s, u"shop/eu"_s, Summary::Status), QString());
+    QTRY_COMPARE(cell(u"orders"_s, u"shop/eu"_s, Summary::Status), QString());
     QCOMPARE(cell(u"orders"_s, u"shop"_s, Summary::Versions), u"2.14.1 and 1 more"_s);
     QVERIFY(overview.isColumnHidden(Summary::Registry));
     for (const Cells cells = paintedCells(overview); const QMap<int, QString> &row : cells)

@@ -121,7 +121,7 @@ void TestCrowdedActions::reportsAnIncident()
         return row < 0 ? 0 : problems().problem(row).groupSize;
     };
     QTRY_COMPARE(sizeOf(u"Services degraded"_s), 3);
-    QCOMPARE(sizeOf(u"Services down"_s), 2);
+    QTRY_COMPARE(sizeOf(u"Services down"_s), 2);
 
     // The host's services had 1, 3 and 6 instances.
     QVERIFY(selectProblem(CrowdedCluster::doomedHost));
@@ -289,8 +289,11 @@ void TestCrowdedActions::offersWhatTheFrameworkCanDo()
     const auto *toolBar = child<QToolBar>(*window.operator->(), u"toolBar"_s);
     window.browser().setScope(Scope::of(window.idOf(u"pricing"_s)));
     window.trigger("drain");
-    QTRY_VERIFY(openDialog<QDialog>() && button(*openDialog<QDialog>(), u"Drain"_s)->isEnabled());
-    button(*openDialog<QDialog>(), u"Drain"_s)->click();
+    const QPushButton *cancel = button(*openDialog<QDialog>(), u"Cancel"_s);
+    const auto buttons = cancel->parentWidget()->findChildren<QPushButton *>();
+    QPushButton *drain = buttons.at(buttons.constFirst() == cancel ? 1 : 0);
+    QTRY_VERIFY(drain->isEnabled());
+    drain->click();
     QTRY_VERIFY(toolBar->actions().contains(window.action(u"undrain"_s)));
     QVERIFY(!toolBar->actions().contains(window.action(u"drain"_s)));
 }

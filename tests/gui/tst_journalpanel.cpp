@@ -195,7 +195,10 @@ void TestJournalPanel::fitsItsColumns()
     for (const int width : {900, 600}) {
         journal.panel.resize(width, journal.panel.height());
         QTRY_COMPARE(journal.table().header()->length(), journal.table().viewport()->width());
-        QCOMPARE_GT(journal.table().columnWidth(JournalModel::Text), Measures::characters(36));
+        QTRY_VERIFY(journal.table().columnWidth(JournalModel::Subject) > Measures::characters(36));
+        const QAbstractItemView &view = journal.table();
+        QCOMPARE_GE(journal.table().columnWidth(JournalModel::Text),
+                    view.sizeHintForColumn(JournalModel::Text));
     }
 }
 
@@ -311,9 +314,10 @@ void TestJournalPanel::copies()
     fixture.table().selectAll();
     QTest::keyClick(&fixture.table(), Qt::Key_C, Qt::ControlModifier);
     const QStringList lines = QGuiApplication::clipboard()->text().split(u'\n');
-    QCOMPARE(lines.size(), 3);
-    QVERIFY(lines[0].endsWith(u"h2:80 joined"));
-    QVERIFY(lines[2].endsWith(u"h0:80 joined"));
+    QCOMPARE(lines.size(), 4);
+    QCOMPARE(lines[0], u"Time\tService\tWhat happened"_s);
+    QVERIFY(lines[1].endsWith(u"h2:80 joined"));
+    QVERIFY(lines[3].endsWith(u"h0:80 joined"));
 }
 
 void TestJournalPanel::exports()

@@ -225,7 +225,7 @@ void TestKeyboard::walksTheWindow()
     press(Qt::Key_B);
     QTRY_VERIFY(m_window->session()->model().isAnyBeatPaused({chosen}));
     QTRY_VERIFY(isBack());
-    QTRY_COMPARE(rows(), u"cart mine mine orders search"_s);
+    QTRY_COMPARE(panel->model().expiredCount(), 1); // it keeps its row
 
     // Filter, and leave what is found
     press(Qt::Key_Slash);
@@ -241,7 +241,7 @@ void TestKeyboard::walksTheWindow()
     // The watch may be ahead of the reply, and disconnecting would ask about the pending deletion.
     QTRY_VERIFY(!m_window->findChild<Commands *>()->isLeaving());
     press(Qt::Key_F, Qt::ControlModifier | Qt::ShiftModifier);
-    QTRY_COMPARE(rows(), u"cart mine orders search"_s);
+    QTRY_COMPARE(rows(), u"cart mine mine orders search"_s);
 
     // Export
     press(Qt::Key_S, Qt::ControlModifier);

@@ -298,7 +298,7 @@ void TestMainWindow::livesALife()
 {
     QFETCH(QString, api);
     connectTo(m_cluster.connectionString(u"/life?api="_s + api));
-    QVERIFY(buttonIn(the<InstancePanel>(), u"Register the first service"_s)->isVisible());
+    QVERIFY(buttonIn(the<InstancePanel>(), u"Join"_s)->isVisible());
     join(u"life/eu"_s, u"web"_s, 8080, u"4"_s);
     join(u"life/eu"_s, u"web"_s, 8081, u"4"_s);
 
@@ -334,16 +334,16 @@ void TestMainWindow::livesALife()
     auto *heldTable = held->findChild<TableView *>();
     drainEvents(); // the panel unfolds
     heldTable->setCurrentIndex(heldTable->model()->index(0, 0));
-    QTest::mouseClick(buttonIn(held, u"Pause heartbeat"_s), Qt::LeftButton);
+    heldTable->actions().constFirst()->trigger();
     QTRY_COMPARE(heldTable->model()->index(0, 0).data().toString(), u"Paused"_s);
     QVERIFY(waitForRows(1));
     QTRY_VERIFY(textIn(inspector).contains(u"Expired."_s, Qt::CaseInsensitive));
-    QVERIFY(the<InstancePanel>()->selectedRows().isEmpty()); // no other in its place
+    QCOMPARE(the<InstancePanel>()->selectedRows().constFirst().instance->key(), first);
     QCOMPARE(heldTable->model()->rowCount(), 2);
 
     // It comes back with its beat
     QVERIFY(buttonIn(the<DetailsPanel>(), u"Resume heartbeat"_s)->isVisible());
-    QTest::mouseClick(buttonIn(held, u"Resume heartbeat"_s), Qt::LeftButton);
+    action("beatAction")->trigger();
     QVERIFY(waitForRows(2));
 
     // Leave

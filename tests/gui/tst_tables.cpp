@@ -107,11 +107,11 @@ private Q_SLOTS:
         Q_EMIT table.hovered(false);
         QCOMPARE(firstColumn(model), u"n9 n10"_s);
 
-        table.resize(130, 300);
+        table.resize(90, 300);
         QTRY_VERIFY(table.isColumnHidden(1));
         table.selectAll();
         table.copyAction()->trigger();
-        QCOMPARE(QGuiApplication::clipboard()->text(), u"n9\t2\nn10\t5"_s);
+        QCOMPARE(QGuiApplication::clipboard()->text(), u"Name\nn9\nn10"_s);
 
         const QTemporaryDir folder;
         QFile file(folder.filePath(u"items.tsv"_s));
@@ -132,14 +132,20 @@ private Q_SLOTS:
         table.setGeometry(100, 100, 900, 300); // away from the pointer
         table.show();
         drainEvents();
-        for (const int chosen : {table.columnWidth(0), 250}) {
-            table.setColumnWidth(0, chosen);
-            model.setRows({{QString(200, u'x'), 1}});
-            QTRY_VERIFY(table.columnWidth(0) > chosen);
-            model.setRows({{u"x"_s, 1}});
-            QTRY_COMPARE(table.columnWidth(0), chosen);
-            QVERIFY(!table.isColumnHidden(1));
-        }
+        model.setRows({{u"x"_s, 1}});
+        QTRY_VERIFY(table.columnWidth(1) > 200);
+        const int usual = table.columnWidth(0);
+        model.setRows({{QString(200, u'x'), 1}});
+        QTRY_VERIFY(table.columnWidth(0) > usual);
+        QVERIFY(!table.isColumnHidden(1));
+        model.setRows({{u"x"_s, 1}});
+        QTRY_COMPARE(table.columnWidth(0), usual);
+
+        table.setColumnWidth(0, 250); // as the user does
+        model.setRows({{QString(200, u'x'), 1}});
+        QTRY_COMPARE(table.columnWidth(1), table.viewport()->width() - 250);
+        Q_EMIT table.header()->sectionHandleDoubleClicked(0);
+        QTRY_VERIFY(table.columnWidth(0) > usual);
     }
 
     void sortsProblemsUnderTheirHeadings()

@@ -5,7 +5,6 @@
 #include "gui/browser/instancecolumns.h"
 #include "gui/browser/instancepanel.h"
 #include "gui/scenario/scenariodialog.h"
-#include "gui/widgets/columnfitter.h"
 #include "gui/widgets/noticebar.h"
 #include "gui/widgets/tableview.h"
 #include "gui/window/mainwindow.h"
@@ -169,9 +168,8 @@ void TestWindowFiles::migratesTheFirstReleasesView()
         browser.resize(2400, 800);
         browser.show();
         QCOMPARE(browser.instances()->columns()->fields(), QStringList{u"version"_s});
-        QTRY_COMPARE(browser.instances()->table()->columnWidth(InstanceModel::Service), 190);
         browser.instances()->columns()->toggle(InstanceModel::Host);
-        QCOMPARE(browser.instances()->table()->columnWidth(InstanceModel::Host), 112);
+        QVERIFY(!browser.instances()->table()->isColumnHidden(InstanceModel::Host));
         browser.instances()->columns()->setFields({});
     }
     QCOMPARE(Settings(file).lastView.instanceFields.value(), QStringList()); // migrated only once

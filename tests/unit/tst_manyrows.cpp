@@ -263,6 +263,7 @@ void TestManyRows::worksOnManyAsIfTheyWereFew()
                 && parsed.matches(row))
                 expected.push_back(i);
         }
+        order.groupsByPlace = false;
         expected = order.sorted(shown.rows, expected);
         QStringList keys;
         for (int i : expected)

@@ -185,7 +185,8 @@ void Browser::setUpTabs()
             [this](const QList<JournalEntry> &added) {
                 if (added.isEmpty())
                     return;
-                const JournalEntry &entry = added.constLast();
+                JournalEntry entry = added.constLast();
+                entry.error.reset(); // the banner has it
                 m_latest->setText(u"%1  %2: %3"_s.arg(
                     clockText(entry.time), plainLine(subjectText(entry)), plainLine(entry.text())));
             });

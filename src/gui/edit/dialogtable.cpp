@@ -4,6 +4,7 @@
 #include "gui/style/fonts.h"
 #include "gui/style/measures.h"
 #include "gui/style/painting.h"
+#include "gui/widgets/columnwidths.h"
 
 #include <QHeaderView>
 #include <QPainter>
@@ -104,7 +105,7 @@ void DialogTable::fitColumns()
         m_shorteners.emplaceBack(texts);
         m_neededWidths += needed;
     }
-    shareWidth();
+    resizeColumns();
 }
 
 QString DialogTable::shownText(const QModelIndex &index) const
@@ -120,32 +121,26 @@ QString DialogTable::shownText(const QModelIndex &index) const
 void DialogTable::resizeEvent(QResizeEvent *event)
 {
     QTreeWidget::resizeEvent(event);
-    shareWidth();
+    resizeColumns();
 }
 
-/// Narrow columns get what they need, and the others share the rest equally.
-void DialogTable::shareWidth()
+void DialogTable::resizeColumns()
 {
     constexpr int minRemarkLength = 24; // a remark with a title may be filled in later
-    if (m_neededWidths.isEmpty())
-        return;
-    QList<int> widths = m_neededWidths;
     const int remarks = header()->logicalIndex(columnCount() - 1);
-    if (!headerItem()->text(remarks).isEmpty())
-        widths[remarks] = std::max(widths.at(remarks), Measures::characters(minRemarkLength));
-    QList<int> ascending = widths;
-    std::ranges::sort(ascending);
-    int room = viewport()->width();
-    int limit = room;
-    for (qsizetype i = 0; i < ascending.size(); ++i) {
-        limit = room / int(ascending.size() - i);
-        room -= std::min(ascending.at(i), limit);
-    }
-    const int gap = std::min(room / columnCount(), 3 * Measures::wideGap());
-    for (int column = 0; column < columnCount(); ++column) {
+    std::vector<ColumnDemand> demands;
+    for (int column = 0; column < m_neededWidths.size(); ++column) {
         const bool hasTitle = !headerItem()->text(column).isEmpty();
-        setColumnWidth(column, std::min(widths.at(column), limit) + (hasTitle ? gap : 0));
+        const int needed =
+            std::max(m_neededWidths.at(column),
+                     column == remarks && hasTitle ? Measures::characters(minRemarkLength) : 0);
+        demands.push_back({.needed = needed,
+                           .preferred = needed + (hasTitle ? 3 * Measures::wideGap() : 0),
+                           .canFill = column == remarks});
     }
+    const std::vector<int> widths = shareWidth(demands, viewport()->width());
+    for (size_t column = 0; column < widths.size(); ++column)
+        setColumnWidth(int(column), widths[column]);
 }
 
 } // namespace EtcdRegistry

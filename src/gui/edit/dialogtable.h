@@ -24,7 +24,7 @@ protected:
     void resizeEvent(QResizeEvent *event) override;
 
 private:
-    void shareWidth();
+    void resizeColumns();
 
     QList<Shortener> m_shorteners; ///< by column, like the next
     QList<int> m_neededWidths;

@@ -78,7 +78,7 @@ std::vector<int> shareWidth(std::vector<ColumnDemand> columns, int available)
         widths[i] += (columns[i].preferred - widths[i]) * std::min(spare, wished) / wished;
 
     size_t filler = widths.size() - 1;
-    const auto rankOf = [&](size_t i) { return std::pair(widths[i] > 0, columns[i].canFill); };
+    const auto rankOf = [&](size_t i) { return std::pair(columns[i].canFill, widths[i] > 0); };
     for (size_t i = filler; i-- > 0;)
         filler = rankOf(i) > rankOf(filler) ? i : filler;
     widths[filler] += std::max(available - std::reduce(widths.begin(), widths.end()), 0);

@@ -10,8 +10,8 @@ namespace EtcdRegistry {
 /// A label as plain text: "Join" for "&Join". Chinese appends its mnemonic, as in "加入(&J)".
 inline QString withoutMnemonic(QString label)
 {
-    static const QRegularExpression mnemonic(QStringLiteral(R"(\(&\w\)|&)"));
-    return label.remove(mnemonic);
+    static const QRegularExpression mnemonic(QStringLiteral(R"(\(&\w\)|&(&?))"));
+    return label.replace(mnemonic, QStringLiteral("\\1"));
 }
 
 /// The reverse. Chinese labels get "(&A)", as no key types their first character.

@@ -88,7 +88,14 @@ QList<qsizetype> Shortener::differencesOf(const QString &text) const
     QList<qsizetype> positions;
     auto first = m_texts.cbegin();
     auto last = m_texts.cend();
-    for (qsizetype i = 0; i < text.size() && first != last; ++i) {
+    for (qsizetype i = 0; i <= text.size() && last - first > 1; ++i) {
+        if (first->size() == i) { // one text continues another: "…22" could be either
+            qsizetype start = i - 1;
+            while (start > 0 && (text[start].isDigit() || text[start] == text[i - 1]))
+                --start;
+            for (start = std::max<qsizetype>(start, 0); start < i; ++start)
+                positions += start;
+        }
         const auto unitOf = [i](const QString &each) {
             return i < each.size() ? int(each[i].unicode()) : -1;
         };
@@ -98,8 +105,6 @@ QList<qsizetype> Shortener::differencesOf(const QString &text) const
         first = alike.begin();
         last = alike.end();
     }
-    if (first != last && *std::prev(last) != text) // another text continues this one
-        positions += text.size() - 1;
     return positions;
 }
 

@@ -29,7 +29,7 @@ public:
         return {
             {tr("Time"), [](const Line &line) { return line.when().text(); }, ColumnFormat{10, 36},
              [](const Line &line) { return line.when().latest.toMSecsSinceEpoch(); }},
-            {tr("Service"), name, serviceFormat},
+            {tr("Service"), name, ColumnFormat::name(24, 24)},
             {.title = tr("Registry"), .text = registry, .format = registryFormat, .shown = place},
             {.title = tr("What happened"),
              .text = &Line::text,

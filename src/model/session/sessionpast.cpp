@@ -130,7 +130,7 @@ void Session::acceptPermanent(const QList<InstanceId> &instances)
         });
     };
     set(true);
-    m_edits->undoStack().add({.undoAnswer = [set] { set(false); }});
+    m_edits->undoStack().add({.undoAnswer = [set] { set(false); }, .answered = QMap(keys).keys()});
 }
 
 void Session::forget(const ServiceId &service)
