@@ -15,6 +15,7 @@ etcd_registry_library(gui
         style/motion.cpp style/motion.h
         style/colors.cpp style/colors.h
         style/fonts.cpp style/fonts.h
+        style/keyboardcues.cpp style/keyboardcues.h
         style/measures.cpp style/measures.h
         style/painting.cpp style/painting.h
         style/restyle.cpp style/restyle.h

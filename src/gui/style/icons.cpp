@@ -45,14 +45,16 @@ public:
                                ? colors.color(QPalette::Disabled, QPalette::Text)
                                : color(state == QIcon::On ? Role::Accent : Role::Text, colors);
         const int side = std::min(size.width(), size.height());
-        const QString key = u"icon %1 %2 %3"_s.arg(m_name, ink.name(), QString::number(side));
+        // A wider icon has room at its sides: Qt leaves almost none between an icon and its label.
+        const QString key = u"icon %1 %2 %3 %4"_s.arg(m_name, ink.name(), QString::number(side),
+                                                      QString::number(size.width()));
         QPixmap picture;
         if (side <= 0 || QPixmapCache::find(key, &picture))
             return picture;
-        picture = QPixmap(side, side);
+        picture = QPixmap(size.width(), side);
         picture.fill(Qt::transparent);
         QPainter painter(&picture);
-        m_draw(painter, picture.rect(), ink);
+        m_draw(painter, QRect((size.width() - side) / 2, 0, side, side), ink);
         painter.end();
         QPixmapCache::insert(key, picture);
         return picture;

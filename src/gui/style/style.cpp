@@ -2,12 +2,15 @@
 #include "gui/style/style.h"
 
 #include "gui/style/colors.h"
+#include "gui/style/keyboardcues.h"
 #include "gui/style/measures.h"
 
+#include <QGuiApplication>
 #include <QPainter>
 #include <QPushButton>
 #include <QStyleOption>
 #include <QTabBar>
+#include <QToolButton>
 
 namespace EtcdRegistry::Theme {
 
@@ -42,34 +45,28 @@ void paintCheckBox(const QStyleOption &option, QPainter &painter)
     painter.restore();
 }
 
-/// Paints a ring: that of a button inside its frame, to which the style sheet gives the colour.
+/// The ring of a button lies inside its frame, which the style sheet colours.
 void paintFocus(const QStyleOption &option, QPainter &painter, const QWidget *widget)
 {
     const auto *button = qobject_cast<const QPushButton *>(widget);
-    const QRectF ring = button ? button->rect().adjusted(1, 1, -1, -1) : option.rect;
-    const bool onAccent = button && (button->isDefault() || button->property("primary").toBool());
-    const double radius = 3 * Measures::unit();
-    painter.save();
-    painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(color(onAccent ? Role::Base : Role::Accent, option.palette));
-    painter.setBrush(Qt::NoBrush);
-    painter.drawRoundedRect(ring.adjusted(0.5, 0.5, -0.5, -0.5), radius, radius);
-    painter.restore();
+    paintFocusMark(painter, button ? button->rect().adjusted(1, 1, -1, -1) : option.rect,
+                   button && (button->isDefault() || button->property("primary").toBool()));
 }
 
-/// Paints a triangle that points down, turned clockwise. Fusion's is as small for a large font.
-void paintArrow(const QStyleOption &option, QPainter &painter, int degrees)
+/// Paints a chevron that points down, turned clockwise.
+void paintArrow(const QStyleOption &option, QPainter &painter, int degrees, double scale = 1)
 {
-    const QPalette::ColorGroup group =
-        option.state & QStyle::State_Enabled ? QPalette::Active : QPalette::Disabled;
+    const QPalette palette = QGuiApplication::palette(); // that of a flat button is transparent
+    const QColor ink = option.state & QStyle::State_Enabled
+                           ? color(Role::Dim, palette)
+                           : palette.color(QPalette::Disabled, QPalette::Text);
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
     painter.translate(QRectF(option.rect).center());
     painter.rotate(degrees);
-    painter.scale(Measures::unit(), Measures::unit());
-    painter.setPen(Qt::NoPen);
-    painter.setBrush(option.palette.color(group, QPalette::ButtonText));
-    painter.drawPolygon(QPolygonF{QPointF(-3.5, -1.75), QPointF(3.5, -1.75), QPointF(0, 1.75)});
+    painter.scale(scale * Measures::unit(), scale * Measures::unit());
+    painter.setPen(QPen(ink, 1.5, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
+    painter.drawPolyline(QPolygonF{QPointF(-4, -2), QPointF(0, 2), QPointF(4, -2)});
     painter.restore();
 }
 
@@ -124,7 +121,8 @@ void Style::drawPrimitive(PrimitiveElement element, const QStyleOption *option, 
     case PE_IndicatorCheckBox:
         return paintCheckBox(*option, *painter);
     case PE_FrameFocusRect:
-        if (!qobject_cast<const QTabBar *>(widget)) // the style sheet gives a frame to the tab
+        // The style sheet gives a frame to a tab.
+        if (isKeyboardInUse() && !qobject_cast<const QTabBar *>(widget))
             paintFocus(*option, *painter, widget);
         return;
     case PE_IndicatorBranch: {
@@ -136,7 +134,7 @@ void Style::drawPrimitive(PrimitiveElement element, const QStyleOption *option, 
     case PE_IndicatorHeaderArrow:
         if (const auto *header = qstyleoption_cast<const QStyleOptionHeader *>(option))
             paintArrow(*option, *painter,
-                       header->sortIndicator == QStyleOptionHeader::SortUp ? 180 : 0);
+                       header->sortIndicator == QStyleOptionHeader::SortUp ? 180 : 0, 0.75);
         return;
     case PE_IndicatorArrowUp:
         return paintArrow(*option, *painter, 180);
@@ -151,6 +149,29 @@ void Style::drawPrimitive(PrimitiveElement element, const QStyleOption *option, 
     default:
         return QProxyStyle::drawPrimitive(element, option, painter, widget);
     }
+}
+
+/// An icon has the colour of text, which cannot be read on the primary button of a toolbar. The
+/// style sheet paints that button, and calls only this function, without naming the widget.
+void Style::drawItemPixmap(QPainter *painter, const QRect &rect, int alignment,
+                           const QPixmap &pixmap) const
+{
+    const auto *button = dynamic_cast<const QToolButton *>(painter->device());
+    if (!button || !button->isEnabled() || !button->property("primary").toBool() || pixmap.isNull())
+        return QProxyStyle::drawItemPixmap(painter, rect, alignment, pixmap);
+    QPixmap tinted = pixmap;
+    QPainter ink(&tinted);
+    ink.setCompositionMode(QPainter::CompositionMode_SourceIn);
+    ink.fillRect(tinted.rect(), color(Role::Base, QGuiApplication::palette()));
+    ink.end();
+    QProxyStyle::drawItemPixmap(painter, rect, alignment, tinted);
+}
+
+int Style::styleHint(StyleHint hint, const QStyleOption *option, const QWidget *widget,
+                     QStyleHintReturn *returnData) const
+{
+    return hint == SH_UnderlineShortcut ? int(underlinesShortcuts(widget))
+                                        : QProxyStyle::styleHint(hint, option, widget, returnData);
 }
 
 /// Fusion has the arrow of a sorted column at its end, next to the title of another one.

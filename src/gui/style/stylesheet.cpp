@@ -15,15 +15,15 @@ using namespace Qt::StringLiterals;
 QString styleSheet(const QPalette &palette)
 {
     // "2u" stands for two units of length, see measures.h. Lines are one pixel wide.
+    // For "focusMark", see keyboardcues.h. Item views mark their current row instead of a frame.
     static constexpr auto sheet = R"(
-QToolBar { background: $window; border: 0; border-bottom: 1px solid $line; padding: 6u; spacing: 2u; }
+QToolBar { background: $window; border: 0; border-bottom: 1px solid $line; padding: 7u 10u; spacing: 4u; }
 QStatusBar { background: $window; border-top: 1px solid $line; }
 QStatusBar::item { border: 0; }
 QSplitter::handle { background: $line; }
 QAbstractItemView, QTextEdit, QPlainTextEdit { border: 1px solid $base; outline: 0; }
 EtcdRegistry--FactsView { border-color: transparent; }
-QAbstractItemView:focus, QTextEdit:focus, QPlainTextEdit:focus { border-color: $accent; }
-QTreeView:focus { border-color: $base; border-top-color: $accent; }
+QTextEdit[focusMark="true"]:focus, QPlainTextEdit[focusMark="true"]:focus, QPlainTextEdit[readOnly="false"]:focus { border-color: $accent; }
 QHeaderView { background: $base; border: 0; }
 QHeaderView::section { background: $base; color: $dim; border: 0; border-bottom: 1px solid $line; padding: 4u 8u; }
 QTabWidget::pane { border: 0; }
@@ -32,14 +32,14 @@ QTabBar::tab { color: $dim; padding: 5u 11u 6u 11u; border: 1px solid transparen
 QTabBar::tab:hover { color: $text; }
 QTabBar::tab:selected { color: $text; border-bottom-color: $accent; }
 QTabBar[folded="true"]::tab:selected { color: $dim; border-bottom-color: transparent; }
-QTabBar::tab:selected:focus { border-color: $accent; }
+QTabBar[focusMark="true"]::tab:selected:focus { border-color: $accent; }
 QToolTip { background: $base; color: $text; border: 1px solid $line; padding: 4u 6u; }
 QLineEdit, QSpinBox, QDoubleSpinBox, QPlainTextEdit[field="true"] { background: $base; border: 1px solid $line;
-    border-radius: 4u; padding: 4u 8u; selection-background-color: $selection; }
+    border-radius: 6u; padding: 4u 8u; selection-background-color: $selection; }
 QPlainTextEdit[field="true"] { padding: 2u 4u; }
 QLineEdit[small="true"] { padding: 1u 8u; }
-QComboBox { background: $base; border: 1px solid $line; border-radius: 4u; padding: 4u 8u; }
-QComboBox:focus { border-color: $accent; }
+QComboBox { background: $base; border: 1px solid $line; border-radius: 6u; padding: 4u 8u; }
+QComboBox[focusMark="true"]:focus, QComboBox:editable:focus { border-color: $accent; }
 QComboBox::drop-down { border: 0; width: 20u; }
 QComboBox::down-arrow { width: 1px; height: 1px; border: 4u solid $base; border-top-color: $dim; border-bottom: 0; }
 QSpinBox::up-button, QSpinBox::down-button { border: 0; width: 18u; }
@@ -47,11 +47,11 @@ QSpinBox::up-arrow { width: 1px; height: 1px; border: 3u solid $base; border-bot
 QSpinBox::down-arrow { width: 1px; height: 1px; border: 3u solid $base; border-top-color: $dim; border-bottom: 0; }
 QComboBox QLineEdit { border: 0; padding: 0; }
 QLineEdit:focus, QSpinBox:focus, QDoubleSpinBox:focus, QPlainTextEdit[field="true"]:focus { border-color: $accent; }
-*[invalid="true"], *[invalid="true"]:focus { border-color: $error; }
+*[invalid="true"], *[invalid="true"]:focus, QPlainTextEdit[invalid="true"][field="true"]:focus { border-color: $error; }
 QDialogButtonBox { dialogbuttonbox-buttons-have-icons: 0; }
-QPushButton { background: $base; border: 1px solid $line; border-radius: 4u; padding: 5u 14u; }
+QPushButton { background: $base; border: 1px solid $line; border-radius: 6u; padding: 5u 14u; }
 QPushButton:hover { background: $selection; }
-QPushButton:focus { border-color: $accent; }
+QPushButton[focusMark="true"]:focus { border-color: $accent; }
 QPushButton:disabled { background: transparent; color: $faint; }
 QPushButton[primary="true"], QPushButton[destructive="true"], #documentCaption { font-weight: 600; }
 QLabel[headline="true"] { font-weight: 600; font-size: 15u; }
@@ -59,46 +59,50 @@ QPushButton[primary="true"]:enabled, QPushButton:default:enabled { background: $
 QDialog QPushButton[primary="true"]:!default:enabled { background: $base; border-color: $line; color: $text; }
 QDialog QPushButton[destructive="true"]:!default:enabled { color: $error; }
 QPushButton[destructive="true"]:default:enabled { background: $error; border-color: $error; }
-QPushButton[primary="true"]:focus:enabled, QPushButton:default:focus:enabled { border-color: $text; }
+QPushButton[primary="true"][focusMark="true"]:focus:enabled, QPushButton[focusMark="true"]:default:focus:enabled { border-color: $text; }
 QPushButton[flat="true"] { background: transparent; border-color: transparent; }
 QPushButton[flat="true"]:hover { background: $selection; }
 QPushButton[link="true"] { background: transparent; border-color: transparent; padding: 1u 4u; }
 QPushButton[link="true"]:enabled { color: $accent; }
-QPushButton[link="true"]:focus { border-color: $accent; }
-QFrame[card="true"] { background: $base; border: 1px solid $line; border-radius: 4u; }
-#keyView:!focus { border-bottom-color: $line; }
+QFrame[card="true"] { background: $base; border: 1px solid $line; border-radius: 6u; }
+QPlainTextEdit[card="true"] { background: $window; padding: 3u; }
+#keyView { border-bottom-color: $line; }
+#keyView[focusMark="true"]:focus { border-color: $accent; }
 #demoPanel { background: $window; border-bottom: 1px solid $line; }
-QToolButton { border: 1px solid transparent; border-radius: 4u; padding: 5u 8u; }
-QToolButton:hover { background: $selection; }
-QToolButton:focus, QToolButton:checked { border-color: $accent; }
-QToolButton:checked:focus { border-color: $text; }
+QToolButton { border: 1px solid transparent; border-radius: 6u; padding: 5u 8u; }
+QToolButton:hover, QToolButton:checked { background: $selection; }
+QToolButton[focusMark="true"]:focus { border-color: $accent; }
 QToolButton:disabled { color: $faint; }
 QToolButton[fold="true"] { padding: 2u 0; }
-QToolButton[fold="true"]:!focus { border-color: transparent; }
+QToolButton[fold="true"]:!hover { background: transparent; }
+#details #more { color: $dim; }
 QToolButton[menu="true"] { padding-right: 20u; }
 QToolButton::menu-indicator { subcontrol-origin: padding; subcontrol-position: right center; right: 5u; }
 QPushButton::menu-indicator { subcontrol-origin: padding; subcontrol-position: right center; right: 8u; }
 QPushButton[small="true"] { padding: 1u 10u; }
 #tourBubble { background: $base; border: 2u solid $accent; border-radius: 6u; }
 #tourBubble QPushButton[flat="true"] { padding-left: 0; padding-right: 0; }
-*[tone] { background: $selection; border: 0; border-bottom: 1px solid $line; }
+*[tone] { background: $window; border: 0; border-bottom: 1px solid $line; padding: 1u 4u; }
+*[tone] > EtcdRegistry--SignLabel { qproperty-indent: 5; }
 *[tone="warning"] { background: $caution; }
 *[tone="error"] { background: $alarm; }
 QToolButton[small="true"] { padding: 0; }
-#toolBar QToolButton { padding: 5u 0; }
-#toolBar QToolButton[primary="true"] { padding-left: 6u; }
-#toolBar QToolButton[primary="true"]:enabled:!focus { background: $base; border-color: $line; }
+#toolBar QToolButton { padding: 4u 0 4u 3u; }
+#toolBar QToolButton[primary="true"] { padding: 4u 2u 4u 6u; }
+#toolBar QToolButton[primary="true"]:enabled { background: $accent; border-color: $accent; color: $base; }
+#toolBar QToolButton[primary="true"]:enabled:hover { border-color: $dim; }
+#toolBar QToolButton[primary="true"][focusMark="true"]:enabled:focus { border: 2u solid $text; padding: 3u 1u 3u 5u; }
 #rail { background: $window; border: 0; border-right: 1px solid $line; }
 #rail QToolButton { padding: 6u 0 3u 0; qproperty-iconSize: 20u; }
-#segments { border: 1px solid $line; border-radius: 5u; }
-#segments QToolButton { padding: 1u 4u; }
-#rail QToolButton:checked, #segments QToolButton:checked { background: $selection; border-color: transparent; }
-#rail QToolButton:focus, #segments QToolButton:focus { border-color: $accent; }
+#segments { background: $base; border: 1px solid $line; border-radius: 6u; padding: 1u; }
+#segments QToolButton { border-radius: 4u; padding: 2u 4u; }
+#rail QToolButton, #segments QToolButton:enabled { color: $dim; }
+#rail QToolButton:checked, #rail QToolButton:hover, #segments QToolButton:checked:enabled, #segments QToolButton:hover:enabled { color: $text; }
 #tabsBar { background: $line; border: 0; }
 #clusterTabs { background: transparent; }
 #clusterTabs::tab { color: $text; border: 1px solid transparent; padding: 6u 4u 4u 8u; }
 #clusterTabs::tab:selected, #clusterTabs::tab:hover { background: $window; }
-#clusterTabs::tab:selected:focus { border-color: $accent; }
+#clusterTabs[focusMark="true"]::tab:selected:focus { border-color: $accent; }
 #clusterTabs > QToolButton { background: $window; padding: 0; }
 QToolBar[production="true"] { background: $tint; border-bottom-color: $production; }
 #rail QLabel { background: $warning; color: $base; border-radius: 6u; padding: 0 3u; font-weight: 600; }

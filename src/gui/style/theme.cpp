@@ -2,6 +2,7 @@
 #include "gui/style/theme.h"
 
 #include "gui/style/colors.h"
+#include "gui/style/keyboardcues.h"
 #include "gui/style/restyle.h"
 #include "gui/style/style.h"
 #include "gui/style/stylesheet.h"
@@ -85,6 +86,7 @@ void installWidgetFilters()
     qApp->installEventFilter(new PlainLabels(qApp));
     qApp->installEventFilter(new ReachableButtons(qApp));
     qApp->installEventFilter(new DefaultButtons(qApp));
+    trackInputDevice();
 }
 Q_COREAPP_STARTUP_FUNCTION(installWidgetFilters) // before there is any window
 

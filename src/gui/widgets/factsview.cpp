@@ -62,7 +62,10 @@ int FactsView::heightFor(const QSizeF &document) const
 void FactsView::changeEvent(QEvent *event)
 {
     QTextEdit::changeEvent(event);
-    if (event->type() == QEvent::PaletteChange || event->type() == QEvent::FontChange)
+    // These events also come with the focus mark, which must not clear the selection.
+    const bool mayDiffer =
+        event->type() == QEvent::PaletteChange || event->type() == QEvent::FontChange;
+    if (mayDiffer && (font() != m_builtFont || Theme::isDark(palette()) != m_isBuiltDark))
         build();
 }
 
@@ -70,6 +73,8 @@ void FactsView::build()
 {
     clear();
     m_table = nullptr;
+    m_builtFont = font();
+    m_isBuiltDark = Theme::isDark(palette());
     if (m_facts.isEmpty())
         return;
 

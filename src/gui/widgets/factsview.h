@@ -30,6 +30,8 @@ private:
 
     QList<Fact> m_facts;
     QTextTable *m_table = nullptr; ///< in the text document; null: no facts
+    QFont m_builtFont;
+    bool m_isBuiltDark = false;
 };
 
 } // namespace EtcdRegistry

@@ -39,10 +39,11 @@ void ViewSwitch::add(const QString &id, const QString &text, const QIcon &icon)
     button->setIcon(icon);
     button->setToolButtonStyle(icon.isNull() ? Qt::ToolButtonTextOnly
                                              : Qt::ToolButtonTextUnderIcon);
-    button->setFont(Theme::smallFont(font()));
     button->setSizePolicy(QSizePolicy::Minimum, QSizePolicy::Fixed);
-    if (!icon.isNull()) // the same width in every language
-        button->setMinimumWidth(Measures::units(64));
+    if (!icon.isNull()) {
+        button->setFont(Theme::smallFont(font()));
+        button->setMinimumWidth(Measures::units(64)); // the same width in every language
+    }
     button->setCheckable(true);
     button->setChecked(index == 0);
     m_buttons.addButton(button, index);
