@@ -31,10 +31,12 @@ etcd_registry_library(gui
         widgets/elidedlabel.cpp widgets/elidedlabel.h
         widgets/emptystate.cpp widgets/emptystate.h
         widgets/exportdialog.cpp widgets/exportdialog.h
+        widgets/factlines.cpp widgets/factlines.h
         widgets/factsview.cpp widgets/factsview.h
         widgets/fieldmessage.cpp widgets/fieldmessage.h
         widgets/foldbutton.cpp widgets/foldbutton.h
         widgets/jsonhighlighter.cpp widgets/jsonhighlighter.h
+        widgets/linkbutton.cpp widgets/linkbutton.h
         widgets/linklabel.cpp widgets/linklabel.h
         widgets/mnemonic.cpp widgets/mnemonic.h
         widgets/namefitter.cpp widgets/namefitter.h
@@ -43,6 +45,7 @@ etcd_registry_library(gui
         widgets/pagelayout.h
         widgets/rowdelegate.cpp widgets/rowdelegate.h
         widgets/scrollview.cpp widgets/scrollview.h
+        widgets/shortenedlabel.cpp widgets/shortenedlabel.h
         widgets/signlabel.cpp widgets/signlabel.h
         widgets/tableview.cpp widgets/tableview.h
         widgets/viewswitch.cpp widgets/viewswitch.h

@@ -1031,7 +1031,9 @@ void TestBrowser::explainsItsWords()
         return facts->document()->find(text).charFormat().toolTip();
     };
     QVERIFY(tipOf(u"Heartbeats"_s).contains(u"TTL renewals"_s));
-    QVERIFY(tipOf(u"TTL"_s).contains(u"Time to live"_s));
+    QVERIFY(std::ranges::any_of(m_browser->findChildren<QLabel *>(), [](const QLabel *label) {
+        return label->text() == "TTL"_L1 && label->toolTip().contains(u"Time to live"_s);
+    }));
     QCOMPARE(tipOf(u"external client"_s), QString());
 }
 

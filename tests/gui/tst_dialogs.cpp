@@ -176,10 +176,16 @@ private Q_SLOTS:
         const auto *facts = child<FactsView>(*dialog, u"facts"_s);
         const auto *state = child<QLabel>(*dialog, u"state"_s);
         for (const QString &fact :
-             {instance.key, u"shop/web"_s, u"http://10.0.3.18:8081"_s, u"v3"_s,
-              u"created 1042, changed 8831"_s,
-              u"7587848943213480448 (694d746965900a00 in etcdctl)"_s, u"10 s"_s})
+             {u"http://10.0.3.18:8081"_s, u"v3"_s, u"created 1042, changed 8831"_s,
+              u"7587848943213480448 (694d746965900a00 in etcdctl)"_s})
             QVERIFY2(facts->toPlainText().contains(fact), qPrintable(fact));
+        const auto hasLine = [&dialog](const QString &text) {
+            return std::ranges::count(dialog->findChildren<QLabel *>(), text, &QLabel::text) > 0;
+        };
+        QVERIFY(hasLine(u"shop / web"_s));
+        QCOMPARE(child<QPushButton>(*dialog, u"keyLink"_s)->text(), instance.key);
+        QCOMPARE(child<QPushButton>(*dialog, u"leaseLink"_s)->text(),
+                 u"694d746965900a00, TTL 10 s"_s);
         QVERIFY(state->text().contains(u"Healthy"));
 
         button(*dialog, u"Copy"_s)->click();
@@ -194,7 +200,7 @@ private Q_SLOTS:
         instance.problem = Instance::Problem::KeyMismatch;
         dialog->details()->setRow(rowOf(instance));
         QVERIFY(facts->toPlainText().contains(u"changed 9000"));
-        QVERIFY(facts->toPlainText().contains(instanceOf(u"web"_s, 8082).key)); // the expected one
+        QVERIFY(hasLine(instanceOf(u"web"_s, 8082).key)); // the expected one
         QVERIFY(child<DocumentView>(*dialog, u"document"_s)->toPlainText().contains(u"8082"));
         QVERIFY(state->text().contains(u"Broken"));
 

@@ -17,6 +17,7 @@
 #include "model/session/session.h"
 #include "model/session/settings.h"
 #include "testmain.h"
+#include "widgets.h"
 
 #include <QApplication>
 #include <QDesktopServices>
@@ -162,6 +163,8 @@ void TestHostileWindow::isShownInDialogs()
     QCOMPARE(richLabelIn(inspect), QString());
     QCOMPARE(harmIn(inspect.windowTitle()), QString());
     QVERIFY(inspect.windowTitle().size() <= 300);
+    QCOMPARE(harmIn(child<QPushButton>(inspect, u"keyLink"_s)->text()), QString());
+    child<QAbstractButton>(inspect, u"more"_s)->click();
     const auto *facts = inspect.findChild<FactsView *>();
     QCOMPARE(harmIn(facts->toPlainText().remove(QChar(0xfdd0)).remove(QChar(0xfdd1)), true),
              QString());

@@ -368,7 +368,7 @@ void TestJournalPanel::browserSaysThatItHasGone()
     table->setCurrentIndex(session.journal().index(0, 0));
     const auto *details = browser.findChild<DetailsPanel *>();
     QVERIFY(details->findChild<SignLabel *>()->text().startsWith(u"Left or expired."));
-    QVERIFY(details->findChild<QTextEdit *>()->toPlainText().contains(u"services/shop/orders/7"));
+    QVERIFY(child<QPushButton>(*details, u"keyLink"_s)->text() == u"services/shop/orders/7");
     QCOMPARE(browser.joinTemplate().name, QString()); // the scope is what it was
     QCOMPARE(QApplication::focusWidget(), table);
 }

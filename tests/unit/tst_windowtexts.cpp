@@ -8,6 +8,7 @@
 #include "model/items/nodemodel.h"
 #include "model/journal/journalmodel.h"
 #include "model/rows/instancecolumn.h"
+#include "model/rows/registrytitles.h"
 #include "model/rows/scope.h"
 #include "system.h"
 #include "testmain.h"
@@ -280,7 +281,7 @@ void TestWindowTexts::saysTheSameOfALease()
 
 void TestWindowTexts::tellsWhereOneBelonged()
 {
-    const QList<Fact> facts = placeFacts({.service = u"web"_s, .key = u"services/web/1"_s});
+    const QList<Fact> facts = placeFacts({.service = u"web"_s, .key = u"services/web/1"_s}, {});
     QCOMPARE(facts, (QList<Fact>{{u"Service"_s, u"web"_s}, {u"Key"_s, u"services/web/1"_s}}));
 }
 

@@ -113,6 +113,7 @@ Browser::Browser(Session &session, Settings &settings, const QString &connection
     connect(m_held, &HeldPanel::joinRequested, this, &Browser::joinRequested);
     connect(m_held, &HeldPanel::leaveRequested, this, &Browser::leaveRequested);
     connect(m_details, &DetailsPanel::editRequested, this, &Browser::editRequested);
+    followLinksOf(*m_details);
     connect(new JournalUndo(session, *m_journal), &JournalUndo::requested, this,
             &Browser::undoRequested);
     connect(m_details, &DetailsPanel::emptyChanged, m_panels, &Panels::setDetailsEmpty);

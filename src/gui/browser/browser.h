@@ -90,6 +90,7 @@ public:
     void showJournal();
     void showAsServices(); ///< for the selected keys, or else the registry in view
     void showNodes();
+    void followLinksOf(const DetailsPanel &details); ///< to Keys and Leases
     Service joinTemplate() const; ///< with the name and namespace of the chosen service
     /// That of the scope or the selected instance, if writable; else Session::mainRegistry().
     RegistryId joinRegistry() const;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 // The members of Browser that switch between its pages.
 #include "gui/browser/browser.h"
+#include "gui/browser/detailspanel.h"
 #include "gui/browser/instancepanel.h"
 #include "gui/browser/nodespanel.h"
 #include "gui/browser/panels.h"
@@ -203,6 +204,12 @@ void Browser::setScope(const Scope &scope)
 void Browser::showNodes()
 {
     setPage(Page::Nodes);
+}
+
+void Browser::followLinksOf(const DetailsPanel &details)
+{
+    connect(&details, &DetailsPanel::keyRequested, m_keyPages.get(), &KeyPages::showKey);
+    connect(&details, &DetailsPanel::leaseRequested, m_keyPages.get(), &KeyPages::showLease);
 }
 
 void Browser::showInstances(const QList<InstanceId> &ids)

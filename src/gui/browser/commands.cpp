@@ -3,6 +3,7 @@
 
 #include "base/continuation.h"
 #include "base/plaintext.h"
+#include "gui/browser/browser.h"
 #include "gui/browser/detailspanel.h"
 #include "gui/browser/inspectdialog.h"
 #include "gui/browser/joindialog.h"
@@ -226,6 +227,8 @@ void Commands::inspectAll(const QList<Row> &rows)
         auto *dialog = new InspectDialog(m_session, row, m_window);
         connect(dialog->details(), &DetailsPanel::editRequested, this,
                 [this](const Instance &shown) { m_edits->run(Edit::Action::Edit, {shown}); });
+        if (auto *browser = m_window->findChild<Browser *>())
+            browser->followLinksOf(*dialog->details());
         connect(this, &QObject::destroyed, dialog,
                 [dialog] { delete dialog; }); // before the session
         dialog->show();

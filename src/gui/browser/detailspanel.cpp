@@ -4,10 +4,12 @@
 #include "base/plaintext.h"
 #include "gui/style/icons.h"
 #include "gui/style/measures.h"
+#include "gui/widgets/linkbutton.h"
 #include "gui/widgets/scrollview.h"
 #include "gui/widgets/writeguards.h"
 #include "model/history/history.h"
 #include "model/join/copyas.h"
+#include "model/rows/registrytitles.h"
 #include "model/session/session.h"
 #include "model/session/sessionedits.h"
 #include "ui_detailspanel.h"
@@ -16,11 +18,17 @@
 #include <QClipboard>
 #include <QFocusEvent>
 #include <QGuiApplication>
+#include <QTextBlock>
 #include <QToolTip>
 
 namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
+
+static bool isOursAndPaused(const Row &row)
+{
+    return row.ours && row.state == InstanceState::Paused;
+}
 
 DetailsPanel::DetailsPanel(Session &session, QWidget *parent)
     : QWidget(parent)
@@ -47,7 +55,10 @@ DetailsPanel::DetailsPanel(Session &session, QWidget *parent)
             &QAbstractTextDocumentLayout::documentSizeChanged, this,
             [this](QSizeF size) { m_ui->facts->setFixedHeight(m_ui->facts->heightFor(size)); });
     connect(m_ui->document->document()->documentLayout(),
-            &QAbstractTextDocumentLayout::documentSizeChanged, this, &DetailsPanel::fitDocument);
+            &QAbstractTextDocumentLayout::documentSizeChanged, this, &DetailsPanel::fitDocument,
+            Qt::QueuedConnection); // it lays out lines, which emits this signal
+    m_ui->state->setForegroundRole(QPalette::PlaceholderText);
+    setUpLinks();
 
     for (const auto &copy :
          {std::pair(m_ui->copyDocument, &documentToCopy), std::pair(m_ui->copyKey, &keyToCopy),
@@ -72,29 +83,46 @@ DetailsPanel::~DetailsPanel()
     delete findChild<ScrollView *>(); // its documents signal while they are destroyed
 }
 
+void DetailsPanel::setUpLinks()
+{
+    m_keyLink = m_ui->mainFacts->addLink(keyFactLabel());
+    m_keyLink->setObjectName(u"keyLink"_s);
+    m_leaseLink = m_ui->mainFacts->addLink(leaseFactLabel());
+    m_leaseLink->setObjectName(u"leaseLink"_s);
+    setTabOrder(m_ui->document, m_keyLink);
+    setTabOrder(m_keyLink, m_leaseLink);
+    connect(m_keyLink, &QPushButton::clicked, this,
+            [this] { Q_EMIT keyRequested(m_row->instance->api, m_row->instance->key()); });
+    connect(m_leaseLink, &QPushButton::clicked, this,
+            [this] { Q_EMIT leaseRequested(m_row->instance->lease); });
+}
+
 void DetailsPanel::hideCloseButton()
 {
     m_ui->closeDetails->hide();
 }
 
-/// The document gets the height of its lines, if there is room. Its layout counts in lines.
+/// The document gets the height of its wrapped lines, if there is room.
 void DetailsPanel::fitDocument()
 {
-    constexpr int minLines = 6, maxLines = 1000;
-    const DocumentView &view = *m_ui->document;
-    const int lines =
-        std::min(int(view.document()->documentLayout()->documentSize().height()), maxLines);
-    const bool hasButton = !view.findChild<QPushButton *>()->isHidden(); // Show secrets
-    const auto heightOf = [&](int count) {
-        return (count + (hasButton ? 3 : 1)) * view.fontMetrics().lineSpacing()
-               + Measures::dialogMargin();
-    };
-    m_ui->documentCard->setMinimumHeight(heightOf(std::min(lines, minLines)));
-    m_ui->documentCard->setMaximumHeight(heightOf(lines));
+    constexpr int minLines = 6, maxLines = 200;
+    DocumentView &view = *m_ui->document;
+    const QTextDocument &text = *view.document();
+    const int line = view.fontMetrics().lineSpacing();
+    double height = 0;
+    for (QTextBlock block = text.begin(); block.isValid() && height < maxLines * line;
+         block = block.next())
+        height += text.documentLayout()->blockBoundingRect(block).height();
+    // Above the text are the frame, and perhaps "Show secrets". Qt wants a pixel to spare.
+    const int around = view.viewport()->y() + view.frameWidth() + qCeil(text.documentMargin()) + 2;
+    view.setMinimumHeight(around + std::min(qCeil(height), minLines * line));
+    view.setMaximumHeight(around + qCeil(height));
 }
 
 void DetailsPanel::assign(const std::optional<Row> &row)
 {
+    if (row && (!m_row || m_row->instance->id() != row->instance->id()))
+        findSimilarTexts(*row->instance);
     if (row)
         m_ui->title->setText(plainLine(row->instance->host().isEmpty() ? row->instance->service
                                                                        : row->instance->host()));
@@ -102,12 +130,35 @@ void DetailsPanel::assign(const std::optional<Row> &row)
         Q_EMIT emptyChanged(!row);
 }
 
+/// Collects the names and addresses that a shortened title or fact could be mistaken for.
+void DetailsPanel::findSimilarTexts(const Instance &instance)
+{
+    constexpr qsizetype maxNeighbours = 50; // on each side
+    const Rows &rows = m_session.update()->registered;
+    const auto isBefore = [&](const Row &row) { return clusterLess(*row.instance, instance); };
+    const qsizetype at = std::partition_point(rows.begin(), rows.end(), isBefore) - rows.begin();
+    const RegistryTitles titles(m_session.services());
+    const ServiceId own = ServiceId::of(instance);
+    QStringList hosts, facts;
+    for (qsizetype i = std::max<qsizetype>(at - maxNeighbours, 0);
+         i < std::min(at + maxNeighbours, rows.size()); ++i) {
+        const ServiceId service = ServiceId::of(*rows[i].instance);
+        if (service == own)
+            hosts += plainLine(rows[i].instance->host());
+        else if (service.registry == own.registry && service.nameSpace == own.nameSpace)
+            facts += titles.placeAndName(service);
+    }
+    m_ui->title->setOthers(Shortener(hosts));
+    m_ui->mainFacts->setOthers(Shortener(facts));
+}
+
 void DetailsPanel::setRow(const std::optional<Row> &row)
 {
     const bool sameTimes = row && m_row && m_row->instance->id() == row->instance->id()
                            && m_row->firstSeen == row->firstSeen && m_row->changed == row->changed;
     assign(row);
-    m_here = row && row->state != InstanceState::Down;
+    m_canResume = row && isOursAndPaused(*row) && !m_session.model().row(*row->instance);
+    m_here = row && row->state != InstanceState::Down && !m_canResume;
     if (!row)
         return;
     if (!sameTimes) // else the texts would flicker, by the noise between the two clocks
@@ -130,7 +181,7 @@ void DetailsPanel::setGone(const Instance &instance)
     row.instance = PackedInstancePtr(instance);
     row.older = true;
     assign(row);
-    m_here = false;
+    m_here = m_canResume = false;
     m_times = {};
     m_ui->document->setPlaceholder(tr("Last value not recorded."));
     m_ui->document->setDocument({});
@@ -164,6 +215,8 @@ void DetailsPanel::refresh()
     if (const std::optional<Row> row = m_session.model().row(*m_row->instance))
         return setRow(row);
     m_here = false;
+    m_canResume =
+        isOursAndPaused(*m_row) && m_session.model().ourInstances().contains(m_row->instance->id());
     showState();
 }
 
@@ -173,10 +226,14 @@ void DetailsPanel::showFacts()
         return;
     const bool hasOnlyNames = m_times.first.isEmpty();
     const bool showsMore = m_ui->more->isChecked();
-    QList<Fact> facts = hasOnlyNames ? placeFacts(*m_row->instance) : shortFacts(*m_row, m_times);
+    const RegistryTitles titles(m_session.services());
+    m_ui->mainFacts->setFacts(hasOnlyNames ? placeFacts(*m_row->instance, titles)
+                                           : shortFacts(*m_row, m_times, titles));
+    QList<Fact> more;
     if (showsMore && !hasOnlyNames)
-        facts += moreFacts(*m_row, m_times, m_session.now(), m_session.isSilent() || !m_here);
-    m_ui->facts->setFacts(facts);
+        more = moreFacts(*m_row, m_times, m_session.now(), m_session.isSilent() || !m_here);
+    m_ui->facts->setFacts(more);
+    m_ui->facts->setVisible(!more.isEmpty());
     m_ui->copyKey->setVisible(showsMore);
     m_ui->copyUrl->setVisible(showsMore && !m_row->instance->url().isEmpty());
 }
@@ -184,7 +241,8 @@ void DetailsPanel::showFacts()
 void DetailsPanel::showState()
 {
     const std::optional<QDateTime> silentSince = m_session.silentSince();
-    const auto sign = m_here && !silentSince ? std::optional(m_row->state) : std::nullopt;
+    const auto sign =
+        (m_here || m_canResume) && !silentSince ? std::optional(m_row->state) : std::nullopt;
     if (std::exchange(m_sign, sign) != sign && sign)
         m_ui->sign->setPixmap(
             Theme::stateIcon(*sign).pixmap(Theme::iconSize(), devicePixelRatio()));
@@ -192,18 +250,22 @@ void DetailsPanel::showState()
     m_ui->sign->setAccessibleName(stateName(m_row->state));
     QString sentence = m_here ? stateSentence(*m_row, m_session.now(), silentSince)
                               : goneText(m_session.model().howItWent(*m_row->instance));
-    if (!m_here && !m_row->instance->document().isEmpty())
+    if (m_canResume)
+        sentence = tr("Paused, expired. Resume the heartbeat to register it again.");
+    else if (!m_here && !m_row->instance->document().isEmpty())
         sentence += u' ' + tr("Showing last known value.");
     m_ui->state->setText(sentence);
+    m_keyLink->setEnabled(m_here);
+    m_leaseLink->setEnabled(m_here);
+    fitDocument();
     m_ui->copyDocument->setEnabled(!m_row->instance->document().isEmpty());
     showRefusal(m_ui->editDocument, m_here ? m_session.edits().refusal(Edit::Action::Edit, {*m_row})
                                            : tr("It is no longer registered."));
 
-    // What has expired while its heartbeat was paused can still be resumed.
     QPushButton *button = m_ui->heartbeatButton;
-    button->setVisible(
-        m_row->ours
-        && (m_here || m_session.model().ourInstances().contains(m_row->instance->id())));
+    button->setVisible(m_row->ours
+                       && (m_here || m_canResume
+                           || m_session.model().ourInstances().contains(m_row->instance->id())));
     button->setEnabled(!m_session.isReadOnly());
     const bool isPaused = m_row->state == InstanceState::Paused;
     const QString text = isPaused ? tr("Resume heartbeat") : tr("Pause heartbeat");

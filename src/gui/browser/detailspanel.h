@@ -9,6 +9,7 @@
 
 namespace EtcdRegistry {
 
+class LinkButton;
 class Session;
 
 namespace Ui {
@@ -26,7 +27,8 @@ public:
     ~DetailsPanel() override;
 
     const std::optional<Row> &row() const { return m_row; }
-    void setRow(const std::optional<Row> &row); ///< no value: nothing is selected
+    /// No value: nothing is selected. It may be a paused registration of ours that has expired.
+    void setRow(const std::optional<Row> &row);
     void drop(); ///< the instance is no longer selected; one that has gone stays
     /// Shows an instance that has gone, and of which nothing is known but its names.
     void setGone(const Instance &instance);
@@ -36,24 +38,31 @@ Q_SIGNALS:
     void emptyChanged(bool isEmpty);
     void closeRequested();
     void editRequested(const EtcdRegistry::Instance &instance);
+    void keyRequested(EtcdRegistry::Api api, const QString &key);
+    void leaseRequested(qint64 id);
 
 protected:
     void focusInEvent(QFocusEvent *event) override;
     void changeEvent(QEvent *event) override;
 
 private:
+    void setUpLinks();
     void refresh();
     void assign(const std::optional<Row> &row);
+    void findSimilarTexts(const Instance &instance);
     void showState();
     void showFacts();
     void fitDocument();
 
     Session &m_session;
     std::unique_ptr<Ui::DetailsPanel> m_ui;
+    LinkButton *m_keyLink = nullptr;
+    LinkButton *m_leaseLink = nullptr;
     std::optional<Row> m_row;
     SeenTimes m_times;
     std::optional<InstanceState> m_sign;
-    bool m_here = false; ///< whether the instance is still registered
+    bool m_here = false;      ///< whether the instance is still registered
+    bool m_canResume = false; ///< it has expired while its heartbeat was paused
 };
 
 } // namespace EtcdRegistry

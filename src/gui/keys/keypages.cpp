@@ -70,10 +70,7 @@ KeysView &KeyPages::keys()
     m_keys = new KeysView(*m_clusterKeys, keyCommands, m_keysPage.get());
     connect(m_keys, &KeysView::selectionChanged, this, &KeyPages::selectionChanged);
     connect(m_keys, &KeysView::instanceRequested, this, &KeyPages::instanceRequested);
-    connect(m_keys, &KeysView::leaseRequested, this, [this](qint64 id) {
-        Q_EMIT pageRequested(leasesPage());
-        leases().showLease(id);
-    });
+    connect(m_keys, &KeysView::leaseRequested, this, &KeyPages::showLease);
     connect(m_keys, &KeysView::layoutRequested, this, [this] { showAsServices(); });
     fillKeyPage(*m_keysPage, m_keys);
     return *m_keys;
@@ -98,6 +95,12 @@ void KeyPages::showKey(Api api, const QString &key)
 {
     Q_EMIT pageRequested(keysPage());
     keys().showKey(api, key);
+}
+
+void KeyPages::showLease(qint64 id)
+{
+    Q_EMIT pageRequested(leasesPage());
+    leases().showLease(id);
 }
 
 void KeyPages::showAsServices(RegistryId preferred)

@@ -37,6 +37,7 @@ public:
     void refresh();                                   ///< the visible view
     bool focusSearch();                               ///< false: neither view is visible
     void showKey(Api api, const QString &key);
+    void showLease(qint64 id);
     /// Opens the dialog on the selection in Keys, or else on a registry that is not built in
     /// (`preferred` first), or else on keys that were not recognised.
     void showAsServices(RegistryId preferred = {});

@@ -107,10 +107,20 @@ QString beatsText(const LiveInstance &live)
 
 } // namespace
 
-QList<Fact> placeFacts(const Instance &instance)
+QString keyFactLabel()
 {
-    return {{InstanceFactsText::tr("Service"), servicePath(ServiceId::of(instance))},
-            {InstanceFactsText::tr("Key"), instance.key}};
+    return InstanceFactsText::tr("Key");
+}
+
+QString leaseFactLabel()
+{
+    return InstanceFactsText::tr("Lease");
+}
+
+QList<Fact> placeFacts(const Instance &instance, const RegistryTitles &titles)
+{
+    return {{InstanceFactsText::tr("Service"), titles.placeAndName(ServiceId::of(instance))},
+            {keyFactLabel(), instance.key}};
 }
 
 SeenTimes seenTimes(const LiveInstance &live, Instance::Clock::time_point now,
@@ -131,10 +141,10 @@ SeenTimes seenTimes(const LiveInstance &live, Instance::Clock::time_point now,
                          : InstanceFactsText::tr("not since it joined")};
 }
 
-QList<Fact> shortFacts(const Row &row, const SeenTimes &times)
+QList<Fact> shortFacts(const Row &row, const SeenTimes &times, const RegistryTitles &titles)
 {
     const Instance &instance = *row.instance;
-    QList<Fact> facts = placeFacts(instance);
+    QList<Fact> facts = placeFacts(instance, titles);
     facts += {InstanceFactsText::tr("Expected key"), expectedKey(instance)};
     if (const QStringList endpoints = endpointsOf(instance); endpoints.size() > 1) {
         constexpr qsizetype maxRows = 4;
@@ -142,9 +152,14 @@ QList<Fact> shortFacts(const Row &row, const SeenTimes &times)
             facts += {i == 0 ? InstanceFactsText::tr("Endpoints") : QString(),
                       endpoints.mid(i, i + 1 < maxRows ? 1 : -1).join(u", ")};
     }
-    if (instance.lease != 0)
-        facts += {InstanceFactsText::tr("Lease"), QString::number(quint64(instance.lease), 16)};
-    facts += {InstanceFactsText::tr("TTL"), ttlText(instance)};
+    if (instance.lease == 0) {
+        facts += {InstanceFactsText::tr("TTL"), ttlText(instance)};
+    } else {
+        const QString id = QString::number(quint64(instance.lease), 16);
+        facts +=
+            {leaseFactLabel(),
+             instance.ttl ? InstanceFactsText::tr("%1, TTL %2").arg(id, ttlText(instance)) : id};
+    }
     if (row.state != InstanceState::Down)
         facts += {InstanceFactsText::tr("First seen"), times.first};
     return withoutEmptyFacts(facts);

@@ -10,11 +10,15 @@
 
 namespace EtcdRegistry {
 
+class RegistryTitles;
+
 /// A label and the text that belongs to it.
 using Fact = std::pair<QString, QString>;
 
 /// Where an instance belongs. This is known even if the instance has gone.
-QList<Fact> placeFacts(const Instance &instance);
+QList<Fact> placeFacts(const Instance &instance, const RegistryTitles &titles);
+QString keyFactLabel();
+QString leaseFactLabel();
 
 /// When an instance was seen first, and when it changed last, as texts.
 struct SeenTimes
@@ -28,7 +32,7 @@ SeenTimes seenTimes(const LiveInstance &live, Instance::Clock::time_point now,
                     const QDateTime &wallTime);
 
 /// The main facts about an instance, in the user's language. Those without a text are left out.
-QList<Fact> shortFacts(const Row &row, const SeenTimes &times);
+QList<Fact> shortFacts(const Row &row, const SeenTimes &times, const RegistryTitles &titles);
 /// All others, except its state (see stateSentence()) and its document.
 QList<Fact> moreFacts(const Row &row, const SeenTimes &times, Instance::Clock::time_point now,
                       bool isSilent = false);
