@@ -84,13 +84,14 @@ NodesPanel::NodesPanel(Session &session, QWidget *parent)
     auto *layout = Measures::withoutGaps(new QVBoxLayout(this));
     layout->addWidget(m_title);
     // The nodes and the facts get room first, up to the height of their contents.
-    layout->addWidget(m_table, 100);
+    layout->addLayout(alignedWithTitle(m_table), 100);
     auto *facts = new QVBoxLayout;
     layout->addLayout(facts, 50);
-    facts->setContentsMargins(QMargins() + (Measures::cellPadding() - Measures::hairGap()));
+    const int side = Measures::dialogMargin() - Measures::hairGap();
+    facts->setContentsMargins(side, Measures::smallGap(), side, Measures::smallGap());
     facts->addWidget(m_facts);
     layout->addWidget(m_failoversTitle);
-    layout->addWidget(m_failoversTable, 1);
+    layout->addLayout(alignedWithTitle(m_failoversTable), 1);
 
     m_facts->setAccessibleName(tr("Alarms, client certificate and errors"));
     setUpNodes();

@@ -60,7 +60,7 @@ void ListPage::setParts(const Parts &parts)
     auto *layout = Measures::withoutGaps(new QVBoxLayout(this));
     layout->addWidget(m_title);
     layout->addLayout(controls);
-    layout->addWidget(splitter, 1);
+    layout->addLayout(alignedWithTitle(splitter), 1);
     layout->addWidget(m_notice);
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "gui/problems/titleline.h"
 
+#include "gui/style/fonts.h"
 #include "gui/style/measures.h"
 #include "gui/widgets/elidedlabel.h"
 
@@ -18,24 +19,36 @@ TitleLine::TitleLine(const QString &title, Level level, QWidget *parent)
     label->setTextFormat(Qt::PlainText);
     QFont font = label->font();
     font.setWeight(QFont::DemiBold);
-    if (level == Level::Page && font.pointSizeF() > 0)
-        font.setPointSizeF(font.pointSizeF() * 1.25);
-    label->setFont(font);
+    label->setFont(level == Level::Page ? Theme::titleFont(font) : font);
     m_summary->setObjectName(u"pageSummary"_s);
     m_summary->setTextFormat(Qt::PlainText);
     m_summary->setForegroundRole(QPalette::PlaceholderText);
     auto *layout = new QHBoxLayout(this);
-    const int margin = level == Level::Page ? Measures::wideGap() : Measures::gap();
-    layout->setContentsMargins(Measures::cellPadding(), margin, Measures::cellPadding(), margin);
+    const int side = Measures::dialogMargin();
+    layout->setContentsMargins(side, level == Level::Page ? side : Measures::gap(), side,
+                               Measures::gap());
     layout->setSpacing(Measures::wideGap());
     layout->addWidget(label);
-    layout->addWidget(m_summary, 1);
+    // Qt cannot align labels by their baseline.
+    auto *summary = new QVBoxLayout;
+    summary->setContentsMargins(
+        0, label->fontMetrics().ascent() - m_summary->fontMetrics().ascent(), 0, 0);
+    summary->addWidget(m_summary, 0, Qt::AlignTop);
+    layout->addLayout(summary, 1);
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
 }
 
 void TitleLine::setSummary(const QString &summary)
 {
     m_summary->setText(summary);
+}
+
+QLayout *alignedWithTitle(QWidget *table)
+{
+    auto *layout = new QVBoxLayout;
+    layout->setContentsMargins(Measures::dialogMargin() - Measures::cellPadding(), 0, 0, 0);
+    layout->addWidget(table);
+    return layout;
 }
 
 } // namespace EtcdRegistry

@@ -4,6 +4,7 @@
 #include <QFrame>
 
 class QLabel;
+class QLayout;
 
 namespace EtcdRegistry {
 
@@ -21,5 +22,8 @@ public:
 private:
     QLabel *m_summary;
 };
+
+/// A layout that indents a table, so that the text of its first column lines up with the title.
+QLayout *alignedWithTitle(QWidget *table);
 
 } // namespace EtcdRegistry
