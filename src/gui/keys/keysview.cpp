@@ -115,7 +115,7 @@ void KeysView::setUpContextMenu()
         action->setShortcutContext(Qt::WidgetWithChildrenShortcut);
         return action;
     };
-    add(tr("Copy key"), QKeySequence::Copy, [this] {
+    QAction *copy = add(tr("Copy key"), QKeySequence::Copy, [this] {
         QGuiApplication::clipboard()->setText(keyText(selectedKey() + selectedPrefix()));
     });
     add(tr("Show as services..."), {}, &KeysView::layoutRequested);
@@ -123,6 +123,7 @@ void KeysView::setUpContextMenu()
     QAction *edit = add(tr("Edit..."), Qt::Key_F2, &KeysView::edit);
     QAction *remove = add(tr("Delete..."), Qt::Key_Delete, &KeysView::remove);
     connect(this, &KeysView::selectionChanged, lists, [=, this] {
+        copy->setEnabled(!selectedKey().isEmpty() || !selectedPrefix().isEmpty());
         create->setEnabled(canCreate().isEnabled());
         edit->setEnabled(canEdit().isEnabled());
         remove->setEnabled(canDelete().isEnabled());

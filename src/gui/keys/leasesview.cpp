@@ -66,6 +66,8 @@ void LeasesView::setUpTable()
     });
     QAction *revoke =
         m_table->addAction(tr("Revoke..."), Qt::Key_Delete, this, &LeasesView::revoke);
+    copy->setEnabled(false);
+    connect(m_table->copyAction(), &QAction::enabledChanged, copy, &QAction::setEnabled);
     for (QAction *action : {copy, revoke})
         action->setShortcutContext(Qt::WidgetShortcut);
     connect(this, &LeasesView::selectionChanged, revoke,

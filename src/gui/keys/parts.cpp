@@ -55,7 +55,7 @@ QLineEdit *makeSearchField(const QString &objectName, const QString &name, const
 QBoxLayout *makeControlRow()
 {
     auto *row = new QHBoxLayout;
-    row->setContentsMargins(Measures::cellPadding(), 0, Measures::cellPadding(), Measures::gap());
+    row->setContentsMargins(Measures::dialogMargin(), 0, Measures::dialogMargin(), Measures::gap());
     row->setSpacing(Measures::gap());
     return row;
 }

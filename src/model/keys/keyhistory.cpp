@@ -5,6 +5,7 @@
 #include "model/base/timetext.h"
 #include "model/keys/keytext.h"
 #include "model/rows/registrytitles.h"
+#include "model/session/session.h"
 
 namespace EtcdRegistry {
 
@@ -153,9 +154,11 @@ QList<Fact> KeyHistory::facts() const
         facts.append({tr("Lease"), lease});
     }
     if (const std::optional<Instance> instance = KeyOwners::instanceOf(*current(), m_owner))
-        facts.append({tr("Service"), servicePath(ServiceId::of(*instance))});
+        facts.append(
+            {tr("Service"),
+             RegistryTitles(m_keys.session().services()).placeAndName(ServiceId::of(*instance))});
     else if (!m_owner.title().isEmpty())
-        facts.append({tr("Used by"), m_owner.title()});
+        facts.append({tr("Used by"), m_owner.label()});
     if (!m_owner.refusal().isEmpty())
         facts.append({tr("Access"), m_owner.refusal()});
     facts.append({tr("Read at"), clockText(m_readAt)});

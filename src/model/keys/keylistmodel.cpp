@@ -2,16 +2,28 @@
 #include "model/keys/keylistmodel.h"
 
 #include "base/plaintext.h"
+#include "model/keys/keyowners.h"
 #include "model/keys/keytext.h"
+#include "model/rows/registrytitles.h"
 
 #include <numeric>
 
 namespace EtcdRegistry {
 
+ListedKey ListedKey::of(const QString &key, const KeyOwner &owner)
+{
+    return {key, owner.title(), owner.label()};
+}
+
+ListedKey ListedKey::of(const QString &key, const ServiceId &service, const RegistryTitles &titles)
+{
+    return {key, servicePath(service), titles.placeAndName(service)};
+}
+
 KeyListModel::KeyListModel(QObject *parent)
     : ColumnModel({{tr("Key"), [](const Item &each) { return keyLine(each.key); },
                     ColumnFormat::name(150, 24)},
-                   {tr("Used by"), &Item::usedBy, ColumnFormat{16, 44}}},
+                   {.title = tr("Used by"), .text = &Item::usedBy, .format = ColumnFormat::name(16, 44), .shown = &Item::shownOwner}},
                   &Item::key, parent)
 {}
 
@@ -35,7 +47,7 @@ QString KeyListModel::spokenRow(int row) const
     const Item &item = at(row);
     return tr("Key, %1, %2")
         .arg(keyLine(item.key),
-             item.usedBy.isEmpty() ? tr("no known owner") : plainLine(item.usedBy));
+             item.usedBy.isEmpty() ? tr("no known owner") : plainLine(item.shownOwner));
 }
 
 } // namespace EtcdRegistry

@@ -5,10 +5,20 @@
 
 namespace EtcdRegistry {
 
+class RegistryTitles;
+struct KeyOwner;
+struct ServiceId;
+
+
+
 struct ListedKey
 {
     QString key;
     QString usedBy;
+    QString shownOwner{}; ///< as the window spells it; exports have `usedBy`
+
+    static ListedKey of(const QString &key, const KeyOwner &owner);
+    static ListedKey of(const QString &key, const ServiceId &service, const RegistryTitles &titles);
     bool operator==(const ListedKey &) const = default;
 };
 

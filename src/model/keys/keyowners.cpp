@@ -34,6 +34,11 @@ QString KeyOwner::title() const
                                                    : RegistryTitles({registry}).registry(registry);
 }
 
+QString KeyOwner::label() const
+{
+    return !program.isEmpty() || registry.isNull() ? program : RegistryTitles().label(registry);
+}
+
 QString KeyOwner::refusal() const
 {
     return program.isEmpty() ? editRefusal(registry)

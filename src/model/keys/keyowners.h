@@ -14,6 +14,7 @@ struct KeyOwner
     bool isInstance = false; ///< else it is only among the registry's keys
 
     QString title() const; ///< of the program or the layout; empty: the key has no owner
+    QString label() const; ///< the same as the window spells it
     /// Why the key must not be changed by hand, for the user; empty: it may be.
     QString refusal() const;
 };

@@ -24,7 +24,7 @@ static QList<KeyListModel::Item> matchesOn(const KeyPage &page, const QString &t
     QList<KeyListModel::Item> found;
     for (const KeyItem &item : page.items) {
         if (has(item.entry))
-            found.append({item.entry.key, owners.ofPrefix(item.entry.key).title()});
+            found.append(ListedKey::of(item.entry.key, owners.ofPrefix(item.entry.key)));
     }
     return found;
 }

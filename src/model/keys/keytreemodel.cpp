@@ -340,7 +340,7 @@ QString KeyTreeModel::text(const Node &node, int column) const
     const KeyOwner owner = owners.ofPrefix(node.key);
     if (owner.title() == owners.ofPrefix(node.parent->key).title())
         return {};
-    return owner.refusal().isEmpty() ? owner.title() : tr("%1, read-only").arg(owner.title());
+    return owner.refusal().isEmpty() ? owner.label() : tr("%1, read-only").arg(owner.label());
 }
 
 QVariant KeyTreeModel::data(const QModelIndex &index, int role) const

@@ -64,6 +64,7 @@ void LeaseModel::takeList(const QList<qint64> &ids)
             leases.insert(id, m_leases.value(id));
     }
     m_leases = std::move(leases);
+    m_titles = RegistryTitles(m_keys.session().services());
     m_instances.clear();
     for (const Row &row : m_keys.session().rows()) {
         if (row.instance->lease != 0)
@@ -141,7 +142,11 @@ bool LeaseModel::matches(qint64 id, const Item &item) const
         return true;
     const auto [first, end] = m_instances.equal_range(id);
     return std::any_of(first, end,
-                       [&](const PackedInstancePtr &each) { return has(each->service); })
+                       [&](const PackedInstancePtr &each) {
+                           return has(each->service)
+                                  || (m_filter.contains(placeSeparator)
+                                      && has(m_titles.placeAndName(ServiceId::of(*each))));
+                       })
            || (item.details && item.details->keys && std::ranges::any_of(*item.details->keys, has));
 }
 
@@ -179,14 +184,14 @@ QList<KeyListModel::Item> LeaseModel::attachedKeys(qint64 id) const
     QList<KeyListModel::Item> items;
     for (const QString &key : *lease->keys) {
         const PackedInstance *instance = instances.value(key);
-        items.append(
-            {key, instance ? servicePath(ServiceId::of(*instance)) : owners.ofPrefix(key).title()});
+        items.append(instance ? ListedKey::of(key, ServiceId::of(*instance), m_titles)
+                              : ListedKey::of(key, owners.ofPrefix(key)));
     }
     return items;
 }
 
 /// Its services, or else its first key.
-QString LeaseModel::usedBy(qint64 id) const
+QString LeaseModel::usedBy(qint64 id, Spelling spelling) const
 {
     constexpr qsizetype maxNamed = 5;
     QSet<ServiceId> services;
@@ -194,7 +199,8 @@ QString LeaseModel::usedBy(qint64 id) const
         services.insert(ServiceId::of(**each));
     QStringList names;
     for (const ServiceId &service : std::as_const(services))
-        names.append(servicePath(service));
+        names.append(spelling == Spelling::Window ? m_titles.placeAndName(service)
+                                                  : servicePath(service));
     names.sort();
     if (names.size() > maxNamed)
         names = names.first(maxNamed) << tr("%L1 more").arg(names.size() - maxNamed);
@@ -240,7 +246,8 @@ QString LeaseModel::remainingText(qint64 id) const
 QString LeaseModel::spokenRow(int row) const
 {
     const qint64 id = at(row);
-    return tr("Lease %1, remaining: %2, %3").arg(leaseIdText(id), remainingText(id), usedBy(id));
+    return tr("Lease %1, remaining: %2, %3")
+        .arg(leaseIdText(id), remainingText(id), usedBy(id, Spelling::Window));
 }
 
 QList<LeaseModel::ColumnSpec> LeaseModel::columns(LeaseModel *model)
@@ -263,7 +270,7 @@ QList<LeaseModel::ColumnSpec> LeaseModel::columns(LeaseModel *model)
              ifRead([](Lease each) { return each.time.granted.count(); })},
             {tr("Keys"), ifRead(keys), ColumnFormat::number(10, 1),
              ifRead([](Lease each) { return each.keys ? each.keys->size() : 0; })},
-            {tr("Used by"), std::bind_front(&LeaseModel::usedBy, model), ColumnFormat{14, 38}}};
+            {.title = tr("Used by"), .text = [model](qint64 id) { return model->usedBy(id, Spelling::Export); }, .format = ColumnFormat::name(14, 38), .shown = [model](qint64 id) { return model->usedBy(id, Spelling::Window); }}};
 }
 
 } // namespace EtcdRegistry

@@ -4,6 +4,7 @@
 #include "model/items/columnmodel.h"
 #include "model/keys/keylistmodel.h"
 #include "model/keys/leasereader.h"
+#include "model/rows/registrytitles.h"
 
 #include <QDateTime>
 #include <QElapsedTimer>
@@ -46,13 +47,15 @@ private:
         std::optional<LeaseDetails> details{};
     };
 
+    enum class Spelling : quint8 { Window, Export };
+
     void takeList(const QList<qint64> &ids);
     void finishRound(const std::optional<Error> &error);
     void scheduleUpdate();
     void update();
     QList<qint64> wantedRows() const;
     bool matches(qint64 id, const Item &item) const;
-    QString usedBy(qint64 id) const;
+    QString usedBy(qint64 id, Spelling spelling) const;
     QString remainingText(qint64 id) const;
     QString spokenRow(int row) const override;
     static QList<ColumnSpec> columns(LeaseModel *model);
@@ -61,6 +64,7 @@ private:
     LeaseReader m_reader;
     QHash<qint64, Item> m_leases;
     QMultiHash<qint64, PackedInstancePtr> m_instances; ///< by lease
+    RegistryTitles m_titles;
     QString m_filter;
     QDateTime m_listedAt;
     QElapsedTimer m_round;

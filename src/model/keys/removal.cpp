@@ -115,14 +115,15 @@ void Removal::checkAttached(qsizetype from)
     });
 }
 
-Removal::Findings Removal::examine(const QList<Entry> &entries, const KeyOwners &owners)
+Removal::Findings Removal::examine(const QList<Entry> &entries, const KeyOwners &owners,
+                                   const RegistryTitles &titles)
 {
     Findings findings;
     for (const Entry &entry : entries) {
         const KeyOwner owner = owners.of(entry);
         const std::optional<Instance> instance = KeyOwners::instanceOf(entry, owner);
-        findings.items.append(
-            {entry.key, instance ? servicePath(ServiceId::of(*instance)) : owner.title()});
+        findings.items.append(instance ? ListedKey::of(entry.key, ServiceId::of(*instance), titles)
+                                       : ListedKey::of(entry.key, owner));
         findings.instances += instance.has_value();
         findings.locks += !instance && looksLikeLock(entry);
         if (instance && entry.hasTtl)
@@ -138,7 +139,8 @@ void Removal::take(const QList<Entry> &entries, const std::function<void()> &nex
 {
     if (m_target.kind == Kind::Key || m_target.api == Api::V2)
         m_entries += entries;
-    m_workers.run([entries, owners = m_owners] { return examine(entries, owners); })
+    const RegistryTitles titles(m_keys.session().services());
+    m_workers.run([entries, owners = m_owners, titles] { return examine(entries, owners, titles); })
         | then(this, [this, next](const Findings &found) {
               const bool listsAll = m_target.kind == Kind::Lease;
               m_list.append(found.items.mid(0, listsAll ? -1 : maxListed - m_list.rowCount()));

@@ -59,7 +59,8 @@ private:
         QString refusal;
     };
 
-    static Findings examine(const QList<Entry> &entries, const KeyOwners &owners);
+    static Findings examine(const QList<Entry> &entries, const KeyOwners &owners,
+                            const RegistryTitles &titles);
     void check(const QString &message = {});
     void checkPage();
     void checkLease();
