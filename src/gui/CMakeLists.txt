@@ -63,6 +63,7 @@ etcd_registry_library(gui
         history/eventspanel.cpp history/eventspanel.h
         history/historyview.cpp history/historyview.h
         history/momentpanel.cpp history/momentpanel.h
+        history/servicelabels.cpp history/servicelabels.h
         history/timelineview.cpp history/timelineview.h
         journal/journalpanel.cpp journal/journalpanel.h
         journal/journalundo.cpp journal/journalundo.h

@@ -137,7 +137,7 @@ private Q_SLOTS:
         MomentPanel panel;
         panel.setState({.unknown = {u"Kratos: gap."_s, u"go-zero: gap."_s},
                         .known = {RegistryId(Api::V3, u"native"_s)}},
-                       u"rev:7"_s);
+                       u"rev:7"_s, {});
         QCOMPARE(panel.findChild<QLabel *>()->text(),
                  u"Past state, read-only: 0 instances at rev:7. "
                  "State unknown for 2 of 3 registries."_s);

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: MIT
 #include "gui/history/historyview.h"
 
+#include "base/plaintext.h"
 #include "gui/history/eventspanel.h"
 #include "gui/history/momentpanel.h"
 #include "gui/history/timelineview.h"
 #include "gui/keys/parts.h"
 #include "gui/problems/titleline.h"
+#include "gui/style/fonts.h"
 #include "gui/style/measures.h"
 #include "gui/widgets/elidedlabel.h"
 #include "gui/widgets/exportdialog.h"
@@ -28,6 +30,12 @@ namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
+
+static QString servicesCountText(const Timeline &timeline)
+{
+    const qsizetype count = timeline.series.size();
+    return count == 1 ? HistoryView::tr("1 service") : HistoryView::tr("%L1 services").arg(count);
+}
 
 HistoryView::HistoryView(History &history, std::function<QString()> clusterName, QWidget *parent)
     : QWidget(parent)
@@ -66,7 +74,7 @@ void HistoryView::setUpLayout()
 {
     auto *layout = Measures::withoutGaps(new QVBoxLayout(this));
     QBoxLayout *heading = makeControlRow();
-    heading->setContentsMargins(0, 0, Measures::cellPadding(), 0);
+    heading->setContentsMargins(0, 0, Measures::dialogMargin(), 0);
     layout->addLayout(heading);
     heading->addWidget(m_title, 2);
     heading->addWidget(m_period);
@@ -81,6 +89,8 @@ void HistoryView::setUpLayout()
     m_switch->add(u"historySummaryPage"_s, tr("Summary"));
     m_switch->add(u"historyEventsPage"_s, tr("Events"));
     m_switch->add(u"historyInstancesPage"_s, tr("Instances"));
+    for (const Page page : {Page::Summary, Page::Events, Page::Instances})
+        m_switch->button(int(page))->setFont(Theme::smallFont(font())); // this row is crowded
     controls->addWidget(m_switch);
     controls->addWidget(m_selection, 1);
     controls->addWidget(m_compare);
@@ -119,7 +129,7 @@ void HistoryView::setUpControls()
 
     connect(m_period, &QComboBox::currentIndexChanged, this, &HistoryView::reload);
     connect(m_search, &QLineEdit::textChanged, this, [this] {
-        m_timeline->setTimeline(m_timeline->timeline());
+        m_timeline->clearSelection();
         m_summaries->select(nullptr);
         m_events->select(nullptr);
         m_reloadTimer.start(200ms);
@@ -130,8 +140,9 @@ void HistoryView::setUpControls()
     });
     connect(m_clear, &QPushButton::clicked, this, &HistoryView::reload);
     connect(m_timeline, &TimelineView::selectionChanged, this, &HistoryView::applySelection);
-    connect(m_timeline, &TimelineView::serviceActivated, this,
-            [this](const ServiceId &service) { m_search->setText(servicePath(service)); });
+    connect(m_timeline, &TimelineView::serviceActivated, this, [this](const ServiceId &service) {
+        m_search->setText(m_history.titles().placeAndName(service));
+    });
     connect(m_switch, &ViewSwitch::currentChanged, this, [this](int page) {
         m_pages->setCurrentIndex(page);
         loadMoment();
@@ -213,8 +224,11 @@ ServiceTest HistoryView::serviceTest() const
     const QString text = m_search->text().trimmed();
     if (text.isEmpty())
         return {};
-    return [text](const ServiceId &service) {
-        return servicePath(service).contains(text, Qt::CaseInsensitive);
+    // A single word must not match every service by the title of its registry.
+    return [text, titles = m_history.titles()](const ServiceId &service) {
+        const QString shown = titles.place(service) + placeSeparator + plainLine(service.name);
+        return (text.contains(u'/') && shown.contains(text, Qt::CaseInsensitive))
+               || servicePath(service).contains(text, Qt::CaseInsensitive);
     };
 }
 
@@ -223,7 +237,7 @@ void HistoryView::reload()
     if (!m_history.isOpen())
         return;
     const qint64 seconds = m_period->currentData().toLongLong();
-    m_timeline->setTimeline(m_timeline->timeline());
+    m_timeline->clearSelection();
     m_summaries->select(nullptr);
     m_events->select(nullptr);
     m_timelineRequest = std::make_unique<QObject>();
@@ -233,7 +247,7 @@ void HistoryView::reload()
               m_timelineRequest.reset();
               if (hasSelection()) // made meanwhile
                   return;
-              m_timeline->setTimeline(timeline ? *timeline : Timeline());
+              m_timeline->setTimeline(timeline ? *timeline : Timeline(), m_history.titles());
               m_spanRequest.reset();
               showSpan(timeline ? Result<HistorySpan>(timeline->span) : timeline.error());
               loadMoment();
@@ -300,7 +314,9 @@ void HistoryView::applySelection()
         setPage(Page::Events);
     loadMoment();
     m_spanRequest = std::make_unique<QObject>();
-    m_history.span(query()) | then(m_spanRequest.get(), [this](const Result<HistorySpan> &read) {
+    HistoryQuery shown = query();
+    shown.titles = m_history.titles();
+    m_history.span(shown) | then(m_spanRequest.get(), [this](const Result<HistorySpan> &read) {
         m_spanRequest.reset();
         if (!m_events->selectedEvent())
             showSpan(read);
@@ -333,7 +349,7 @@ void HistoryView::loadMoment()
                    if (isWanted)
                        state.instances.removeIf(
                            [&](const Instance &each) { return !isWanted(ServiceId::of(each)); });
-                   m_instances->setState(std::move(state), at.toString());
+                   m_instances->setState(std::move(state), at.toString(), m_history.titles());
                });
 }
 
@@ -343,7 +359,7 @@ void HistoryView::showStatus()
     m_title->setSummary(!m_history.isOpen()     ? tr("Waiting for the cluster...")
                         : isLoading             ? tr("Reading past events from etcd...")
                         : !m_history.isOnDisk() ? tr("Not kept on disk")
-                                                : QString());
+                                                : servicesCountText(m_timeline->timeline()));
     QStringList problems = m_history.problems() + m_history.warnings();
     if (!m_readError.isEmpty() && !problems.contains(m_readError))
         problems.append(m_readError);

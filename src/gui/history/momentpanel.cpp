@@ -2,14 +2,16 @@
 #include "gui/history/momentpanel.h"
 
 #include "base/plaintext.h"
+#include "gui/history/servicelabels.h"
+#include "gui/style/fonts.h"
 #include "gui/style/measures.h"
 #include "gui/widgets/documentview.h"
 #include "gui/widgets/noticebar.h"
 #include "gui/widgets/rowdelegate.h"
 #include "layout/semantics.h"
-#include "model/rows/registrytitles.h"
 
 #include <QHeaderView>
+#include <QPainter>
 #include <QSplitter>
 #include <QTreeView>
 #include <QVBoxLayout>
@@ -22,25 +24,33 @@ using namespace Qt::StringLiterals;
 class PastInstancesModel : public QAbstractItemModel
 {
 public:
-    enum Column { Name, Registry, Version, ColumnCount };
+    enum Column { Name, Version, ColumnCount };
 
     using QAbstractItemModel::QAbstractItemModel;
     using QObject::parent;
 
-    void setInstances(QList<Instance> instances)
+    void setInstances(QList<Instance> instances, const RegistryTitles &titles)
     {
         beginResetModel();
         m_instances = std::move(instances);
         m_firsts.clear();
+        QList<ServiceId> services;
         for (qsizetype i = 0; i < m_instances.size(); ++i) {
             if (i > 0 && ServiceId::of(m_instances.at(i)) == ServiceId::of(m_instances.at(i - 1)))
                 continue;
             m_firsts.append(i);
+            services.append(ServiceId::of(m_instances.at(i)));
         }
         m_firsts.append(m_instances.size());
+        m_labels = ServiceLabels(services, titles);
         endResetModel();
     }
 
+    const ServiceLabels &labels() const { return m_labels; }
+    bool isServiceName(const QModelIndex &index) const
+    {
+        return index.isValid() && index.column() == Name && !instanceAt(index);
+    }
     ServiceId serviceAt(int row) const { return ServiceId::of(m_instances.at(m_firsts.at(row))); }
     const Instance *instanceAt(const QModelIndex &index) const
     {
@@ -72,10 +82,10 @@ public:
 
     QVariant data(const QModelIndex &index, int role) const override
     {
+        if ((role == Qt::ToolTipRole || role == Qt::AccessibleTextRole) && isServiceName(index))
+            return m_labels.titles().placeAndName(serviceAt(index.row()));
         if (role != Qt::DisplayRole || !index.isValid())
             return {};
-        if (index.column() == Registry)
-            return instanceAt(index) ? QString() : registryPath(serviceAt(index.row()));
         if (const Instance *instance = instanceAt(index))
             return index.column() == Name
                        ? plainLine(JournalEntry::about(*instance, {}, {}).instance)
@@ -88,15 +98,41 @@ public:
     {
         if (role != Qt::DisplayRole)
             return {};
-        return QStringList{MomentPanel::tr("Service"), MomentPanel::tr("Registry"),
-                           MomentPanel::tr("Details")}
-            .value(section);
+        return QStringList{MomentPanel::tr("Service"), MomentPanel::tr("Details")}.value(section);
     }
 
 private:
+    ServiceLabels m_labels;
     QList<Instance> m_instances;
     QList<qsizetype> m_firsts{0}; ///< the index of each service's first instance, then the end
 };
+
+namespace {
+
+class PastInstancesDelegate : public RowDelegate
+{
+public:
+    PastInstancesDelegate(const PastInstancesModel &model, QObject *parent)
+        : RowDelegate(parent)
+        , m_model(model)
+    {}
+
+protected:
+    void paintCell(QPainter &painter, const QRect &rect, const QStyleOptionViewItem &option,
+                   const QModelIndex &index) const override
+    {
+        if (!m_model.isServiceName(index))
+            return RowDelegate::paintCell(painter, rect, option, index);
+        const Theme::Role role = isSelected(option) ? Theme::Role::Text : Theme::Role::Dim;
+        m_model.labels().paint(painter, rect, m_model.serviceAt(index.row()),
+                               Theme::color(role, option.palette));
+    }
+
+private:
+    const PastInstancesModel &m_model;
+};
+
+} // namespace
 
 MomentPanel::MomentPanel(QWidget *parent)
     : QWidget(parent)
@@ -111,10 +147,12 @@ MomentPanel::MomentPanel(QWidget *parent)
     m_tree->setFrameShape(QFrame::NoFrame);
     m_tree->setUniformRowHeights(true);
     m_tree->setAllColumnsShowFocus(true);
-    m_tree->setItemDelegate(new RowDelegate(m_tree));
+    m_tree->setItemDelegate(new PastInstancesDelegate(*m_model, m_tree));
     m_tree->setModel(m_model);
-    m_tree->setColumnWidth(PastInstancesModel::Name, Measures::characters(42));
-    m_tree->setColumnWidth(PastInstancesModel::Registry, Measures::characters(22));
+    m_tree->header()->setFont(Theme::smallFont(font()));
+    m_tree->header()->setStretchLastSection(false);
+    m_tree->header()->setSectionResizeMode(PastInstancesModel::Name, QHeaderView::Stretch);
+    m_tree->setColumnWidth(PastInstancesModel::Version, Measures::characters(22));
     m_tree->header()->setMinimumSectionSize(Measures::characters(16));
     m_document->setObjectName(u"pastDocument"_s);
     m_document->setAccessibleName(tr("Document at that time"));
@@ -132,7 +170,7 @@ MomentPanel::MomentPanel(QWidget *parent)
             &MomentPanel::showDocument);
 }
 
-void MomentPanel::setState(PastState state, const QString &moment)
+void MomentPanel::setState(PastState state, const QString &moment, const RegistryTitles &titles)
 {
     QSet<ServiceId> expanded;
     for (int row = 0; row < m_model->rowCount({}); ++row) {
@@ -155,7 +193,7 @@ void MomentPanel::setState(PastState state, const QString &moment)
     if (!state.known.isEmpty() || sentences.isEmpty()) // else a count of 0 would be invented
         sentences.prepend(tr("Past state, read-only: %1 at %2.").arg(count, moment));
     m_banner->setState(sentences.join(u' '));
-    m_model->setInstances(std::move(state.instances));
+    m_model->setInstances(std::move(state.instances), titles);
     for (int row = 0; row < m_model->rowCount({}); ++row) {
         const QModelIndex service = m_model->index(row, 0, {});
         if (m_model->rowCount({}) > 1 && !expanded.contains(m_model->serviceAt(row)))

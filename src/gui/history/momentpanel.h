@@ -12,6 +12,7 @@ namespace EtcdRegistry {
 class DocumentView;
 class NoticeBar;
 class PastInstancesModel;
+class RegistryTitles;
 
 /// The services, instances and documents of a past moment. It offers no action on them.
 class MomentPanel : public QWidget
@@ -21,7 +22,7 @@ public:
     explicit MomentPanel(QWidget *parent = nullptr);
 
     /// `moment` completes "As it was ...". Expanded services and the selection stay.
-    void setState(PastState state, const QString &moment);
+    void setState(PastState state, const QString &moment, const RegistryTitles &titles);
 
 private:
     void showDocument();

@@ -4,6 +4,7 @@
 #include "base/plaintext.h"
 #include "gui/style/colors.h"
 #include "gui/style/fonts.h"
+#include "gui/style/keyboardcues.h"
 #include "gui/style/measures.h"
 #include "gui/style/painting.h"
 
@@ -50,21 +51,26 @@ TimelineView::TimelineView(QWidget *parent)
     setAccessibleDescription(tr("Left and Right select a moment. With Shift they select a span."));
 }
 
-void TimelineView::setTimeline(Timeline timeline)
+void TimelineView::setTimeline(Timeline timeline, const RegistryTitles &titles)
 {
+    constexpr qsizetype maxMeasured = 500;
     m_timeline = std::move(timeline);
-    QSet<RegistryId> registries;
-    m_nameWidth = 80; // enough for short names, which are not measured
-    for (const Timeline::Series &series : std::as_const(m_timeline.series)) {
-        registries.insert(series.service.registry);
-        if (const QString &name = series.service.name; name.size() > 8)
-            m_nameWidth =
-                std::max(m_nameWidth, Theme::textWidth(font(), name.left(32)) / Measures::unit());
-    }
-    m_titles = RegistryTitles(registries.values());
+    QList<ServiceId> services;
+    for (const Timeline::Series &series : std::as_const(m_timeline.series))
+        services += series.service;
+    m_labels = ServiceLabels(services, titles);
+    m_labelWidth = 0;
+    for (qsizetype i = 0; i < std::min(services.size(), maxMeasured); ++i)
+        m_labelWidth =
+            std::max(m_labelWidth, m_labels.width(services.at(i), font()) / Measures::unit());
+    updateScrollBar();
+    clearSelection();
+}
+
+void TimelineView::clearSelection()
+{
     m_anchor = m_cursor = -1;
     m_isDragging = false;
-    updateScrollBar();
     viewport()->update();
 }
 
@@ -83,9 +89,13 @@ QSize TimelineView::minimumSizeHint() const
 
 QRect TimelineView::chartRect() const
 {
-    const int names = Measures::units(m_nameWidth) + Measures::characters(22);
+    const int wanted =
+        Measures::units(m_labelWidth + 1) + Measures::dialogMargin() + Measures::gap();
+    // The key to the marks needs the least width.
+    const int names =
+        std::max(std::min(wanted, viewport()->width() * 2 / 5), Measures::characters(35));
     const int rows = 2 + std::min(int(m_timeline.incidents.size()), maxIncidentLabels);
-    return viewport()->rect().adjusted(names, rows * seriesHeight(), -Measures::characters(7), 0);
+    return viewport()->rect().adjusted(names, rows * seriesHeight(), -Measures::characters(8), 0);
 }
 
 double TimelineView::xOf(qsizetype column) const
@@ -149,7 +159,7 @@ void TimelineView::paintEvent(QPaintEvent *)
         painter.setPen(QPen(accent, Measures::hairGap()));
         painter.drawLine(span.topRight(), span.bottomRight());
     }
-    painter.setPen(hasFocus() ? accent : Theme::color(Role::Line, palette()));
+    painter.setPen(Theme::showsFocus(*this) ? accent : Theme::color(Role::Line, palette()));
     painter.drawLine(0, chart.top(), viewport()->width(), chart.top());
 }
 
@@ -208,8 +218,8 @@ void TimelineView::paintAxis(QPainter &painter) const
 void TimelineView::paintMarkers(QPainter &painter) const
 {
     const int height = seriesHeight();
-    const QRect name(Measures::cellPadding(), height,
-                     chartRect().left() - 2 * Measures::cellPadding(), height);
+    const QRect name(Measures::dialogMargin(), height,
+                     chartRect().left() - Measures::dialogMargin() - Measures::gap(), height);
     painter.drawText(name, Qt::AlignVCenter,
                      painter.fontMetrics().elidedText(tr("Elections, outages, gaps"),
                                                       Qt::ElideRight, name.width()));
@@ -283,19 +293,15 @@ void TimelineView::paintSeries(QPainter &painter, const Timeline::Series &series
         return state >= ServiceState::Degraded ? Theme::color(signOf(state), palette())
                                                : Theme::color(otherwise, palette());
     };
-    const QRect name(Measures::cellPadding(), top, Measures::units(m_nameWidth + 1), height);
-    const QRect registry(name.right() + Measures::wideGap(), top, Measures::characters(18), height);
-    painter.setPen(Theme::color(Role::Dim, palette()));
-    painter.drawText(registry, Qt::AlignVCenter,
-                     Theme::elided(painter, registryPath(series.service), registry.width()));
     const qsizetype column = hasSelection() ? m_cursor : series.counts.size() - 1;
     painter.setPen(colorOf(series.states[column], Role::Text));
-    painter.drawText(name, Qt::AlignVCenter,
-                     Theme::elided(painter, plainLine(series.service.name), name.width()));
+    const QRect label(Measures::dialogMargin(), top,
+                      chart.left() - Measures::dialogMargin() - Measures::gap(), height);
+    m_labels.paint(painter, label, series.service, Theme::color(Role::Dim, palette()));
     const int shown = series.counts[column];
     Theme::drawFigures(painter,
                        QRectF(chart.right(), top,
-                              viewport()->width() - chart.right() - Measures::cellPadding(),
+                              viewport()->width() - chart.right() - Measures::dialogMargin(),
                               height),
                        Qt::AlignRight, shown < 0 ? QString(u'?') : QLocale().toString(shown));
 
@@ -374,14 +380,14 @@ QString TimelineView::toolTipAt(QPoint position) const
 {
     const Timeline::Series *series = seriesAt(position.y());
     if (m_timeline.columns.isEmpty() || position.x() < chartRect().left())
-        return series ? m_titles.service(series->service) : QString();
+        return series ? m_labels.titles().placeAndName(series->service) : QString();
     const qsizetype index = columnAt(position.x());
     const Timeline::Column &column = m_timeline.columns[index];
     QStringList lines{column.end.revision > 0
                           ? tr("%1, %2").arg(column.end.toString(), column.when.text())
                           : column.when.text()};
     if (series)
-        lines += tr("%1: %2").arg(m_titles.service(series->service),
+        lines += tr("%1: %2").arg(m_labels.titles().placeAndName(series->service),
                                   series->counts[index] < 0 ? tr("not known")
                                                             : instancesText(series->counts[index]));
     for (const Timeline::Incident &incident : m_timeline.incidents) {

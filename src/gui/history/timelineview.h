@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "gui/history/servicelabels.h"
 #include "model/history/timeline.h"
-#include "model/rows/registrytitles.h"
 
 #include <QAbstractScrollArea>
 
@@ -16,7 +16,8 @@ class TimelineView : public QAbstractScrollArea
 public:
     explicit TimelineView(QWidget *parent = nullptr);
 
-    void setTimeline(Timeline timeline); ///< clears the selection, without a signal
+    void setTimeline(Timeline timeline, const RegistryTitles &titles); ///< and clearSelection()
+    void clearSelection();                                             ///< without a signal
     const Timeline &timeline() const { return m_timeline; }
     bool hasSelection() const { return m_anchor >= 0; }
     void select(qsizetype anchor, qsizetype cursor); ///< columns; -1: none
@@ -56,8 +57,8 @@ private:
     void paintSeries(QPainter &painter, const Timeline::Series &series, int top) const;
 
     Timeline m_timeline;
-    RegistryTitles m_titles;
-    double m_nameWidth = 0; ///< in units
+    ServiceLabels m_labels;
+    double m_labelWidth = 0; ///< in units
     qsizetype m_anchor = -1;
     qsizetype m_cursor = -1;
     bool m_isDragging = false;

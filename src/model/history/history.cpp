@@ -388,6 +388,7 @@ void History::setVerdict(const RowsUpdate &update)
         if (service.counts.downServices + service.counts.shortServices > 0 || isQuestion(service))
             m_alarms.insert(service.id(), stateOf(service));
     }
+    m_titles = RegistryTitles(update.services);
     const QList<Cause> causes = std::exchange(m_causes, update.causes);
     const auto textOf = [](const Cause &cause) { return cause.text(); };
     if (alarms != m_alarms || expectations != m_expectations || wasDevelopment != m_isDevelopment
@@ -415,7 +416,8 @@ QFuture<Result<HistorySpan>> History::span(HistoryQuery query)
 
 QFuture<Result<Timeline>> History::timeline(const QDateTime &since, const ServiceTest &isWanted)
 {
-    const HistoryQuery query = withVerdict({.from = {since}, .isWanted = isWanted});
+    const HistoryQuery query =
+        withVerdict({.from = {since}, .isWanted = isWanted, .titles = m_titles});
     return read(
         [query, alarms = m_alarms](Database &database, const QList<HistorySource> &sources) {
             return readTimeline(database, sources, query, alarms);

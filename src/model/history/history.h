@@ -51,6 +51,8 @@ public:
     QFuture<Result<RecentPast>> recentPast();
     /// The current causes head the summaries. A development cluster has no outages to mark.
     void setVerdict(const RowsUpdate &update);
+    const RegistryTitles &titles() const { return m_titles; } ///< as of the last verdict
+    /// For the window, whose spelling of places it has.
     QFuture<Result<Timeline>> timeline(const QDateTime &since, const ServiceTest &isWanted = {});
     QFuture<std::optional<Instance>> lastVersion(const InstanceId &id);
 
@@ -79,6 +81,7 @@ private:
     std::optional<HistoryOwner> m_owner;
     QMap<RegistryId, bool> m_isPartial;
     QMap<RegistryId, RecorderStatus> m_statuses;
+    RegistryTitles m_titles;
     QList<Cause> m_causes;
     ServiceAlarms m_alarms;
     bool m_isDevelopment = false;

@@ -350,7 +350,8 @@ HistorySpan HistoryReader::span(const HistoryQuery &query) const
         {[this](const HistoryEvent &event) { return serviceAfter(event); },
          [&] { return query.isWanted ? std::nullopt : std::optional(clusterAfter(span.events)); },
          query.causes, cluster, query.expectations,
-         [this](const HistoryEvent &event) { return readStart(m_database, m_feeds, event); }});
+         [this](const HistoryEvent &event) { return readStart(m_database, m_feeds, event); },
+         query.titles});
     for (HistorySummary &each : span.summaries) {
         each.isTrouble &= !query.isDevelopment;
         each.isOutage &= !query.isDevelopment;

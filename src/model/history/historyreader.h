@@ -2,6 +2,7 @@
 #pragma once
 
 #include "model/history/historyevent.h"
+#include "model/rows/registrytitles.h"
 #include "model/rows/verdict.h"
 
 namespace EtcdRegistry {
@@ -20,6 +21,8 @@ struct HistoryQuery
     bool isDevelopment = false;                   ///< likewise; then nothing is marked as trouble
     ClusterPast cluster{};                        ///< likewise
     QHash<ServiceId, Expectation> expectations{}; ///< likewise
+    /// Spells the services in summaries for the window; no value: for files and commands.
+    std::optional<RegistryTitles> titles{};
 };
 
 /// From the columns key, value, created, revision, lease, ending, ended and until of a version.

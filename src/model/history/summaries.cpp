@@ -68,9 +68,11 @@ private:
         EventIndexes stopped{}; ///< departures of `version` since its last arrival
     };
 
-    static QString nameOf(const Instance &instance)
+    QString nameOf(const Instance &instance) const
     {
-        return plainLine(servicePath(ServiceId::of(instance)));
+        const ServiceId service = ServiceId::of(instance);
+        return m_context.titles ? m_context.titles->placeAndName(service)
+                                : plainLine(servicePath(service));
     }
 
     /// Events without a time count as close if nothing is known to separate them.
@@ -111,7 +113,7 @@ private:
         }
     }
 
-    static QString causeLabel(const Cause &cause)
+    QString causeLabel(const Cause &cause) const
     {
         return cause.kind != Cause::Kind::Restarts
                    ? cause.evidence()

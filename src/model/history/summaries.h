@@ -2,6 +2,7 @@
 #pragma once
 
 #include "model/history/historyevent.h"
+#include "model/rows/registrytitles.h"
 #include "model/rows/verdict.h"
 
 namespace EtcdRegistry {
@@ -16,6 +17,7 @@ struct SummaryContext
     ClusterPast cluster{};
     QHash<ServiceId, Expectation> expectations{};
     std::function<Stamp(const HistoryEvent &)> startOf{}; ///< of a departure; needed for test joins
+    std::optional<RegistryTitles> titles{};               ///< see HistoryQuery
 };
 
 /// Finds crash loops, rollouts and instances that went together, in events that are in order.
