@@ -100,6 +100,7 @@ etcd_registry_library(model
         journal/journalentry.cpp journal/journalentry.h
         journal/journaljson.cpp
         journal/journalmodel.cpp journal/journalmodel.h
+        journal/shownsubject.cpp journal/shownsubject.h
         keys/clusterkeys.cpp keys/clusterkeys.h
         keys/keyhistory.cpp keys/keyhistory.h
         keys/keylistmodel.cpp keys/keylistmodel.h

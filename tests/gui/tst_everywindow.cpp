@@ -148,7 +148,8 @@ QString withoutData(QString text)
             [[maybe_unused]] const bool isOpen = demo.open(QFile::ReadOnly);
             const auto cast = std::get<Scenario>(Scenario::parse(demo.readAll()));
             for (const Scenario::Group &group : cast.groups)
-                names += {group.service.name, group.service.nameSpace};
+                names += {group.service.name, group.service.nameSpace,
+                          QString(group.service.nameSpace).replace(u'/', u" / "_s)};
         }
         names.removeAll(QString());
         std::ranges::sort(names, std::greater(), &QString::size);

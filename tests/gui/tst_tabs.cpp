@@ -214,12 +214,13 @@ void TestTabs::watchesHiddenTabs()
     QVERIFY(put(m_first, u"a"_s, 6) && put(m_first, u"unwatched"_s, 6)
             && put(m_first, u"<b>"_s, 10));
     QVERIFY(put(m_second, u"a"_s, 6));
-    QTRY_COMPARE(m_desktop.shown, QStringList{u"Down on eu: %1/<b>, %1/a"_s.arg(nameSpace)});
+    QTRY_COMPARE(m_desktop.shown, QStringList{u"Down on eu: %1 / <b>, %1 / a"_s.arg(nameSpace)});
     QTRY_COMPARE(label(window, 0).health.sign, InstanceState::Down);
     QVERIFY(m_first.get(Api::V3, keyOf(u"mine"_s)));
     QVERIFY(put(m_first, u"<b>"_s));
-    QTRY_COMPARE(m_desktop.shown,
-                 QStringList{u"Down on eu: %1/a\nRecovered on eu: %1/&lt;b&gt;"_s.arg(nameSpace)});
+    QTRY_COMPARE(
+        m_desktop.shown,
+        QStringList{u"Down on eu: %1 / a\nRecovered on eu: %1 / &lt;b&gt;"_s.arg(nameSpace)});
 }
 
 void TestTabs::notifiesOfLostQuorumAndRegistrations()
@@ -236,8 +237,9 @@ void TestTabs::notifiesOfLostQuorumAndRegistrations()
     QVERIFY(etcd.kill(1) && etcd.kill(2));
     QTRY_COMPARE(
         m_desktop.shown,
-        QStringList{u"Quorum lost on renamed\nYour registration was lost on renamed: %1/mine"_s.arg(
-            service({}).nameSpace)});
+        QStringList{
+            u"Quorum lost on renamed\nYour registration was lost on renamed: %1 / mine"_s.arg(
+                service({}).nameSpace)});
     QCOMPARE(label(window, 0).health.sign, InstanceState::Broken);
 }
 
@@ -508,7 +510,7 @@ void TestTabs::notifiesWhilePaused()
     QSignalSpy raised(window.page().alerts(), &Alerts::raised);
     window.trigger("notify");
     window.trigger("pause");
-    const QString web = service({}).nameSpace + "/web"_L1;
+    const QString web = service({}).nameSpace + " / web"_L1;
     QVERIFY(put(m_first, u"web"_s, 2));
     QTRY_COMPARE(m_desktop.shown, QStringList{"Down on eu: "_L1 + web});
     QVERIFY(put(m_first, u"web"_s, 10)); // a third lease would be a restart loop

@@ -112,7 +112,7 @@ void TestJournal::entriesSayWhatHappened()
         fixture.texts().first(8),
         (QStringList{u"joined: a:80 joined, TTL 10 s"_s, u"changed: a:80 changed: weight 10 → 5"_s,
                      u"left: a:80 left after 41 s"_s, u"expired: a:80 expired after 41 s"_s,
-                     u"gone: a:80 left or expired"_s, u"late: a:80 missed a heartbeat"_s,
+                     u"left or expired: a:80 left or expired"_s, u"late: a:80 missed a heartbeat"_s,
                      u"late: a:80 missed a heartbeat (expected every 5.0 s)"_s,
                      u"watch: switched to b:2379: "_s
                          + Error{.code = Error::Code::Protocol, .detail = u"so."_s}.message()}));

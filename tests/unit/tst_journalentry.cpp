@@ -127,7 +127,9 @@ void TestJournalEntry::entriesSurviveTheFile()
         const JournalEntry entry{.time = time, .kind = Kind(kind)};
         QCOMPARE(int(JournalEntry::fromJson(entry.toJson())->kind), kind);
         QCOMPARE(kindName(Kind(kind)), // in English
-                 Kind(kind) == Kind::Flapping ? u"restarting"_s : QString(kindWord(Kind(kind))));
+                 Kind(kind) == Kind::Flapping ? u"restarting"_s
+                 : Kind(kind) == Kind::Gone   ? u"left or expired"_s
+                                              : QString(kindWord(Kind(kind))));
     }
     for (const QByteArray &bad :
          {QByteArray("{"), QByteArray("[]"), QByteArray("{\"kind\":\"joined\"}"),

@@ -22,6 +22,7 @@
 #include "gui/widgets/tableview.h"
 #include "gui/widgets/viewswitch.h"
 #include "model/base/timetext.h"
+#include "model/journal/shownsubject.h"
 #include "model/session/session.h"
 
 #include <QAction>
@@ -189,7 +190,8 @@ void Browser::setUpTabs()
                 JournalEntry entry = added.constLast();
                 entry.error.reset(); // the banner has it
                 m_latest->setText(u"%1  %2: %3"_s.arg(
-                    clockText(entry.time), plainLine(subjectText(entry)), plainLine(entry.text())));
+                    clockText(entry.time), shownSubject(entry, m_instances->model().titles()),
+                    plainLine(entry.text())));
             });
     m_tabs->installEventFilter(this);
 }

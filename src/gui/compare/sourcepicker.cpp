@@ -6,6 +6,7 @@
 #include "base/userfile.h"
 #include "gui/style/measures.h"
 #include "gui/widgets/fieldmessage.h"
+#include "model/rows/registrytitles.h"
 #include "model/session/session.h"
 
 #include <QBoxLayout>
@@ -123,10 +124,13 @@ void SourcePicker::showScopes()
         m_scopes.append(m_choice.scope);
     m_scope->clear();
     for (const CompareScope &each : std::as_const(m_scopes)) {
-        m_scope->addItem(each == CompareScope() ? tr("All services")
-                         : each.nameSpace.isEmpty()
-                             ? scopeText(each)
-                             : tr("Namespace %1").arg(plainLine(each.nameSpace)));
+        const RegistryId registry(Api::V3, each.layout, each.root.value_or(QString()));
+        m_scope->addItem(
+            each == CompareScope() ? tr("All services")
+            : each.nameSpace.isEmpty()
+                ? RegistryTitles().label(registry)
+                : tr("Namespace %1")
+                      .arg(RegistryTitles({registry}).place({registry, each.nameSpace, {}})));
     }
     m_scope->setCurrentIndex(int(m_scopes.indexOf(m_choice.scope)));
     m_scope->setEnabled(m_scopes.size() > 1);

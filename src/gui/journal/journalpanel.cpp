@@ -169,12 +169,21 @@ void JournalPanel::setUpTable()
 
 // ---- the filter
 
+static QString journalScopeName(const Scope &scope)
+{
+    if (!scope.service.isNull())
+        return plainLine(scope.service);
+    if (scope.isRegistry())
+        return RegistryTitles().label(scope.registry);
+    return RegistryTitles({scope.registry}).place(scope.serviceId());
+}
+
 void JournalPanel::setScope(const Scope &scope)
 {
     if (m_isChoosing || std::exchange(m_scope, scope) == scope)
         return;
-    QString name = scope.service.isNull() ? registryPath(scope.serviceId()) : scope.service;
-    name = fontMetrics().elidedText(plainLine(name), Qt::ElideRight, Measures::characters(14));
+    QString name = fontMetrics().elidedText(journalScopeName(scope), Qt::ElideMiddle,
+                                            Measures::characters(18));
     m_scoped->setText(tr("Only %1").arg(name.replace(u'&', u"&&"_s)));
     m_scoped->setShortcut(QKeySequence(u"Alt+Shift+J"_s));
     m_scoped->setVisible(scope.nameSpace.has_value());

@@ -3,6 +3,7 @@
 
 #include "base/plaintext.h"
 #include "gui/window/notification.h"
+#include "model/base/shortener.h"
 
 using namespace Qt::StringLiterals;
 
@@ -36,18 +37,27 @@ void Notifier::add(const QString &cluster, const Alert &alert)
         m_delay.start(delay);
 }
 
+static QStringList shortServiceNames(QStringList names)
+{
+    constexpr qsizetype maxLength = 60;
+    const Shortener others(names);
+    for (QString &name : names)
+        name = others.shortened(name, [](const QString &form) { return form.size() <= maxLength; });
+    return names;
+}
+
 /// One line per kind of alert and cluster, the worst first.
 QStringList Notifier::lines() const
 {
-    constexpr qsizetype maxNames = 5, maxNameLength = 60;
+    constexpr qsizetype maxNames = 5;
     std::map<std::pair<Alert::Kind, QString>, QStringList> groups;
     for (const auto &[subject, alert] : m_burst)
-        groups[{alert.kind, subject.first}].append(
-            alert.cause.isEmpty() ? plainText(subject.second, maxNameLength) : alert.cause);
+        groups[{alert.kind, subject.first}].append(alert.cause.isEmpty() ? plainLine(subject.second)
+                                                                         : alert.cause);
     QStringList lines;
     for (const auto &[group, services] : groups) {
         const QString &cluster = group.second;
-        QString names = services.mid(0, maxNames).join(u", ");
+        QString names = shortServiceNames(services.mid(0, maxNames)).join(u", ");
         if (services.size() > maxNames)
             names = tr("%1 and %Ln more", nullptr, int(services.size() - maxNames)).arg(names);
         switch (group.first) {

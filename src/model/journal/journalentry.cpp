@@ -353,8 +353,8 @@ QString kindName(JournalEntry::Kind kind)
         return JournalEntryText::tr("left");
     case Kind::Expired:
         return JournalEntryText::tr("expired");
-    case Kind::Gone:
-        return JournalEntryText::tr("gone");
+    case Kind::Gone: // in the window, "Gone" is a state of a service
+        return JournalEntryText::tr("left or expired");
     case Kind::Late:
         return JournalEntryText::tr("late");
     case Kind::Flapping:

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "model/session/alerts.h"
 
-#include "base/plaintext.h"
-#include "model/rows/registrytitles.h"
 #include "model/rows/servicestate.h"
 #include "model/session/session.h"
 
@@ -23,6 +21,7 @@ Alerts::Alerts(Session &session, QStringList choices, QObject *parent)
     , m_session(session)
     , m_choices(std::move(choices))
     , m_services(session.services())
+    , m_titles(m_services)
 {
     connect(&session, &Session::servicesAssessed, this, &Alerts::checkServices);
     connect(&session, &Session::freshnessChanged, this, &Alerts::checkCluster);
@@ -52,7 +51,7 @@ bool Alerts::isWanted(const ServiceId &service) const
 void Alerts::raise(Alert::Kind kind, const ServiceId &service)
 {
     if (isWanted(service))
-        Q_EMIT raised({kind, plainLine(servicePath(service))});
+        Q_EMIT raised({kind, m_titles.placeAndName(service)});
 }
 
 void Alerts::checkCauses(const QList<Cause> &causes)
@@ -74,7 +73,7 @@ void Alerts::checkCauses(const QList<Cause> &causes)
         m_causes.insert(identity);
         QStringList down;
         for (const ServiceId &id : cause.down)
-            down += plainLine(servicePath(id));
+            down += m_titles.placeAndName(id);
         if (!known.contains(identity)
             && std::ranges::any_of(services, [this](const ServiceId &id) { return isWanted(id); }))
             Q_EMIT raised({Alert::Kind::Cause, identity, cause.text(), down});
@@ -83,6 +82,7 @@ void Alerts::checkCauses(const QList<Cause> &causes)
 
 void Alerts::checkServices(const RowsUpdatePtr &update)
 {
+    m_titles = RegistryTitles(update->services);
     checkCauses(update->causes);
     const QList<ServiceCounts> before = std::exchange(m_services, update->services);
     if (m_choices.isEmpty())

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "holding/registration.h"
+#include "model/rows/registrytitles.h"
 #include "model/rows/row.h"
 
 #include <QObject>
@@ -61,6 +62,7 @@ private:
     Session &m_session;
     QStringList m_choices;
     QList<ServiceCounts> m_services; ///< of the previous update
+    RegistryTitles m_titles;
     Alert::Kind m_clusterState = Alert::Kind::ClusterRecovered;
     QSet<QString> m_causes; ///< that were raised, and still hold
     const EpochMs m_started = QDateTime::currentMSecsSinceEpoch();
