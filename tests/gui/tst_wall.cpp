@@ -297,7 +297,7 @@ void TestWall::tellsWhatHappens()
                               .document = R"({"stage":"first"})",
                               .hostname = u"10.0.0.7"_s,
                               .port = 8080}});
-    QTRY_VERIFY(says(u"/orders: 10.0.0.7:8080 joined"_s));
+    QTRY_VERIFY(says(u" / orders: 10.0.0.7:8080 joined"_s));
     QTRY_VERIFY(says(u"joined just now"_s));
     const Registration held = m_session->registry().registrations().first();
     m_session->registry().change(held.id, R"({"stage":"second"})");

@@ -25,8 +25,9 @@ Captions::Captions(QWidget *parent)
     connect(&m_timer, &QTimer::timeout, this, &Captions::show);
 }
 
-void Captions::add(const QList<JournalEntry> &entries)
+void Captions::add(const QList<JournalEntry> &entries, const RegistryTitles &titles)
 {
+    m_titles = titles;
     m_waiting += entries;
     m_waiting = m_waiting.last(std::min(m_waiting.size(), qsizetype(m_lines.size())));
     show();
@@ -67,7 +68,7 @@ void Captions::show()
             line->say({}, caption.note);
         else
             line->say(caption.entry.isTrouble() ? std::optional(InstanceState::Late) : std::nullopt,
-                      captionText(caption.entry, m_isMasked));
+                      captionText(caption.entry, m_titles, m_isMasked));
         const double left = double(shownFor - caption.since.elapsed()) / fadesFor;
         line->setOpacity(m_isMoving ? std::clamp(left, 0.0, 1.0) : 1);
     }

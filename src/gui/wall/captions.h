@@ -2,6 +2,7 @@
 #pragma once
 
 #include "model/journal/journalentry.h"
+#include "model/rows/registrytitles.h"
 
 #include <QElapsedTimer>
 #include <QTimer>
@@ -22,7 +23,7 @@ public:
     explicit Captions(QWidget *parent);
 
     /// Where much happens, only the last ones are shown.
-    void add(const QList<JournalEntry> &entries);
+    void add(const QList<JournalEntry> &entries, const RegistryTitles &titles);
     void note(const QString &action); ///< acknowledges what the presenter has started
     void setMasked(bool isMasked);
     void setMoving(bool isMoving) { m_isMoving = isMoving; } ///< else they go without fading
@@ -42,6 +43,7 @@ private:
     QList<JournalEntry> m_waiting; ///< to be shown as soon as the lines may change
     QElapsedTimer m_changed;       ///< since the lines have changed
     QTimer m_timer;                ///< runs while there are captions
+    RegistryTitles m_titles;
     bool m_isMasked = false;
     bool m_isMoving = true;
 };

@@ -43,7 +43,10 @@ Wall::Wall(Session &session, Settings &settings, const QString &title, QWidget *
     setFocusPolicy(Qt::StrongFocus);
     setFocus(); // else the first button has it, and the space bar
 
-    connect(&session.journal(), &JournalModel::appended, m_captions, &Captions::add);
+    connect(&session.journal(), &JournalModel::appended, this,
+            [this](const QList<JournalEntry> &entries) {
+                m_captions->add(entries, RegistryTitles(m_session.services()));
+            });
     for (const auto signal : {&Session::freshnessChanged, &Session::nodesChanged, &Session::ticked})
         connect(&session, signal, this, &Wall::showCluster);
     connect(&session.model(), &RegistryModel::updated, this, &Wall::showCluster);

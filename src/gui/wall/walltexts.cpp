@@ -3,6 +3,7 @@
 
 #include "base/plaintext.h"
 #include "model/base/durationtext.h"
+#include "model/journal/shownsubject.h"
 #include "model/rows/servicestate.h"
 
 #include <QCoreApplication>
@@ -90,9 +91,9 @@ QString othersText(int count, int inTrouble, InstanceState sign)
                                 .arg(QLocale().toString(inTrouble));
 }
 
-QString captionText(const JournalEntry &entry, bool isMasked)
+QString captionText(const JournalEntry &entry, const RegistryTitles &titles, bool isMasked)
 {
-    const QString subject = plainLine(subjectText(entry));
+    const QString subject = shownSubject(entry, titles);
     if (!isMasked)
         return WallText::tr("%1: %2", "shop/orders: 10.0.0.5:8080 joined")
             .arg(subject, plainLine(entry.text()));

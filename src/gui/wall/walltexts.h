@@ -9,6 +9,8 @@
 
 namespace EtcdRegistry {
 
+class RegistryTitles;
+
 /// The confirmed causes or, without one, how many services are in which state. `isComplete`: all
 /// registries and their past are known.
 StatusText headlineText(const RowsUpdate &update, bool isComplete, bool isMasked);
@@ -20,7 +22,7 @@ QString newsText(const JournalEntry &entry, const QDateTime &now);
 QString othersText(int count, int inTrouble, InstanceState sign); ///< "and 37 more, all healthy"
 
 /// An entry of the journal as a caption.
-QString captionText(const JournalEntry &entry, bool isMasked);
+QString captionText(const JournalEntry &entry, const RegistryTitles &titles, bool isMasked);
 
 /// The text with "•••" for each address in it: IP addresses with their ports, and URLs.
 QString withoutAddresses(QString text);

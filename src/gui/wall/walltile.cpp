@@ -15,6 +15,37 @@ using namespace Qt::StringLiterals;
 
 static constexpr int lightSteps = 20;
 
+/// The word for the tile's sign, unless its text has it.
+static QString spokenTileState(const WallTile::Content &content)
+{
+    if (content.name.isEmpty() || content.state == InstanceState::Drained) // "Finished"
+        return {};
+    const QString word =
+        content.state == InstanceState::Late ? WallTile::tr("Degraded") : stateName(content.state);
+    return content.text.startsWith(word) ? QString() : word;
+}
+
+static QFont shrunkToFit(QFont font, const QString &text, double width)
+{
+    constexpr double minShare = 0.67;
+    if (const double share = width / (Theme::textWidth(font, text) + 1); share < 1)
+        font.setPixelSize(int(QFontInfo(font).pixelSize() * std::max(share * 0.97, minShare)));
+    return font;
+}
+
+static WallTile::Line elidedTileLine(const QFont &base, const QString &text, double width)
+{
+    const QFont font = shrunkToFit(base, text, width);
+    return {QFontMetricsF(font).elidedText(text, Qt::ElideRight, width), font};
+}
+
+static WallTile::Line distinctTileLine(const QFont &base, const QString &text, double width,
+                                       const QStringList &others)
+{
+    const QFont font = shrunkToFit(base, text, width);
+    return {Theme::shortened(font, text, int(width), Shortener(others)), font};
+}
+
 WallTile::WallTile(QWidget *parent)
     : QLabel(parent)
 {
@@ -29,12 +60,42 @@ void WallTile::show(const Content &content)
 {
     if (m_content != content) {
         m_content = content;
-        QStringList parts{content.nameSpace, content.name, content.text, content.news};
+        QStringList parts{content.place, content.name, spokenTileState(content), content.text,
+                          content.news};
         parts.removeAll(QString());
         setText(parts.join(tr(", "))); // it is read out, and painted below
         update();
     }
     QLabel::show();
+}
+
+void WallTile::setOthers(const QStringList &names, const QStringList &places)
+{
+    if (m_names == names && m_places == places)
+        return;
+    m_names = names;
+    m_places = places;
+    update();
+}
+
+double WallTile::textRoom() const
+{
+    return width() - 2 * Measures::gap() * Measures::scaleOf(font());
+}
+
+WallTile::Line WallTile::nameLine() const
+{
+    return distinctTileLine(nameFont(), m_content.name, textRoom(), m_names);
+}
+
+WallTile::Line WallTile::placeLine() const
+{
+    QStringList parts{m_content.place, m_content.news};
+    parts.removeAll(QString());
+    const Line both = elidedTileLine(font(), parts.join(u" · "), textRoom());
+    const bool hasWholePlace =
+        m_content.place.isEmpty() || both.text.startsWith(QString(m_content.place + u" · "_s));
+    return hasWholePlace ? both : distinctTileLine(font(), m_content.place, textRoom(), m_places);
 }
 
 void WallTile::light()
@@ -91,28 +152,13 @@ void WallTile::paintEvent(QPaintEvent *)
     const double lineHeight = Measures::units(16) * scale, nameHeight = lineHeight * 4 / 3;
     QRectF line(padding, (height() - nameHeight) / 2 - lineHeight, width() - 2 * padding,
                 nameHeight);
-    const auto text = [&](const QString &text, const QColor &color) {
-        painter.save();
-        // A line shrinks before it is cut.
-        if (const double share = line.width() / (Theme::textWidth(painter.font(), text) + 1);
-            share < 1) {
-            QFont smaller = painter.font();
-            constexpr double least = 0.67;
-            smaller.setPixelSize(
-                int(QFontInfo(smaller).pixelSize() * std::max(share * 0.97, least)));
-            painter.setFont(smaller);
-        }
+    const auto paintLine = [&](const Line &shown, const QColor &color) {
+        painter.setFont(shown.font);
         painter.setPen(color);
-        painter.drawText(
-            line, Qt::AlignVCenter,
-            QFontMetricsF(painter.font()).elidedText(text, Qt::ElideRight, line.width()));
-        painter.restore();
+        painter.drawText(line, Qt::AlignVCenter, shown.text);
     };
+    paintLine(nameLine(), Theme::color(Theme::Role::Text, palette));
 
-    painter.setFont(nameFont());
-    text(m_content.name, Theme::color(Theme::Role::Text, palette));
-
-    painter.setFont(font());
     line.setTop(line.bottom());
     line.setHeight(lineHeight);
     const QRectF last = line.translated(0, lineHeight);
@@ -120,11 +166,10 @@ void WallTile::paintEvent(QPaintEvent *)
     sign.setWidth(Measures::signWidth() * scale);
     Theme::paintState(painter, sign, m_content.state, palette, scale);
     line.setLeft(line.left() + Measures::signColumn() * scale);
-    text(m_content.text, isWell ? Theme::color(Theme::Role::Text, palette) : ink);
+    paintLine(elidedTileLine(font(), m_content.text, line.width()),
+              isWell ? Theme::color(Theme::Role::Text, palette) : ink);
     line = last;
-    QStringList details{m_content.nameSpace, m_content.news};
-    details.removeAll(QString());
-    text(details.join(u" · "), Theme::color(Theme::Role::Dim, palette));
+    paintLine(placeLine(), Theme::color(Theme::Role::Dim, palette));
 }
 
 } // namespace EtcdRegistry

@@ -20,7 +20,7 @@ public:
     {
         InstanceState state = InstanceState::Alive; ///< the sign that the overview shows
         QString name;
-        QString nameSpace;
+        QString place;
         QString text;        ///< how many instances there are, or are in trouble
         QString news;        ///< what changed last, and when; may be empty
         QDateTime changed;   ///< the same, to the millisecond
@@ -29,10 +29,21 @@ public:
         bool operator==(const Content &) const = default;
     };
 
+    /// A text as it is painted: it shrinks before it is shortened.
+    struct Line
+    {
+        QString text;
+        QFont font;
+    };
+
     explicit WallTile(QWidget *parent);
 
     void show(const Content &content);
-    void light(); ///< lets the ground light up and fade
+    /// The names of similar services, and the places of those with the same name.
+    void setOthers(const QStringList &names, const QStringList &places);
+    Line nameLine() const;
+    Line placeLine() const; ///< with the news, as far as they fit
+    void light();           ///< lets the ground light up and fade
     QFont nameFont() const;
     const Content &content() const { return m_content; }
 
@@ -43,7 +54,11 @@ protected:
     void paintEvent(QPaintEvent *event) override;
 
 private:
+    double textRoom() const;
+
     Content m_content;
+    QStringList m_names;
+    QStringList m_places;
     QVariantAnimation m_light; ///< in steps, each of which is painted
 };
 

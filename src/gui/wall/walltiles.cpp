@@ -85,6 +85,7 @@ void WallTiles::show()
         m_tiles.insert(name, tile);
     }
     qDeleteAll(before);
+    distinguishTiles();
     const InstanceState othersSign = shownSign(m_shown.worstOther);
     m_others->setVisible(m_shown.others > 0);
     if (m_shown.others > 0)
@@ -98,23 +99,41 @@ void WallTiles::show()
         m_turnTimer.start();
 }
 
+/// A tile must also differ from the similar ones on other pages.
+void WallTiles::distinguishTiles()
+{
+    constexpr qsizetype alikeLength = 12, maxAlike = 200;
+    QSet<QStringView> starts;
+    for (const ServiceCounts &service : std::as_const(m_shown.services))
+        starts.insert(QStringView(service.service).left(alikeLength));
+    QMap<QString, QStringList> places; // by name
+    qsizetype offPage = 0;
+    for (const ServiceCounts &service : m_session.services()) {
+        if (starts.contains(QStringView(service.service).left(alikeLength))
+            && (m_tiles.contains(service.id()) || ++offPage <= maxAlike))
+            places[shownText(service.service)] += shownText(m_titles.place(service.id()));
+    }
+    const QStringList names = places.keys();
+    for (WallTile *tile : std::as_const(m_tiles))
+        tile->setOthers(names, places.value(tile->content().name));
+}
+
 InstanceState WallTiles::shownSign(ServiceState state) const
 {
     return signOf(shownState(state, m_session.isSilent(), m_session.knowsPast()));
 }
 
+QString WallTiles::shownText(const QString &text) const
+{
+    return m_isMasked ? withoutAddresses(plainLine(text)) : plainLine(text);
+}
+
 WallTile::Content WallTiles::contentOf(const ServiceCounts &service, const JournalEntry &news) const
 {
-    const auto text = [this](const QString &name) {
-        return m_isMasked ? withoutAddresses(plainLine(name)) : plainLine(name);
-    };
     WallTile::Content content{.state = shownSign(stateOf(service)),
-                              .name = text(service.service),
-                              .nameSpace =
-                                  text(m_titles.registries().size() > 1
-                                           ? m_titles.group(service.registry, service.nameSpace)
-                                           : service.nameSpace),
-                              .text = text(tileText(service)),
+                              .name = shownText(service.service),
+                              .place = shownText(m_titles.place(service.id())),
+                              .text = shownText(tileText(service)),
                               .changed = news.time,
                               .isPale = m_session.silentSince().has_value()};
     if (content.state == InstanceState::Unchecked && isQuestion(service) && !content.isPale)

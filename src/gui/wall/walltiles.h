@@ -34,6 +34,8 @@ protected:
 private:
     void remember(const JournalEntry &entry);
     void show();
+    void distinguishTiles();
+    QString shownText(const QString &text) const; ///< plain, and masked if that is on
     WallTile::Content contentOf(const ServiceCounts &service, const JournalEntry &news) const;
     InstanceState shownSign(ServiceState state) const;
     int gap() const;

@@ -6,6 +6,7 @@
 #include "gui/widgets/signlabel.h"
 #include "model/facts/instancefacts.h"
 #include "model/items/instancemodel.h"
+#include "model/rows/servicestate.h"
 
 #include <QDialogButtonBox>
 #include <QGridLayout>
@@ -49,11 +50,15 @@ SignsDialog::SignsDialog(QWidget *parent)
         tr("A service with late, broken or recently expired instances, or with fewer than its "
            "minimum."),
         InstanceState::Late);
+    add(tr("Restarting"), tr("A degraded service with a process that keeps ending and starting."),
+        InstanceState::Late);
+    add(tr("Finished"), tr("A service that has ended and is not expected to run."),
+        signOf(ServiceState::Finished));
     add(stateName(InstanceState::Question), stateMeaning(InstanceState::Question),
         InstanceState::Question);
-    add(tr("Blue edge"), tr("The instance is registered and kept alive by this app. The filter %1 "
-                            "shows only these instances.")
-                             .arg("held:yes"_L1));
+    add(tr("yours"), tr("The instance is registered and kept alive by this app. The filter %1 "
+                        "shows only these instances.")
+                         .arg("held:yes"_L1));
     add(tr("Pale row"), tr("Last known value: the instance is no longer registered, or the cluster "
                            "is not responding."));
     const QStringList titles = InstanceModel::fixedTitles();
