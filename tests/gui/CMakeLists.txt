@@ -64,6 +64,8 @@ etcd_registry_tests(gui
         historyview
         loading
         layoutdialog
+        controls
+        crowdedviews
 )
 
 etcd_registry_label(debian start)
