@@ -267,6 +267,14 @@
         <source>Select an instance, service or host first.</source>
         <translation>请先选择一个实例、服务或主机。</translation>
     </message>
+    <message>
+        <source>must run</source>
+        <translation>必须运行</translation>
+    </message>
+    <message>
+        <source>comes and goes</source>
+        <translation>时有时无</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Answers</name>
@@ -291,58 +299,36 @@
         <translation>已视为正常：%1。可通过“编辑 &gt; 撤销”恢复。</translation>
     </message>
     <message>
-        <source>May come and go: %1. Edit &gt; Undo takes this back.</source>
-        <translation>允许时有时无：%1。可通过“编辑 &gt; 撤销”恢复。</translation>
-    </message>
-    <message>
         <source>%1: the lost instances will no longer count, here or in scripts and metrics. Nothing is repaired.</source>
         <translation>%1：丢失的实例将不再计入，脚本和指标中也是如此。这不会修复任何问题。</translation>
-    </message>
-    <message>
-        <source>%1: being absent will never raise an alarm again.</source>
-        <translation>%1：今后缺席时将不再告警。</translation>
     </message>
     <message>
         <source>%1: the minimum stays. Use Must run to change it.</source>
         <translation>%1：最少实例数保持不变。可通过“必须运行”修改。</translation>
     </message>
     <message>
-        <source>%1: the minimum will be removed.</source>
-        <translation>%1：最少实例数将被移除。</translation>
-    </message>
-    <message>
         <source>Accept the state of %1 on %2 as normal?</source>
         <translation>要将 %2 上 %1 的状态视为正常吗？</translation>
-    </message>
-    <message>
-        <source>May %1 come and go on %2?</source>
-        <translation>允许 %2 上的 %1 时有时无吗？</translation>
     </message>
     <message>
         <source>&amp;Accept as normal</source>
         <translation>视为正常(&amp;A)</translation>
     </message>
     <message>
-        <source>Comes an&amp;d goes</source>
-        <translation>时有时无(&amp;D)</translation>
+        <source>, </source>
+        <translation>、</translation>
     </message>
     <message>
-        <source>Must run</source>
-        <translation>必须运行</translation>
+        <source>%1 without a TTL will count as healthy, even after a crash. Further keys without a TTL are still reported.</source>
+        <translation>%1没有 TTL，即使进程崩溃也将被视为健康。其他没有 TTL 的键仍会被报告。</translation>
     </message>
     <message>
-        <source>&amp;Minimum instances of %1.
-With fewer in traffic, it raises an alarm. 0 removes the minimum.</source>
-        <translation>%1 的最少实例数(&amp;M)。
-接收流量的实例少于此数时告警。填 0 可移除该下限。</translation>
+        <source>Monitoring of %1: %2. Edit &gt; Undo takes this back.</source>
+        <translation>%1 的监控方式：%2。可通过“编辑 &gt; 撤销”恢复。</translation>
     </message>
     <message>
-        <source>&amp;Set minimum</source>
-        <translation>设置最小值(&amp;S)</translation>
-    </message>
-    <message>
-        <source>Minimum of %1: %L2.</source>
-        <translation>%1 的最少实例数：%L2。</translation>
+        <source>Default</source>
+        <translation>默认</translation>
     </message>
 </context>
 <context>
@@ -355,44 +341,8 @@ With fewer in traffic, it raises an alarm. 0 removes the minimum.</source>
 <context>
     <name>EtcdRegistry::Banner</name>
     <message>
-        <source>1 service is gone</source>
-        <translation>1 个服务已消失</translation>
-    </message>
-    <message>
-        <source>%L1 services are gone</source>
-        <translation>%L1 个服务已消失</translation>
-    </message>
-    <message>
-        <source>1 service is smaller</source>
-        <translation>1 个服务的实例减少</translation>
-    </message>
-    <message>
-        <source>%L1 services are smaller</source>
-        <translation>%L1 个服务的实例减少</translation>
-    </message>
-    <message>
-        <source>1 service is restarting</source>
-        <translation>1 个服务反复重启</translation>
-    </message>
-    <message>
-        <source>%L1 services are restarting</source>
-        <translation>%L1 个服务反复重启</translation>
-    </message>
-    <message>
-        <source>%1.</source>
-        <translation>%1。</translation>
-    </message>
-    <message>
         <source>, </source>
         <translation>，</translation>
-    </message>
-    <message>
-        <source>Since %1: %2.</source>
-        <translation>自 %1 以来：%2。</translation>
-    </message>
-    <message>
-        <source>%1 Nothing points to a failure.</source>
-        <translation>%1没有故障迹象。</translation>
     </message>
     <message>
         <source>Show</source>
@@ -401,6 +351,30 @@ With fewer in traffic, it raises an alarm. 0 removes the minimum.</source>
     <message>
         <source>%L1 more</source>
         <translation>另有 %L1 个</translation>
+    </message>
+    <message>
+        <source>1 alarm</source>
+        <translation>1 个告警</translation>
+    </message>
+    <message>
+        <source>%1 alarms</source>
+        <translation>%1 个告警</translation>
+    </message>
+    <message>
+        <source>1 question</source>
+        <translation>1 个待确认项</translation>
+    </message>
+    <message>
+        <source>%1 questions</source>
+        <translation>%1 个待确认项</translation>
+    </message>
+    <message>
+        <source>1 note</source>
+        <translation>1 条备注</translation>
+    </message>
+    <message>
+        <source>%1 notes</source>
+        <translation>%1 条备注</translation>
     </message>
 </context>
 <context>
@@ -416,10 +390,6 @@ With fewer in traffic, it raises an alarm. 0 removes the minimum.</source>
     <message>
         <source>My registrati&amp;ons</source>
         <translation>我的注册(&amp;O)</translation>
-    </message>
-    <message>
-        <source>My registrati&amp;ons  %1</source>
-        <translation>我的注册(&amp;O)  %1</translation>
     </message>
     <message>
         <source>Services</source>
@@ -444,6 +414,14 @@ With fewer in traffic, it raises an alarm. 0 removes the minimum.</source>
     <message>
         <source>History</source>
         <translation>历史</translation>
+    </message>
+    <message>
+        <source>Show or fold the journal</source>
+        <translation>展开或折叠事件日志</translation>
+    </message>
+    <message>
+        <source>My registrati&amp;ons (%1)</source>
+        <translation>我的注册（%1）(&amp;O)</translation>
     </message>
 </context>
 <context>
@@ -575,10 +553,6 @@ With fewer in traffic, it raises an alarm. 0 removes the minimum.</source>
 <context>
     <name>EtcdRegistry::Chip</name>
     <message>
-        <source>%1 %2</source>
-        <translation>%1 %2</translation>
-    </message>
-    <message>
         <source>Show only services that are down, with their last instances</source>
         <translation>只显示不可用的服务及其最后的实例</translation>
     </message>
@@ -591,8 +565,12 @@ With fewer in traffic, it raises an alarm. 0 removes the minimum.</source>
         <translation>只显示已降级的服务</translation>
     </message>
     <message>
-        <source>Degraded</source>
-        <translation>降级</translation>
+        <source>%1 degraded</source>
+        <translation>%1 个降级</translation>
+    </message>
+    <message>
+        <source>%1 down</source>
+        <translation>%1 个不可用</translation>
     </message>
 </context>
 <context>
@@ -797,6 +775,10 @@ With fewer in traffic, it raises an alarm. 0 removes the minimum.</source>
         <source>This is not confirmed as a failure.</source>
         <translation>尚未确认这是故障。</translation>
     </message>
+    <message>
+        <source>The keys without a TTL were accepted as permanent.</source>
+        <translation>没有 TTL 的键已被接受为永久键。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Cli::EditCommand</name>
@@ -914,6 +896,22 @@ With fewer in traffic, it raises an alarm. 0 removes the minimum.</source>
     <message>
         <source>Nothing matches %1. Run status to see the services.</source>
         <translation>没有与 %1 匹配的服务。运行 status 可查看服务。</translation>
+    </message>
+    <message>
+        <source>To accept its keys without a TTL, add --permanent.</source>
+        <translation>要接受其没有 TTL 的键，请添加 --permanent。</translation>
+    </message>
+    <message>
+        <source>No service named %1 has a key without a TTL left to accept. Run doctor to see such keys.</source>
+        <translation>名为 %1 的服务没有待接受的无 TTL 键。运行 doctor 可查看此类键。</translation>
+    </message>
+    <message>
+        <source>Accepted %1 of %2 as permanent.</source>
+        <translation>已将 %2 的 %1接受为永久实例。</translation>
+    </message>
+    <message>
+        <source>The losses of %1 and its keys without a TTL count again.</source>
+        <translation>%1 的丢失记录及其没有 TTL 的键将重新计入。</translation>
     </message>
 </context>
 <context>
@@ -1953,6 +1951,10 @@ With fewer in traffic, it raises an alarm. 0 removes the minimum.</source>
         <source>Unexpected argument %1. After the name, join takes one existing node script. Put a command after --, a port after --port, and quote a name that contains spaces.</source>
         <translation>意外的参数 %1。join 在名称之后只接受一个已存在的 node 脚本。请把命令写在 -- 之后，端口写在 --port 之后，并给含空格的名称加引号。</translation>
     </message>
+    <message>
+        <source>--permanent can&apos;t be used with --baseline or --undo. --undo alone also takes back accepted keys.</source>
+        <translation>--permanent 不能与 --baseline 或 --undo 同时使用。单独使用 --undo 也会撤回已接受的键。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::CommandTable</name>
@@ -2552,6 +2554,10 @@ JSON 字段：layout、namespace、name、state、instances、late（含 expirin
         <source>Store what is registered, so that the next run notices what has gone. The exit status is 3 if that fails.</source>
         <translation>保存已注册的内容，以便下次运行时发现消失的服务。保存失败时退出状态为 3。</translation>
     </message>
+    <message>
+        <source>Instead of its losses, accept the keys without a TTL that NAME has now. Other keys without a TTL are still reported.</source>
+        <translation>不处理丢失记录，而是接受 NAME 当前没有 TTL 的键。其他没有 TTL 的键仍会被报告。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Commands</name>
@@ -2672,14 +2678,6 @@ JSON 字段：layout、namespace、name、state、instances、late（含 expirin
         <translation>撤销</translation>
     </message>
     <message>
-        <source>Register %1 at %2 on %3?</source>
-        <translation>要在 %3 上以地址 %2 注册 %1 吗？</translation>
-    </message>
-    <message>
-        <source>Register %1 at %2 and the following ports on %3?</source>
-        <translation>要在 %3 上以地址 %2 及其后续端口注册 %1 吗？</translation>
-    </message>
-    <message>
         <source>&amp;Join</source>
         <translation>注册实例(&amp;J)</translation>
     </message>
@@ -2690,6 +2688,14 @@ JSON 字段：layout、namespace、name、state、instances、late（含 expirin
     <message>
         <source>Cancelled. Nothing was changed.</source>
         <translation>已取消，未做任何更改。</translation>
+    </message>
+    <message>
+        <source>Register %1 on %2?</source>
+        <translation>要在 %2 上注册 %1 吗？</translation>
+    </message>
+    <message>
+        <source>Register %1 and the following ports on %2?</source>
+        <translation>要在 %2 上注册 %1 及其后续端口吗？</translation>
     </message>
 </context>
 <context>
@@ -2953,6 +2959,10 @@ JSON 字段：layout、namespace、name、state、instances、late（含 expirin
         <source>No instance has the ignored field %1. Check its name.</source>
         <translation>没有实例包含要忽略的字段 %1。请检查字段名。</translation>
     </message>
+    <message>
+        <source>The file has nothing of these registries: %1. Select one registry, or use a file that has all of them.</source>
+        <translation>文件中没有这些注册中心的内容：%1。请选择一个注册中心，或使用包含全部注册中心的文件。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::ConfirmDialog</name>
@@ -3003,6 +3013,22 @@ JSON 字段：layout、namespace、name、state、instances、late（含 expirin
     <message>
         <source>Last instance</source>
         <translation>最后一个实例</translation>
+    </message>
+    <message>
+        <source>1 other instance is not shown in this view, and stays as it is.</source>
+        <translation>另有 1 个实例未在此视图中显示，将保持不变。</translation>
+    </message>
+    <message>
+        <source>%L1 other instances are not shown in this view, and stay as they are.</source>
+        <translation>另有 %L1 个实例未在此视图中显示，将保持不变。</translation>
+    </message>
+    <message>
+        <source>You can undo this in the Edit menu.</source>
+        <translation>可在“编辑”菜单中撤销。</translation>
+    </message>
+    <message>
+        <source>You can undo this with %1.</source>
+        <translation>可按 %1 撤销。</translation>
     </message>
 </context>
 <context>
@@ -3992,6 +4018,10 @@ JSON 字段：layout、namespace、name、state、instances、late（含 expirin
         <source>Details</source>
         <translation>详情</translation>
     </message>
+    <message>
+        <source>Paused, expired. Resume the heartbeat to register it again.</source>
+        <translation>已暂停，已过期。恢复心跳即可重新注册。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Detection</name>
@@ -4034,6 +4064,14 @@ JSON 字段：layout、namespace、name、state、instances、late（含 expirin
     <message>
         <source>More prefixes are not recognised</source>
         <translation>还有更多前缀未识别</translation>
+    </message>
+    <message>
+        <source>%1. Look at its keys in the Keys view.</source>
+        <translation>%1。请在“键”视图中查看其键。</translation>
+    </message>
+    <message>
+        <source>Keys under %1 were not recognised. If they are services, use Show as services in the Keys view.</source>
+        <translation>无法识别 %1 下的键。如果它们是服务，请在“键”视图中使用“显示为服务”。</translation>
     </message>
 </context>
 <context>
@@ -4485,6 +4523,21 @@ JSON 字段：layout、namespace、name、state、instances、late（含 expirin
         <source>Real clients will be sent to every registered address, whether or not a service is listening there.</source>
         <translation>真实的客户端会被导向每个已注册的地址，无论那里是否有服务在监听。</translation>
     </message>
+    <message>
+        <source>%1 at %2</source>
+        <comment>a service at an address</comment>
+        <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <comment>3 instances of a service</comment>
+        <translation>%2 的 %1</translation>
+    </message>
+    <message>
+        <source>%1 on %2</source>
+        <comment>3 instances on a host</comment>
+        <translation>%2 上的 %1</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::EditCommands</name>
@@ -4535,6 +4588,14 @@ JSON 字段：layout、namespace、name、state、instances、late（含 expirin
     <message>
         <source>This moves your registration to %1. Its key and its other address fields will follow.</source>
         <translation>这会把你的注册移到 %1，其键和其他地址字段也会随之改变。</translation>
+    </message>
+    <message>
+        <source>&amp;Undo last change</source>
+        <translation>撤销上次更改(&amp;U)</translation>
+    </message>
+    <message>
+        <source>&amp;Undo %1</source>
+        <translation>撤销 %1(&amp;U)</translation>
     </message>
 </context>
 <context>
@@ -5179,6 +5240,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Filter, e.g. zone:eu-1a</source>
         <translation>筛选，例如 zone:eu-1a</translation>
     </message>
+    <message>
+        <source>Filter by name, address or field, such as zone:eu-1a</source>
+        <translation>按名称、地址或字段筛选，例如 zone:eu-1a</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Finding</name>
@@ -5318,6 +5383,114 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
 </context>
 <context>
+    <name>EtcdRegistry::Headline</name>
+    <message>
+        <source>Its only instance</source>
+        <translation>其唯一的实例</translation>
+    </message>
+    <message>
+        <source>Both of its instances</source>
+        <translation>其两个实例都</translation>
+    </message>
+    <message>
+        <source>All %L1 of its instances</source>
+        <translation>其全部 %L1 个实例</translation>
+    </message>
+    <message>
+        <source>%1 left or expired</source>
+        <translation>%1已注销或过期</translation>
+    </message>
+    <message>
+        <source>%1 expired</source>
+        <translation>%1已过期</translation>
+    </message>
+    <message>
+        <source>%1 left</source>
+        <translation>%1已注销</translation>
+    </message>
+    <message>
+        <source>%1 at %2.</source>
+        <translation>%1，时间为 %2。</translation>
+    </message>
+    <message>
+        <source>%1 %2.</source>
+        <translation>%1，时间在 %2。</translation>
+    </message>
+    <message>
+        <source>Its weights add up to 0 or less.</source>
+        <translation>其权重之和不大于 0。</translation>
+    </message>
+    <message>
+        <source>Its instances report a failure.</source>
+        <translation>其实例报告了故障。</translation>
+    </message>
+    <message>
+        <source>It must run, but is not registered.</source>
+        <translation>它必须运行，但尚未注册。</translation>
+    </message>
+    <message>
+        <source>Its instances are drained or stopped.</source>
+        <translation>其实例已摘流或已停止。</translation>
+    </message>
+    <message>
+        <source>Clients can use none of its instances.</source>
+        <translation>客户端无法使用它的任何实例。</translation>
+    </message>
+    <message>
+        <source>%1 is down.</source>
+        <translation>%1 不可用。</translation>
+    </message>
+    <message>
+        <source>%1 is restarting: %2 times so far.</source>
+        <translation>%1 正在反复重启：目前已有 %2 次。</translation>
+    </message>
+    <message>
+        <source>%1 is degraded: %2.</source>
+        <translation>%1 已降级：%2。</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>，</translation>
+    </message>
+    <message>
+        <source>%1: %2.</source>
+        <translation>%1：%2。</translation>
+    </message>
+    <message>
+        <source>%1 is gone.</source>
+        <translation>%1 已消失。</translation>
+    </message>
+    <message>
+        <source>%1 is smaller.</source>
+        <translation>%1 的实例减少了。</translation>
+    </message>
+    <message>
+        <source> </source>
+        <comment>between sentences</comment>
+        <translation> </translation>
+    </message>
+    <message>
+        <source>%1 Nothing points to a failure.</source>
+        <translation>%1没有故障迹象。</translation>
+    </message>
+    <message>
+        <source>%1 Was this intended?</source>
+        <translation>%1这符合预期吗？</translation>
+    </message>
+    <message>
+        <source>Must run: %L1</source>
+        <translation>必须运行：%L1</translation>
+    </message>
+    <message>
+        <source>Comes and goes</source>
+        <translation>时有时无</translation>
+    </message>
+    <message>
+        <source>Your test registrations do not count as a recovery.</source>
+        <translation>你的测试注册不算作恢复。</translation>
+    </message>
+</context>
+<context>
     <name>EtcdRegistry::HealthFindings</name>
     <message>
         <source>Set a weight above 0.</source>
@@ -5387,16 +5560,32 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Start replacements. If the loss was intended: Accept as normal (dismiss).</source>
         <translation>请启动替代实例。如果是有意为之：视为正常（dismiss）。</translation>
     </message>
+    <message>
+        <source>Use Set weight to give an instance a weight above 0.</source>
+        <translation>请使用“设置权重”为某个实例设置大于 0 的权重。</translation>
+    </message>
+    <message>
+        <source>Check that its processes run, and register a valid document and address. If they are drained, use Undrain.</source>
+        <translation>请检查其进程是否在运行，并且注册了有效的文档和地址。如果已摘流，请使用“恢复流量”。</translation>
+    </message>
+    <message>
+        <source>Check its processes and hosts. If it was retired, use Accept as normal. If it is a job, use Comes and goes.</source>
+        <translation>请检查其进程和主机。如果它已下线，请使用“视为正常”。如果它是任务，请使用“时有时无”。</translation>
+    </message>
+    <message>
+        <source>Start more instances, or lower the minimum with Must run.</source>
+        <translation>请启动更多实例，或通过“必须运行”降低最少实例数。</translation>
+    </message>
+    <message>
+        <source>Start replacements. If the loss was intended, use Accept as normal.</source>
+        <translation>请启动替代实例。如果这是预期的，请使用“视为正常”。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::HeldPanel</name>
     <message>
         <source>Pause heart&amp;beat</source>
         <translation>暂停心跳(&amp;B)</translation>
-    </message>
-    <message>
-        <source>Le&amp;ave...</source>
-        <translation>注销实例(&amp;A)...</translation>
     </message>
     <message>
         <source>My registrations</source>
@@ -5415,20 +5604,12 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>只要此集群的标签页保持打开，你注册的实例就会被保活。暂停心跳可观察客户端如何应对崩溃。</translation>
     </message>
     <message>
-        <source>A&amp;dd a registration...</source>
-        <translation>添加注册(&amp;D)...</translation>
+        <source>&amp;Leave...</source>
+        <translation>注销实例(&amp;L)...</translation>
     </message>
     <message>
-        <source>Resume heartbeats for the selected registrations</source>
-        <translation>恢复所选注册的心跳</translation>
-    </message>
-    <message>
-        <source>Let the selected registrations expire, as if they had crashed</source>
-        <translation>让所选注册过期，如同已崩溃</translation>
-    </message>
-    <message>
-        <source>Delete the keys of the selected instances</source>
-        <translation>删除所选实例的键</translation>
+        <source>Join...</source>
+        <translation>注册实例...</translation>
     </message>
 </context>
 <context>
@@ -5787,6 +5968,14 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Plain text (*.txt)</source>
         <translation>纯文本 (*.txt)</translation>
     </message>
+    <message>
+        <source>1 service</source>
+        <translation>1 个服务</translation>
+    </message>
+    <message>
+        <source>%L1 services</source>
+        <translation>%L1 个服务</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Holding</name>
@@ -5847,6 +6036,17 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Columns from the document</source>
         <translation>来自文档的列</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::InstanceDelegate</name>
+    <message>
+        <source>yours</source>
+        <translation>你的</translation>
+    </message>
+    <message>
+        <source>Resume</source>
+        <translation>恢复</translation>
     </message>
 </context>
 <context>
@@ -6019,6 +6219,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Lease ID</source>
         <translation>租约 ID</translation>
     </message>
+    <message>
+        <source>%1, TTL %2</source>
+        <translation>%1，TTL %2</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::InstanceFilter</name>
@@ -6084,6 +6288,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Instances</source>
         <translation>实例</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1（%2）</translation>
     </message>
 </context>
 <context>
@@ -6172,20 +6380,28 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Left or expired. The row is removed when the pointer leaves the table.</source>
         <translation>已注销或已过期。指针离开表格后此行会被移除。</translation>
     </message>
+    <message>
+        <source>Paused, expired</source>
+        <translation>已暂停，已过期</translation>
+    </message>
+    <message>
+        <source>Your registration has expired. Resume its heartbeat to register it again.</source>
+        <translation>你的注册已过期。恢复其心跳即可重新注册。</translation>
+    </message>
+    <message>
+        <source>%1, %2, paused, expired, registered by this app</source>
+        <translation>%1，%2，已暂停，已过期，由本应用注册</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状态</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::InstancePanel</name>
     <message>
         <source>Instances</source>
         <translation>实例</translation>
-    </message>
-    <message>
-        <source>Register the &amp;first service...</source>
-        <translation>注册第一个服务(&amp;F)...</translation>
-    </message>
-    <message>
-        <source>Other &amp;registries...</source>
-        <translation>其他注册中心(&amp;R)...</translation>
     </message>
     <message>
         <source>Clear the &amp;filter</source>
@@ -6236,48 +6452,12 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>所有实例都已注销或过期。新实例注册后会显示在这里。</translation>
     </message>
     <message>
-        <source>Registry state unknown</source>
-        <translation>注册中心状态未知</translation>
-    </message>
-    <message>
-        <source>The registry was empty at the last update.</source>
-        <translation>上次更新时注册中心为空。</translation>
-    </message>
-    <message>
-        <source>Looking for registries...</source>
-        <translation>正在查找注册中心...</translation>
-    </message>
-    <message>
-        <source>No services are shown</source>
-        <translation>未显示任何服务</translation>
-    </message>
-    <message>
-        <source>You have hidden a registry of this cluster.</source>
-        <translation>你隐藏了此集群的一个注册中心。</translation>
-    </message>
-    <message>
-        <source>Services appear here automatically when they join.</source>
-        <translation>服务注册后会自动显示在这里。</translation>
-    </message>
-    <message>
-        <source>This registry is empty</source>
-        <translation>此注册中心为空</translation>
-    </message>
-    <message>
         <source>Filter stopped</source>
         <translation>筛选已停止</translation>
     </message>
     <message>
-        <source>Sho&amp;w as services...</source>
-        <translation>显示为服务(&amp;W)...</translation>
-    </message>
-    <message>
         <source>These services are inferred from their keys, and read-only. You can correct and save the layout.</source>
         <translation>这些服务是根据键推断的，且为只读。你可以更正并保存布局。</translation>
-    </message>
-    <message>
-        <source>No services were found</source>
-        <translation>未找到服务</translation>
     </message>
     <message>
         <source>Review the layout...</source>
@@ -6546,6 +6726,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>A service is gone or smaller, with no evidence of a failure. Problems asks whether this was intended.</source>
         <translation>服务已消失或实例减少，但没有故障证据。“问题”视图会询问这是否符合预期。</translation>
     </message>
+    <message>
+        <source>accepted as permanent. It stays registered until it is deleted.</source>
+        <translation>已接受为永久实例。它会一直保持注册，直到被删除。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::JoinDialog</name>
@@ -6604,10 +6788,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Additional fields: key=text or key:=json on each line, or a JSON object.</source>
         <translation>附加字段：每行一个 key=text 或 key:=json，或者一个 JSON 对象。</translation>
-    </message>
-    <message>
-        <source>Key</source>
-        <translation>键</translation>
     </message>
     <message>
         <source>Document</source>
@@ -6684,10 +6864,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>被删除或覆盖后重新注册(&amp;D)</translation>
     </message>
     <message>
-        <source>Join on %1</source>
-        <translation>在 %1 上注册</translation>
-    </message>
-    <message>
         <source>Join on &amp;port %1</source>
         <translation>在端口 %1 上注册(&amp;P)</translation>
     </message>
@@ -6726,6 +6902,18 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>&amp;Join (%1)</source>
         <translation>注册 %1(&amp;J)</translation>
+    </message>
+    <message>
+        <source>&amp;Copy key</source>
+        <translation>复制键(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Register an instance on %1</source>
+        <translation>在 %1 上注册实例</translation>
+    </message>
+    <message>
+        <source>Register %1 on %2</source>
+        <translation>在 %2 上注册 %1</translation>
     </message>
 </context>
 <context>
@@ -7098,10 +7286,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>过期</translation>
     </message>
     <message>
-        <source>gone</source>
-        <translation>已消失</translation>
-    </message>
-    <message>
         <source>late</source>
         <translation>心跳延迟</translation>
     </message>
@@ -7148,6 +7332,18 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>restarting</source>
         <translation>反复重启</translation>
+    </message>
+    <message>
+        <source>the monitoring of %1 was set to the default</source>
+        <translation>%1 的监控方式已设为默认</translation>
+    </message>
+    <message>
+        <source>keys of %1 without a TTL were accepted as permanent</source>
+        <translation>%1 没有 TTL 的键已被接受为永久键</translation>
+    </message>
+    <message>
+        <source>left or expired</source>
+        <translation>已注销或过期</translation>
     </message>
 </context>
 <context>
@@ -8202,6 +8398,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>expected the name of an inferred layout</source>
         <translation>应为推断布局的名称</translation>
     </message>
+    <message>
+        <source>An inferred registry is read-only. To allow writes, save its layout with Show as services in the Keys view.</source>
+        <translation>推断出的注册中心是只读的。要允许写入，请在“键”视图中通过“显示为服务”保存其布局。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::LayoutDialog</name>
@@ -8561,28 +8761,16 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>注销 %1(&amp;L)</translation>
     </message>
     <message>
-        <source>Remove %1 at %2 from %3?</source>
-        <translation>要从 %3 移除地址为 %2 的 %1 吗？</translation>
-    </message>
-    <message>
-        <source>Remove %1 of %2 from %3?</source>
-        <translation>要从 %3 移除 %2 的 %1吗？</translation>
-    </message>
-    <message>
-        <source>Remove %1 on %2 from %3?</source>
-        <translation>要从 %3 移除 %2 上的 %1吗？</translation>
-    </message>
-    <message>
-        <source>Remove %1 from %2?</source>
-        <translation>要从 %2 移除 %1吗？</translation>
-    </message>
-    <message>
         <source>&amp;Keys</source>
         <translation>键(&amp;K)</translation>
     </message>
     <message>
-        <source>Edit &gt; Undo takes this back.</source>
-        <translation>可通过“编辑 &gt; 撤销”恢复。</translation>
+        <source>Leaving</source>
+        <translation>将注销</translation>
+    </message>
+    <message>
+        <source>Deregister %1 from %2?</source>
+        <translation>要从 %2 注销 %1 吗？</translation>
     </message>
 </context>
 <context>
@@ -9413,16 +9601,8 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>撤销上次更改(&amp;U)</translation>
     </message>
     <message>
-        <source>&amp;Accept as normal</source>
-        <translation>视为正常(&amp;A)</translation>
-    </message>
-    <message>
         <source>Forget the losses of the selected services. Later ones count again, and a minimum stays.</source>
         <translation>不再计入所选服务已有的丢失。之后的丢失仍会计入，最少实例数保持不变。</translation>
-    </message>
-    <message>
-        <source>Comes an&amp;d goes</source>
-        <translation>时有时无(&amp;D)</translation>
     </message>
     <message>
         <source>Never report that the selected services are absent</source>
@@ -9443,6 +9623,22 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Hide this registry</source>
         <translation>隐藏此注册中心</translation>
+    </message>
+    <message>
+        <source>&amp;Monitoring...</source>
+        <translation>监控方式(&amp;M)...</translation>
+    </message>
+    <message>
+        <source>Show or change when the selected services raise an alarm</source>
+        <translation>查看或更改所选服务何时触发告警</translation>
+    </message>
+    <message>
+        <source>&amp;Accept as normal...</source>
+        <translation>视为正常(&amp;A)...</translation>
+    </message>
+    <message>
+        <source>Comes an&amp;d goes...</source>
+        <translation>时有时无(&amp;D)...</translation>
     </message>
 </context>
 <context>
@@ -9587,9 +9783,72 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Service</source>
         <translation>服务</translation>
     </message>
+</context>
+<context>
+    <name>EtcdRegistry::MonitoringDialog</name>
     <message>
-        <source>Registry</source>
-        <translation>注册中心</translation>
+        <source>Monitoring</source>
+        <translation>监控方式</translation>
+    </message>
+    <message>
+        <source>De&amp;fault</source>
+        <translation>默认(&amp;F)</translation>
+    </message>
+    <message>
+        <source>&amp;Must run:</source>
+        <translation>必须运行(&amp;M)：</translation>
+    </message>
+    <message>
+        <source>Minimum number of instances</source>
+        <translation>最少实例数</translation>
+    </message>
+    <message>
+        <source>Comes an&amp;d goes</source>
+        <translation>时有时无(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Monitoring of %1 on %2</source>
+        <translation>%2 上 %1 的监控方式</translation>
+    </message>
+    <message>
+        <source>Losing instances raises an alarm or a question.</source>
+        <translation>丢失实例会触发告警或待确认项。</translation>
+    </message>
+    <message>
+        <source>Having fewer instances in traffic always raises an alarm.</source>
+        <translation>接收流量的实例少于此数时总会触发告警。</translation>
+    </message>
+    <message>
+        <source>For jobs: being absent raises no alarm.</source>
+        <translation>适用于任务：没有实例时不触发告警。</translation>
+    </message>
+    <message>
+        <source>&amp;Save</source>
+        <translation>保存(&amp;S)</translation>
+    </message>
+    <message>
+        <source>&amp;Cancel</source>
+        <translation>取消(&amp;C)</translation>
+    </message>
+    <message>
+        <source>If all instances crash, nothing will raise an alarm: not here, not in scripts and not in metrics.</source>
+        <translation>即使所有实例崩溃，此处、脚本和指标中都不会有告警。</translation>
+    </message>
+    <message>
+        <source>This can end the present alarm. Nothing is repaired.</source>
+        <translation>这可能结束当前的告警，但不会修复任何问题。</translation>
+    </message>
+    <message>
+        <source>The minimum will be lower.</source>
+        <translation>最少实例数将降低。</translation>
+    </message>
+    <message>
+        <source>The minimum will be removed.</source>
+        <translation>最少实例数将被移除。</translation>
+    </message>
+    <message>
+        <source>Fewer are in traffic now, so this raises an alarm.</source>
+        <translation>当前接收流量的实例少于此数，因此会触发告警。</translation>
     </message>
 </context>
 <context>
@@ -9632,6 +9891,53 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>A backslash must begin \\ or \xNN, with two hexadecimal digits.</source>
         <translation>反斜杠只能用于 \\ 或 \xNN（NN 为两位十六进制数字）。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::NoServices</name>
+    <message>
+        <source>Join...</source>
+        <translation>注册实例...</translation>
+    </message>
+    <message>
+        <source>Other &amp;registries...</source>
+        <translation>其他注册中心(&amp;R)...</translation>
+    </message>
+    <message>
+        <source>Sho&amp;w as services...</source>
+        <translation>显示为服务(&amp;W)...</translation>
+    </message>
+    <message>
+        <source>Registry state unknown</source>
+        <translation>注册中心状态未知</translation>
+    </message>
+    <message>
+        <source>The registry was empty at the last update.</source>
+        <translation>上次更新时注册中心为空。</translation>
+    </message>
+    <message>
+        <source>Looking for registries...</source>
+        <translation>正在查找注册中心...</translation>
+    </message>
+    <message>
+        <source>No services are shown</source>
+        <translation>未显示任何服务</translation>
+    </message>
+    <message>
+        <source>You have hidden a registry of this cluster.</source>
+        <translation>你隐藏了此集群的一个注册中心。</translation>
+    </message>
+    <message>
+        <source>Services appear here automatically when they join.</source>
+        <translation>服务注册后会自动显示在这里。</translation>
+    </message>
+    <message>
+        <source>This registry is empty</source>
+        <translation>此注册中心为空</translation>
+    </message>
+    <message>
+        <source>No services were found</source>
+        <translation>未找到服务</translation>
     </message>
 </context>
 <context>
@@ -10396,12 +10702,13 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>请输入权重。</translation>
     </message>
     <message>
-        <source>%1 on %2?</source>
-        <translation>要在 %2 上%1吗？</translation>
-    </message>
-    <message>
         <source>Deta&amp;ils</source>
         <translation>详情(&amp;I)</translation>
+    </message>
+    <message>
+        <source>%1 in %2?</source>
+        <comment>an action in a cluster</comment>
+        <translation>要在 %2 中%1吗？</translation>
     </message>
 </context>
 <context>
@@ -10702,14 +11009,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>显示节点</translation>
     </message>
     <message>
-        <source>&amp;Accept as normal</source>
-        <translation>视为正常(&amp;A)</translation>
-    </message>
-    <message>
-        <source>Comes an&amp;d goes</source>
-        <translation>时有时无(&amp;D)</translation>
-    </message>
-    <message>
         <source>Mu&amp;st run...</source>
         <translation>必须运行(&amp;S)...</translation>
     </message>
@@ -10732,6 +11031,18 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Set a minimum, below which the service raises an alarm.</source>
         <translation>设置最少实例数，低于该值时服务会告警。</translation>
+    </message>
+    <message>
+        <source>&amp;Accept as normal...</source>
+        <translation>视为正常(&amp;A)...</translation>
+    </message>
+    <message>
+        <source>Comes an&amp;d goes...</source>
+        <translation>时有时无(&amp;D)...</translation>
+    </message>
+    <message>
+        <source>Evidence</source>
+        <translation>依据</translation>
     </message>
 </context>
 <context>
@@ -11479,6 +11790,26 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Register one of them with a different instance ID, port or name.</source>
         <translation>请用不同的实例 ID、端口或名称注册其中一个。</translation>
     </message>
+    <message>
+        <source>If the service is dead, delete the key with Leave. If the entry is meant to be permanent, use Accept as normal. Otherwise register it with a TTL.</source>
+        <translation>如果服务已停止，请用“注销实例”删除该键。如果它本应是永久的，请使用“视为正常”。否则请带 TTL 注册。</translation>
+    </message>
+    <message>
+        <source>If the key has a format of its own, describe it with Show as services in the Keys view.</source>
+        <translation>如果该键有自己的格式，请在“键”视图中通过“显示为服务”来描述。</translation>
+    </message>
+    <message>
+        <source>Delete the key with Leave, or register the instance again with a valid document.</source>
+        <translation>请用“注销实例”删除该键，或使用有效的文档重新注册实例。</translation>
+    </message>
+    <message>
+        <source>Correct the document with Edit, or delete the key with Leave. Then fix the service that wrote it.</source>
+        <translation>请用“编辑文档”更正文档，或用“注销实例”删除该键。然后修复写入它的服务。</translation>
+    </message>
+    <message>
+        <source>Delete the key with Leave, and register the instance again. Do not edit its name or URL in place.</source>
+        <translation>请用“注销实例”删除该键，然后重新注册实例。不要直接修改其名称或 URL。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::RegistryList</name>
@@ -12160,6 +12491,18 @@ field:/regex/   对某个字段使用正则表达式</translation>
             <numerusform>显示 %Ln 个</numerusform>
         </translation>
     </message>
+    <message>
+        <source>%1 on %2</source>
+        <translation>%1 个运行 %2</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>，</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Screenshot</name>
@@ -12520,6 +12863,26 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Moved: it went just after an extra process had started on another host.</source>
         <translation>迁移：另一台主机上刚启动一个额外进程，它随即消失。</translation>
     </message>
+    <message>
+        <source>%L1 up (yours), was %L2</source>
+        <translation>%L1 个在线（你的），原有 %L2 个</translation>
+    </message>
+    <message>
+        <source>%L1 up (%L2 yours), was %L3</source>
+        <translation>%L1 个在线（其中 %L2 个是你的），原有 %L3 个</translation>
+    </message>
+    <message>
+        <source>Down except for yours, was %1</source>
+        <translation>除你的实例外均不可用，原有 %1 个</translation>
+    </message>
+    <message>
+        <source>Clients cannot use some addresses or keys. Problems lists them.</source>
+        <translation>客户端无法使用部分地址或键。“问题”视图列出了它们。</translation>
+    </message>
+    <message>
+        <source>Your test registrations do not count as a recovery.</source>
+        <translation>你的测试注册不算作恢复。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::ServiceTree</name>
@@ -12631,6 +12994,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Select a single instance to edit its document.</source>
         <translation>请只选择一个实例来编辑其文档。</translation>
+    </message>
+    <message>
+        <source>Your registration has expired. Resume its heartbeat first.</source>
+        <translation>你的注册已过期。请先恢复其心跳。</translation>
     </message>
 </context>
 <context>
@@ -12967,6 +13334,13 @@ Production clusters always require confirmation.</source>
     </message>
 </context>
 <context>
+    <name>EtcdRegistry::ShortenedLabel</name>
+    <message>
+        <source>Copy</source>
+        <translation>复制</translation>
+    </message>
+</context>
+<context>
     <name>EtcdRegistry::SignsDialog</name>
     <message>
         <source>Legend</source>
@@ -12979,10 +13353,6 @@ Production clusters always require confirmation.</source>
     <message>
         <source>A service with late, broken or recently expired instances, or with fewer than its minimum.</source>
         <translation>服务有心跳延迟、损坏或最近过期的实例，或实例数低于最小值。</translation>
-    </message>
-    <message>
-        <source>Blue edge</source>
-        <translation>蓝色边缘</translation>
     </message>
     <message>
         <source>The instance is registered and kept alive by this app. The filter %1 shows only these instances.</source>
@@ -13015,6 +13385,26 @@ Production clusters always require confirmation.</source>
     <message>
         <source>&amp;Close</source>
         <translation>关闭(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Restarting</source>
+        <translation>反复重启</translation>
+    </message>
+    <message>
+        <source>A degraded service with a process that keeps ending and starting.</source>
+        <translation>已降级的服务，其某个进程反复结束又启动。</translation>
+    </message>
+    <message>
+        <source>Finished</source>
+        <translation>已结束</translation>
+    </message>
+    <message>
+        <source>A service that has ended and is not expected to run.</source>
+        <translation>已结束且无需运行的服务。</translation>
+    </message>
+    <message>
+        <source>yours</source>
+        <translation>你的</translation>
     </message>
 </context>
 <context>
@@ -13346,6 +13736,10 @@ Production clusters always require confirmation.</source>
             <numerusform>已连接，%n/%n 个成员健康</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Stale since %1</source>
+        <translation>自 %1 起数据已过时</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Summaries</name>
@@ -13553,6 +13947,10 @@ Production clusters always require confirmation.</source>
     <message>
         <source>Down since %1</source>
         <translation>自 %1 起不可用</translation>
+    </message>
+    <message>
+        <source>%1 and %2 more</source>
+        <translation>%1 及另外 %2 个</translation>
     </message>
 </context>
 <context>
@@ -13941,6 +14339,14 @@ Production clusters always require confirmation.</source>
         <source>Keys whose TTL is not in the file are restored as permanent, which is normal in their layout: %1, from line %2.</source>
         <translation>文件中没有 TTL 的键按其布局的惯例恢复为永久键：%1 个，从第 %2 行起。</translation>
     </message>
+    <message>
+        <source>the file must be a JSON export, or the output of etcdctl get -w json.</source>
+        <translation>文件必须是 JSON 导出文件，或 etcdctl get -w json 的输出。</translation>
+    </message>
+    <message>
+        <source>this object has no key, and no name and address as in a native document. Use an export that includes the keys.</source>
+        <translation>此对象没有键，也没有原生文档中的名称和地址。请使用包含键的导出文件。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::UndoStack</name>
@@ -13965,16 +14371,8 @@ Production clusters always require confirmation.</source>
         <translation>已暂停 %1 的心跳。</translation>
     </message>
     <message>
-        <source>Undo Join: %1 will leave</source>
-        <translation>撤销注册：%1 将被注销</translation>
-    </message>
-    <message>
         <source>Undid Join: %1 left.</source>
         <translation>已撤销注册：%1 已注销。</translation>
-    </message>
-    <message>
-        <source>Undo Leave: %1 will join again</source>
-        <translation>撤销注销：%1将重新注册</translation>
     </message>
     <message>
         <source>Undid Leave.</source>
@@ -13985,12 +14383,88 @@ Production clusters always require confirmation.</source>
         <translation>原值已不再保存。</translation>
     </message>
     <message>
-        <source>Undo Edit: the instance will return to its previous address</source>
-        <translation>撤销编辑：实例将回到之前的地址</translation>
-    </message>
-    <message>
         <source>Another client has registered that key meanwhile.</source>
         <translation>另一个客户端已在此期间注册了该键。</translation>
+    </message>
+    <message>
+        <source>Accept as normal</source>
+        <translation>视为正常</translation>
+    </message>
+    <message>
+        <source>Monitoring (%1)</source>
+        <translation>监控方式（%1）</translation>
+    </message>
+    <message>
+        <source>Accept as normal (%1)</source>
+        <translation>视为正常（%1）</translation>
+    </message>
+    <message>
+        <source>address change (%1)</source>
+        <translation>地址更改（%1）</translation>
+    </message>
+    <message>
+        <source>Join (%1)</source>
+        <translation>注册（%1）</translation>
+    </message>
+    <message>
+        <source>Pause heartbeat (%1)</source>
+        <translation>暂停心跳（%1）</translation>
+    </message>
+    <message>
+        <source>Resume heartbeat (%1)</source>
+        <translation>恢复心跳（%1）</translation>
+    </message>
+    <message>
+        <source>Set weight (%1)</source>
+        <translation>设置权重（%1）</translation>
+    </message>
+    <message>
+        <source>Drain (%1)</source>
+        <translation>摘流（%1）</translation>
+    </message>
+    <message>
+        <source>Undrain (%1)</source>
+        <translation>恢复流量（%1）</translation>
+    </message>
+    <message>
+        <source>Edit (%1)</source>
+        <translation>编辑（%1）</translation>
+    </message>
+    <message>
+        <source>%L1 services</source>
+        <translation>%L1 个服务</translation>
+    </message>
+    <message>
+        <source>Restore the previous monitoring of %1 on %2?</source>
+        <translation>要恢复 %2 上 %1 之前的监控方式吗？</translation>
+    </message>
+    <message>
+        <source>This takes back the minimum of %L1, so an outage may no longer raise an alarm.</source>
+        <translation>这会撤回最少实例数 %L1，故障可能不再触发告警。</translation>
+    </message>
+    <message>
+        <source>With the previous setting, an outage may no longer raise an alarm.</source>
+        <translation>使用之前的设置时，故障可能不再触发告警。</translation>
+    </message>
+    <message>
+        <source>Another client had registered the same key before you joined, so this also takes its instance out of traffic.</source>
+        <translation>在你注册之前，另一个客户端已注册了同一个键，因此这也会使它的实例停止接收流量。</translation>
+    </message>
+    <message>
+        <source>Deregister %1 from %2?</source>
+        <translation>要从 %2 注销 %1 吗？</translation>
+    </message>
+    <message>
+        <source>Undid the address change: restored %1.</source>
+        <translation>已撤销地址更改：已恢复 %1。</translation>
+    </message>
+    <message>
+        <source>Undo the address change, and register %1 on %2 again?</source>
+        <translation>要撤销地址更改，并在 %2 上重新注册 %1 吗？</translation>
+    </message>
+    <message>
+        <source>Register %1 on %2 again?</source>
+        <translation>要在 %2 上重新注册 %1 吗？</translation>
     </message>
 </context>
 <context>
@@ -14185,6 +14659,10 @@ Production clusters always require confirmation.</source>
         <source>, </source>
         <translation>，</translation>
     </message>
+    <message>
+        <source>Degraded</source>
+        <translation>降级</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::WatchV2</name>
@@ -14315,10 +14793,6 @@ Production clusters always require confirmation.</source>
         <translation>客户端通过读取此文档来找到服务。文档下方是 etcd 键和距过期的时间。</translation>
     </message>
     <message>
-        <source>Name your service “hello” and press Enter. The preview on the right shows what will be written to etcd.</source>
-        <translation>把你的服务命名为“hello”，然后按 Enter。右侧的预览显示了将写入 etcd 的内容。</translation>
-    </message>
-    <message>
         <source>Now register a service of your own: press *Join*.</source>
         <translation>现在注册一个你自己的服务：点击*注册实例*。</translation>
     </message>
@@ -14341,10 +14815,6 @@ Production clusters always require confirmation.</source>
     <message>
         <source>Services register their addresses in etcd, and clients look them up. Select any instance.</source>
         <translation>服务将地址注册到 etcd，客户端从中查找。请选择任意实例。</translation>
-    </message>
-    <message>
-        <source>“hello” is registered, and this app sends its heartbeats. Now simulate a crash: press *Pause heartbeat*.</source>
-        <translation>“hello”已注册，由本应用发送心跳。现在模拟崩溃：点击*暂停心跳*。</translation>
     </message>
     <message>
         <source>A new leader was elected, and the services are still registered. The next step restarts the killed node.</source>
@@ -14403,8 +14873,40 @@ Production clusters always require confirmation.</source>
         <translation>实例已恢复流量，事件日志将两次更改都标为本应用所做。导览结束：*重置演示*可恢复该主机。</translation>
     </message>
     <message>
-        <source>Now take that back: select *Undo last change* in the *Edit* menu.</source>
-        <translation>现在撤回这一步：在*编辑*菜单中选择*撤销上次更改*。</translation>
+        <source>The tree of services is hidden. Show it from the *View* menu, or go on without it.</source>
+        <translation>服务树已隐藏。可从 *视图* 菜单中显示它，也可以直接继续。</translation>
+    </message>
+    <message>
+        <source>The tree lists each registry, its namespaces and their services. Select a row, and the table shows what is in it.</source>
+        <translation>服务树列出每个注册中心、其命名空间及其中的服务。选择一行，表格就会显示其中的内容。</translation>
+    </message>
+    <message>
+        <source>The dialog shows what goes, and how many instances stay in traffic. Confirm it.</source>
+        <translation>对话框显示将注销什么，以及还有多少实例继续接收流量。请确认。</translation>
+    </message>
+    <message>
+        <source>“hello” is registered, and clients can find it. Now deregister it: press *Leave*.</source>
+        <translation>“hello”已注册，客户端可以找到它。现在注销它：点击 *注销实例*。</translation>
+    </message>
+    <message>
+        <source>The address is filled in. Name your service “hello” and press Enter. The preview on the right shows what will be written to etcd.</source>
+        <translation>地址已填好。将服务命名为“hello”并按 Enter。右侧的预览显示将写入 etcd 的内容。</translation>
+    </message>
+    <message>
+        <source>The key is deleted, so clients stop calling the instance at once.</source>
+        <translation>键已删除，客户端会立即停止调用该实例。</translation>
+    </message>
+    <message>
+        <source>“hello” is back, and this app sends its heartbeats. Now simulate a crash: press *Pause heartbeat*.</source>
+        <translation>“hello”已恢复，本应用正在为它发送心跳。现在模拟一次崩溃：点击 *暂停心跳*。</translation>
+    </message>
+    <message>
+        <source>Bring “hello” back: open the *Edit* menu, and undo the last change.</source>
+        <translation>恢复“hello”：打开 *编辑* 菜单，撤销上次更改。</translation>
+    </message>
+    <message>
+        <source>Now take that back: open the *Edit* menu, and undo the drain.</source>
+        <translation>现在撤回这一步：打开 *编辑* 菜单，撤销摘流。</translation>
     </message>
 </context>
 <context>

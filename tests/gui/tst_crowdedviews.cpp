@@ -116,7 +116,7 @@ private Q_SLOTS:
         const QAbstractItemModel *leases = child<TableView>(browser(), u"leases"_s)->model();
         QTRY_COMPARE(leases->rowCount(), 1);
         const QModelIndex owner = leases->index(0, LeaseModel::UsedBy);
-        QCOMPARE(owner.data(shownOwnerRole), u"etcd-registry (v3) / shop / eu / ledger"_s);
+        QCOMPARE(owner.data(TableModel::ShownRole), u"etcd-registry (v3) / shop / eu / ledger"_s);
         QCOMPARE(owner.data(), u"shop/eu/ledger"_s); // for exports
     }
 

@@ -234,7 +234,7 @@ void TestKeysView::linksInstanceKeyAndLease()
     window.trigger("revokeLease");
     const QAbstractItemModel *removed = part<TableView>(window, "removedKeys")->model();
     QTRY_COMPARE(removed->index(0, 1).data(), u"Kratos/account"_s);
-    QCOMPARE(removed->index(0, 1).data(shownOwnerRole), u"Kratos / account"_s);
+    QCOMPARE(removed->index(0, 1).data(TableModel::ShownRole), u"Kratos / account"_s);
     click(window, "confirmButton");
     QTRY_COMPARE(leases->model()->rowCount(), 0);
     QVERIFY(!cluster.etcd().get(Api::V3, instance.key));

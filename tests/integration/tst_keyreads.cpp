@@ -337,7 +337,8 @@ void TestKeyReads::leasesAreSortedAndSearchable()
     QCOMPARE(model.index(1, LeaseModel::UsedBy).data(), u"web"_s);
     QCOMPARE(model.index(2, LeaseModel::UsedBy).data(), u"lock"_s);
     QCOMPARE(model.attachedKeys(middle),
-             (QList<KeyListModel::Item>{{web.key, u"web"_s}, {GatewayJson::keyFrom("\xff"), {}}}));
+             (QList<KeyListModel::Item>{{web.key, u"web"_s, u"web"_s},
+                                        {GatewayJson::keyFrom("\xff"), {}}}));
 
     const QList<std::pair<QString, qint64>> searches{{u"ABC123"_s, longest},
                                                      {u"0xabc123"_s, longest},

@@ -175,7 +175,7 @@ void TestKeyWrites::revokeListsItsKeysAndNoticesNewOnes()
     Removal removal(*m_keys, {Removal::Kind::Lease, Api::V3, {.lease = lease}});
     QCOMPARE(settled(removal), State::Ready);
     QCOMPARE(removal.keys().rowCount(), 71);
-    QCOMPARE(removal.keys().items().last(), (KeyListModel::Item{web.key, u"web"_s}));
+    QCOMPARE(removal.keys().items().last(), (KeyListModel::Item{web.key, u"web"_s, u"web"_s}));
     QCOMPARE(removal.warnings().value(0), u"1 instance will leave."_s);
 
     QVERIFY(RawKeys::put(*m_etcd, "late", "1", lease));

@@ -171,7 +171,7 @@ void DetailsPanel::setRow(const std::optional<Row> &row)
 
 void DetailsPanel::drop()
 {
-    if (m_row && m_session.model().row(*m_row->instance))
+    if (m_row && (m_canResume || m_session.model().row(*m_row->instance)))
         setRow({});
 }
 

@@ -10,11 +10,6 @@
 
 namespace EtcdRegistry {
 
-static int labelPartWidth(const QFont &font, const QString &text)
-{
-    return qCeil(Theme::textWidth(font, text));
-}
-
 ServiceLabels::ServiceLabels(const QList<ServiceId> &services, RegistryTitles titles)
     : m_titles(std::move(titles))
 {
@@ -28,29 +23,17 @@ ServiceLabels::ServiceLabels(const QList<ServiceId> &services, RegistryTitles ti
 
 int ServiceLabels::width(const ServiceId &service, const QFont &font) const
 {
-    return labelPartWidth(font, plainLine(service.name)) + Measures::gap()
-           + labelPartWidth(Theme::smallFont(font), m_titles.place(service));
+    return NameFitter::widthOf({plainLine(service.name), m_titles.place(service)}, font);
 }
 
 ServiceLabels::Label ServiceLabels::label(const ServiceId &service, const QFont &font,
                                           int room) const
 {
-    Label label{plainLine(service.name), m_titles.place(service)};
-    if (width(service, font) <= room)
-        return label;
-    const QFont small = Theme::smallFont(font);
-    room -= Measures::gap();
-    const int reserved = std::min(labelPartWidth(small, label.place), room / 3);
-    label.name = Theme::shortened(font, label.name, room - reserved, m_names);
-    room -= labelPartWidth(font, label.name);
     QStringList places;
     for (auto [each, end] = m_byName.equal_range(service.name); each != end; ++each)
         places += m_titles.place(*each);
-    if (places.size() > 1)
-        label.place = Theme::shortened(small, label.place, room, Shortener(places));
-    else if (labelPartWidth(small, label.place) > room)
-        label.place = QFontMetrics(small).elidedText(label.place, Qt::ElideLeft, room);
-    return label;
+    return NameFitter::fitted({plainLine(service.name), m_titles.place(service)}, font, room,
+                              m_names, places);
 }
 
 void ServiceLabels::paint(QPainter &painter, const QRect &rect, const ServiceId &service,
@@ -65,8 +48,8 @@ void ServiceLabels::paint(QPainter &painter, const QRect &rect, const ServiceId 
     painter.drawText(rect.left(), baseline, shown.name);
     painter.setFont(Theme::smallFont(font));
     painter.setPen(placeColor);
-    painter.drawText(rect.left() + labelPartWidth(font, shown.name) + Measures::gap(), baseline,
-                     shown.place);
+    painter.drawText(rect.left() + NameFitter::widthOf({shown.name, {}}, font) + Measures::gap(),
+                     baseline, shown.place);
     painter.restore();
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "gui/widgets/namefitter.h"
 #include "model/base/shortener.h"
 #include "model/rows/registrytitles.h"
 
@@ -18,11 +19,7 @@ namespace EtcdRegistry {
 class ServiceLabels
 {
 public:
-    struct Label
-    {
-        QString name;
-        QString place;
-    };
+    using Label = NameFitter::Texts;
 
     ServiceLabels() = default;
     ServiceLabels(const QList<ServiceId> &services, RegistryTitles titles);

@@ -27,6 +27,6 @@ QPushButton *makeSmallButton(const QString &objectName, const QString &text);
 QLineEdit *makeSearchField(const QString &objectName, const QString &name, const QString &hint);
 QBoxLayout *makeControlRow(); ///< with the margins of a view's title
 TableView *makeKeyTable(KeyListModel &model, const QString &objectName, const QString &name);
-FactsView *makeFittedFacts(const QString &name);                          ///< as high as its text
+FactsView *makeFittedFacts(const QString &name); ///< as high as its text
 
 } // namespace EtcdRegistry

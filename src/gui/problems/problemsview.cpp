@@ -149,12 +149,13 @@ QWidget *ProblemsView::createList()
 
     auto *list = new QWidget;
     auto *layout = Measures::withoutGaps(new QVBoxLayout(list));
-    layout->addWidget(m_table, 1);
+    layout->addLayout(alignedWithTitle(m_table), 1);
     auto *footer = new QWidget;
     footer->setBackgroundRole(QPalette::Window);
     footer->setAutoFillBackground(true);
     auto *column = new QVBoxLayout(footer);
-    column->setContentsMargins(QMargins() + Measures::cellPadding());
+    column->setContentsMargins(Measures::dialogMargin(), Measures::gap(), Measures::dialogMargin(),
+                               Measures::gap());
     column->addWidget(m_details);
     auto *row = new QHBoxLayout;
     row->setSpacing(Measures::gap());

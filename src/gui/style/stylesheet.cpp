@@ -66,8 +66,6 @@ QPushButton[link="true"] { background: transparent; border-color: transparent; p
 QPushButton[link="true"]:enabled { color: $accent; }
 QFrame[card="true"] { background: $base; border: 1px solid $line; border-radius: 6u; }
 QPlainTextEdit[card="true"] { background: $window; padding: 3u; }
-#keyView { border-bottom-color: $line; }
-#keyView[focusMark="true"]:focus { border-color: $accent; }
 #demoPanel { background: $window; border-bottom: 1px solid $line; }
 QToolButton { border: 1px solid transparent; border-radius: 6u; padding: 5u 8u; }
 QToolButton:hover, QToolButton:checked { background: $selection; }

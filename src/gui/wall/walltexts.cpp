@@ -4,6 +4,7 @@
 #include "base/plaintext.h"
 #include "model/base/durationtext.h"
 #include "model/journal/shownsubject.h"
+#include "model/rows/headline.h"
 #include "model/rows/servicestate.h"
 
 #include <QCoreApplication>
@@ -42,8 +43,9 @@ StatusText headlineText(const RowsUpdate &update, bool isComplete, bool isMasked
     for (Cause cause : update.causes) {
         if (isMasked && !cause.where.isEmpty()) // no pattern would recognise a host's name
             cause.where = u"•••"_s;
+        const QString text = causeText(cause, RegistryTitles(update.services));
         if (cause.isConfirmed || cause.kind != Cause::Kind::Restarts)
-            parts += isMasked ? withoutAddresses(cause.text()) : cause.text();
+            parts += isMasked ? withoutAddresses(text) : text;
     }
     if (!parts.isEmpty())
         return {sign, parts.join(u' ')};

@@ -3,6 +3,7 @@
 
 #include "gui/style/colors.h"
 #include "gui/style/fonts.h"
+#include "gui/style/keyboardcues.h"
 #include "gui/style/measures.h"
 #include "gui/style/painting.h"
 
@@ -89,8 +90,9 @@ void Chip::paintEvent(QPaintEvent *)
     const QColor ink = isTinted ? Theme::color(m_sign, palette()) : role(Role::Dim);
     QColor edge = ink;
     edge.setAlphaF(0.25F);
-    const double line = hasFocus() ? 2 : 1; // so that a checked chip shows the focus too
-    painter.setPen(QPen(isChecked() || hasFocus() ? role(Role::Accent) : edge, line));
+    const double line =
+        Theme::showsFocus(*this) ? 2 : 1; // so that a checked chip shows the focus too
+    painter.setPen(QPen(isChecked() || Theme::showsFocus(*this) ? role(Role::Accent) : edge, line));
     const Role tint = isRed ? Role::ErrorBase : Role::WarningBase;
     painter.setBrush(role(isLit ? Role::Selection : isTinted ? tint : Role::Window));
     const QRectF pill = QRectF(rect()).adjusted(line / 2, line / 2, -line / 2, -line / 2);

@@ -51,10 +51,17 @@ NameFitter::Texts NameFitter::fitted(const QModelIndex &index, const QFont &font
     if (widthOf(texts, font) <= width)
         return texts;
     const Neighbours &neighbours = neighboursOf(index);
-    if (texts.place.isEmpty())
-        return {Theme::shortened(font, texts.name, width, neighbours.names), {}};
+    return fitted(texts, font, width, neighbours.names, neighbours.places.value(texts.name));
+}
 
-    const QStringList places = neighbours.places.value(texts.name);
+NameFitter::Texts NameFitter::fitted(Texts texts, const QFont &font, int width,
+                                     const Shortener &names, const QStringList &places)
+{
+    if (widthOf(texts, font) <= width)
+        return texts;
+    if (texts.place.isEmpty())
+        return {Theme::shortened(font, texts.name, width, names), {}};
+
     const QStringList forms = distinctFormsOf(texts.place, places);
     const QFont small = Theme::smallFont(font);
     // The name comes first, unless only the place tells the row from another one.
@@ -64,7 +71,7 @@ NameFitter::Texts NameFitter::fitted(const QModelIndex &index, const QFont &font
         reserved = std::min(reserved, width / 2);
     else if (reserved > width / 3)
         reserved = 0;
-    texts.name = Theme::shortened(font, texts.name, width - reserved, neighbours.names);
+    texts.name = Theme::shortened(font, texts.name, width - reserved, names);
 
     const int room = width - widthOf({texts.name, {}}, font) - Measures::gap();
     const auto form = std::ranges::find_if(

@@ -31,6 +31,10 @@ public:
     static Texts textsOf(const QModelIndex &index);            ///< in full
     static int widthOf(const Texts &texts, const QFont &font); ///< in pixels
 
+    /// `names`: of all rows. `places`: of those with the same name.
+    static Texts fitted(Texts texts, const QFont &font, int width, const Shortener &names,
+                        const QStringList &places);
+
     Texts fitted(const QModelIndex &index, const QFont &font, int width);
 
 private:

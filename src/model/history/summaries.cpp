@@ -7,6 +7,7 @@
 #include "model/health/causes.h"
 #include "model/health/judgement.h"
 #include "model/health/ownership.h"
+#include "model/rows/headline.h"
 #include "model/rows/registrytitles.h"
 #include "model/rows/servicestate.h"
 
@@ -248,9 +249,10 @@ private:
                 continue;
             // The cause's own text omits the services that have recovered.
             if (!hasComeBack && affected.size() <= cause.down.size() + cause.degraded.size()) {
-                summaries.append({HistorySummary::Kind::Cause, cause.isConfirmed, cause.text(),
-                                  cause.when(), group.first(),
-                                  cause.isConfirmed && !cause.down.isEmpty()});
+                summaries.append(
+                    {HistorySummary::Kind::Cause, cause.isConfirmed,
+                     m_context.titles ? causeText(cause, *m_context.titles) : cause.text(),
+                     cause.when(), group.first(), cause.isConfirmed && !cause.down.isEmpty()});
             } else {
                 addLoss(group, cause.evidence());
                 summaries.emplaceBack(m_summaries.takeLast()).kind = HistorySummary::Kind::Cause;

@@ -23,7 +23,10 @@ ListedKey ListedKey::of(const QString &key, const ServiceId &service, const Regi
 KeyListModel::KeyListModel(QObject *parent)
     : ColumnModel({{tr("Key"), [](const Item &each) { return keyLine(each.key); },
                     ColumnFormat::name(150, 24)},
-                   {.title = tr("Used by"), .text = &Item::usedBy, .format = ColumnFormat::name(16, 44), .shown = &Item::shownOwner}},
+                   {.title = tr("Used by"),
+                    .text = &Item::usedBy,
+                    .format = ColumnFormat::name(16, 44),
+                    .shown = &Item::shownOwner}},
                   &Item::key, parent)
 {}
 

@@ -9,8 +9,6 @@ class RegistryTitles;
 struct KeyOwner;
 struct ServiceId;
 
-
-
 struct ListedKey
 {
     QString key;

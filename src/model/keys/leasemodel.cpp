@@ -270,7 +270,10 @@ QList<LeaseModel::ColumnSpec> LeaseModel::columns(LeaseModel *model)
              ifRead([](Lease each) { return each.time.granted.count(); })},
             {tr("Keys"), ifRead(keys), ColumnFormat::number(10, 1),
              ifRead([](Lease each) { return each.keys ? each.keys->size() : 0; })},
-            {.title = tr("Used by"), .text = [model](qint64 id) { return model->usedBy(id, Spelling::Export); }, .format = ColumnFormat::name(14, 38), .shown = [model](qint64 id) { return model->usedBy(id, Spelling::Window); }}};
+            {.title = tr("Used by"),
+             .text = [model](qint64 id) { return model->usedBy(id, Spelling::Export); },
+             .format = ColumnFormat::name(14, 38),
+             .shown = [model](qint64 id) { return model->usedBy(id, Spelling::Window); }}};
 }
 
 } // namespace EtcdRegistry

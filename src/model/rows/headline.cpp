@@ -114,7 +114,7 @@ QString whatHappenedTo(const ServiceCounts &service, const QString &name)
                      departureSentence(service)};
     }
     if (service.oursInTraffic > 0 && service.lost > 0)
-        sentences += HeadlineText::tr("Your test registration is no recovery.");
+        sentences += HeadlineText::tr("Your test registrations do not count as a recovery.");
     sentences.removeAll(QString());
     return sentences.join(HeadlineText::tr(" ", "between sentences"));
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/session/alerts.h"
 
+#include "model/rows/headline.h"
 #include "model/rows/servicestate.h"
 #include "model/session/session.h"
 
@@ -76,7 +77,7 @@ void Alerts::checkCauses(const QList<Cause> &causes)
             down += m_titles.placeAndName(id);
         if (!known.contains(identity)
             && std::ranges::any_of(services, [this](const ServiceId &id) { return isWanted(id); }))
-            Q_EMIT raised({Alert::Kind::Cause, identity, cause.text(), down});
+            Q_EMIT raised({Alert::Kind::Cause, identity, causeText(cause, m_titles), down});
     }
 }
 
