@@ -4,6 +4,7 @@
 #include "layout/nativelayout.h"
 #include "model/session/session.h"
 #include "seededrandom.h"
+#include "testmain.h"
 #include "widgets.h"
 
 #include <QLabel>

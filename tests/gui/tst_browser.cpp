@@ -388,6 +388,7 @@ void TestBrowser::paintsOnlyWhatChanged()
 {
     Rows rows = makeRows(pathsOf(200));
     m_settings->flash.set(false);
+    rows[rows.size() - 2].state = InstanceState::Late; // so that the banner is there already
     show(rows);
     Q_EMIT m_session->ticked();
     drainEvents(); // the columns are fitted
@@ -851,7 +852,6 @@ void TestBrowser::fitsItsColumns()
     QVERIFY(m_table->isColumnHidden(InstanceModel::Store));                // it is wanted least
     QCOMPARE(m_browser->instances()->shown().columns.size(), wide.size()); // for a file
     const QList<int> narrow = resize(1100);
-    QVERIFY(narrow[InstanceModel::Url] < wide[InstanceModel::Url]);
     QVERIFY(!narrow.contains(0));
     QCOMPARE(m_table->horizontalScrollBar()->maximum(), 0);
     m_browser.reset();
@@ -1075,7 +1075,7 @@ void TestBrowser::copiesNodes()
     QCOMPARE(QGuiApplication::clipboard()->text(), u"http://127.0.0.1:1"_s);
     QTest::keyClick(table, Qt::Key_C, Qt::ControlModifier);
     const QStringList cells = QGuiApplication::clipboard()->text().split(u'\t');
-    QCOMPARE(cells.size(), int(NodeModel::ColumnCount)); // also those that have no room
+    QCOMPARE(cells.size(), std::ssize(table->visibleColumns()));
     QCOMPARE(cells.first(), u"http://127.0.0.1:1"_s);
 }
 

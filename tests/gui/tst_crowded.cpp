@@ -5,6 +5,7 @@
 #include "gui/browser/panels.h"
 #include "gui/style/measures.h"
 #include "model/rows/servicestate.h"
+#include "testmain.h"
 
 #include <QClipboard>
 #include <QHeaderView>

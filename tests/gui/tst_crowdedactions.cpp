@@ -8,6 +8,7 @@
 #include "gui/widgets/noticebar.h"
 #include "layout/nativelayout.h"
 #include "model/rows/servicestate.h"
+#include "testmain.h"
 
 #include <QMenuBar>
 #include <QRadioButton>
@@ -313,7 +314,7 @@ void TestCrowdedActions::keepsThePausedRow()
     QTRY_COMPARE(paintedCell(table, row(), InstanceModel::Url), u"10.9.0.5:8080 yours"_s);
     QCOMPARE(panel.currentRow()->instance->id(), ours);
     QCOMPARE(panel.shown().rows.size(), 4); // an export has only what is registered
-    QCOMPARE(window.action(u"beat"_s)->iconText(), u"Resume heartbeat"_s);
+    QCOMPARE(window.action(u"beat"_s)->iconText(), u"Resume heart&beat"_s);
     QVERIFY(window.action(u"leave"_s)->isEnabled() && !window.action(u"edit"_s)->isEnabled());
 
     window.browser().setScope({});

@@ -3,6 +3,7 @@
 #include "gui/widgets/columnwidths.h"
 #include "model/base/shortener.h"
 #include "seededrandom.h"
+#include "testmain.h"
 
 #include <QTest>
 

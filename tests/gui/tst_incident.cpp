@@ -4,6 +4,7 @@
 #include "gui/browser/joindialog.h"
 #include "gui/browser/servicetree.h"
 #include "gui/edit/confirmdialog.h"
+#include "gui/problems/monitoringdialog.h"
 #include "gui/style/theme.h"
 #include "gui/wall/walltile.h"
 #include "gui/widgets/chip.h"
@@ -292,5 +293,4 @@ QTEST_MAIN(TestIncident)
 
 } // namespace IncidentTests
 
-#include "gui/problems/monitoringdialog.h"
 #include "tst_incident.moc"

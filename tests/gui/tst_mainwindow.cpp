@@ -336,7 +336,7 @@ void TestMainWindow::livesALife()
     heldTable->setCurrentIndex(heldTable->model()->index(0, 0));
     heldTable->actions().constFirst()->trigger();
     QTRY_COMPARE(heldTable->model()->index(0, 0).data().toString(), u"Paused"_s);
-    QVERIFY(waitForRows(1));
+    QTRY_COMPARE(the<InstancePanel>()->model().expiredCount(), 1);
     QTRY_VERIFY(textIn(inspector).contains(u"Expired."_s, Qt::CaseInsensitive));
     QCOMPARE(the<InstancePanel>()->selectedRows().constFirst().instance->key(), first);
     QCOMPARE(heldTable->model()->rowCount(), 2);
@@ -344,6 +344,7 @@ void TestMainWindow::livesALife()
     // It comes back with its beat
     QVERIFY(buttonIn(the<DetailsPanel>(), u"Resume heartbeat"_s)->isVisible());
     action("beatAction")->trigger();
+    QTRY_COMPARE(m_window->session()->rows().size(), 2);
     QVERIFY(waitForRows(2));
 
     // Leave
@@ -516,7 +517,7 @@ void TestMainWindow::showsWhatIsOurs()
     QCOMPARE(table()->model()->rowCount(), 0);
     QCOMPARE(the<ServiceTree>()->scope(),
              (Scope{u"ours"_s, u"mine"_s, m_window->session()->registries().own()}));
-    QVERIFY(broken->accessibleName().endsWith(u" 0"_s));
+    QVERIFY(broken->accessibleName().startsWith(u"0 "_s));
     QTest::mouseClick(broken, Qt::LeftButton); // releases it
     QCOMPARE(table()->model()->rowCount(), 1);
 

@@ -70,6 +70,7 @@ class TestOwnRegistrations : public ApiTest
         child(*dialog, u"name"_s)->setText(name);
         child(*dialog, u"hostname"_s)->setText(u"127.0.0.1"_s);
         child(*dialog, u"port"_s)->setText(u"81"_s);
+        child<QPlainTextEdit>(*dialog, u"document"_s)->clear(); // of the last registration
         child(*dialog, u"ttl"_s)->setText(u"600"_s);
         child(*dialog, u"heartbeat"_s)->setText(u"0.2"_s);
         button(*dialog, u"Join"_s)->click();

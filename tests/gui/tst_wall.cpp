@@ -9,6 +9,7 @@
 #include "gui/window/mainwindow.h"
 #include "hostiletexts.h"
 #include "isolatedtest.h"
+#include "model/rows/headline.h"
 #include "model/session/session.h"
 #include "model/session/settings.h"
 #include "testmain.h"
@@ -225,7 +226,8 @@ void TestWall::headsWithTheCause()
     QVERIFY(headlineText(update, true, false).text.contains(u"1 degraded, 1 healthy"_s));
 
     update.causes += Cause{.where = u"db.corp"_s, .degraded = {update.services.constLast().id()}};
-    QCOMPARE(headlineText(update, true, false).text, update.causes.constFirst().text());
+    QCOMPARE(headlineText(update, true, false).text,
+             causeText(update.causes.constFirst(), RegistryTitles()));
     QVERIFY(!headlineText(update, true, true).text.contains(u"db.corp"_s));
 }
 

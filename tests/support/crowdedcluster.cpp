@@ -323,12 +323,14 @@ bool CrowdedCluster::joinAndPause(Session &session)
             if (row.ours && row.instance->hostname() == "10.9.0.5"_L1)
                 joined = row.instance->id();
         }
-        return !joined.key.isEmpty();
+        const QList<Registration> all = model.registrations();
+        return !joined.key.isEmpty()
+               && std::ranges::count(all, Registration::State::Joining, &Registration::state) == 0;
     };
     if (!eventually(isListed))
         return false;
     model.toggleBeats({joined});
-    return true;
+    return model.isAnyBeatPaused({joined});
 }
 
 } // namespace EtcdRegistry

@@ -153,6 +153,7 @@ void Browser::setUpTabs()
     fold->setObjectName(u"foldJournal"_s);
     fold->setAccessibleName(tr("Show or fold the journal"));
     fold->setToolTip(fold->accessibleName());
+    fold->setShortcut(QKeySequence(u"Alt+Shift+O"_s));
     fold->setToolButtonStyle(Qt::ToolButtonIconOnly);
     fold->setFixedWidth(Measures::units(28));
     m_tabs->setCornerWidget(fold, Qt::TopLeftCorner);

@@ -105,10 +105,13 @@ void InstanceColumns::restore(const ViewSettings &view)
                     : view.instanceFields.isSet() ? FieldSource::User
                                                   : FieldSource::LastView;
     m_fitter.rearrange([&] {
+        m_model.setFields({}); // else those that are there would keep their places
         m_model.setFields(view.instanceFields.value());
         QHeaderView &header = *m_table.header();
-        if (!header.restoreState(view.instanceColumns.value())
-            || !view.columnWidths.value().isEmpty())
+        const bool hasOldWidths = view.instanceColumns.isSet()
+                                      ? !view.columnWidths.isSet()
+                                      : view.columnWidths.value().isEmpty();
+        if (!header.restoreState(view.instanceColumns.value()) || !hasOldWidths)
             return;
         header.setStretchLastSection(false);
         if (const double unit = view.columnUnit.value(); unit > 0 && unit != Measures::unit())
