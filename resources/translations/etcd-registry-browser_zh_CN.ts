@@ -3030,6 +3030,10 @@ JSON 字段：layout、namespace、name、state、instances、late（含 expirin
         <source>You can undo this with %1.</source>
         <translation>可按 %1 撤销。</translation>
     </message>
+    <message>
+        <source>Must run: %L1</source>
+        <translation>必须运行：%L1</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::ConnectionFacts</name>
@@ -4538,6 +4542,14 @@ JSON 字段：layout、namespace、name、state、instances、late（含 expirin
         <comment>3 instances on a host</comment>
         <translation>%2 上的 %1</translation>
     </message>
+    <message>
+        <source>1 instance stays in traffic.</source>
+        <translation>1 个实例仍在接收流量。</translation>
+    </message>
+    <message>
+        <source>%L1 instances stay in traffic.</source>
+        <translation>%L1 个实例仍在接收流量。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::EditCommands</name>
@@ -5461,10 +5473,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>%1 已消失。</translation>
     </message>
     <message>
-        <source>%1 is smaller.</source>
-        <translation>%1 的实例减少了。</translation>
-    </message>
-    <message>
         <source> </source>
         <comment>between sentences</comment>
         <translation> </translation>
@@ -5488,6 +5496,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Your test registrations do not count as a recovery.</source>
         <translation>你的测试注册不算作恢复。</translation>
+    </message>
+    <message>
+        <source>%1 is smaller: %2.</source>
+        <translation>%1 的实例减少了：%2。</translation>
     </message>
 </context>
 <context>
@@ -6462,6 +6474,14 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Review the layout...</source>
         <translation>检查布局...</translation>
+    </message>
+    <message>
+        <source>Other services match: select one in the tree.</source>
+        <translation>其他服务有匹配项：请在服务树中选择。</translation>
+    </message>
+    <message>
+        <source>Nothing here matches the filter</source>
+        <translation>此处没有符合筛选条件的内容</translation>
     </message>
 </context>
 <context>
@@ -10875,10 +10895,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>未检查</translation>
     </message>
     <message>
-        <source>If so, accept it as normal. If not, the service must run.</source>
-        <translation>如果是，请视为正常；如果不是，请设为必须运行。</translation>
-    </message>
-    <message>
         <source>Was this intended?</source>
         <translation>这符合预期吗？</translation>
     </message>
@@ -10889,6 +10905,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Small or usual changes. They need no answer.</source>
         <translation>较小或常见的变化，无需处理。</translation>
+    </message>
+    <message>
+        <source>If it was intended, use Accept as normal. If not, start the service again, or use Must run to raise an alarm.</source>
+        <translation>如果这符合预期，请使用“视为正常”。否则请重新启动该服务，或使用“必须运行”来触发告警。</translation>
     </message>
 </context>
 <context>
@@ -13740,6 +13760,10 @@ Production clusters always require confirmation.</source>
         <source>Stale since %1</source>
         <translation>自 %1 起数据已过时</translation>
     </message>
+    <message>
+        <source>v2 and v3 APIs</source>
+        <translation>v2 和 v3 API</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Summaries</name>
@@ -14351,10 +14375,6 @@ Production clusters always require confirmation.</source>
 <context>
     <name>EtcdRegistry::UndoStack</name>
     <message>
-        <source>Undid the last change to alerts.</source>
-        <translation>已撤销对告警的上一次更改。</translation>
-    </message>
-    <message>
         <source>Cancelled. Nothing was changed.</source>
         <translation>已取消，未做任何更改。</translation>
     </message>
@@ -14465,6 +14485,10 @@ Production clusters always require confirmation.</source>
     <message>
         <source>Register %1 on %2 again?</source>
         <translation>要在 %2 上重新注册 %1 吗？</translation>
+    </message>
+    <message>
+        <source>Undid the last change to monitoring.</source>
+        <translation>已撤销对监控方式的上次更改。</translation>
     </message>
 </context>
 <context>

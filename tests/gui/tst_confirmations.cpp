@@ -209,8 +209,10 @@ void TestConfirmations::undoesTheWholeAction()
     QCOMPARE(confirmButton()->text().endsWith(u"3 of 4 instances"_s), action == "drain");
     press(Qt::Key_Return);
     QTRY_VERIFY(!m_dialog);
-    QCOMPARE(shows(u"Drained 3 of 4 instances. go-zero / user.rpc: go-zero can't"_s),
-             action == "drain");
+    QCOMPARE(
+        shows(
+            u"Drained 3 of 4 instances. 1 instance stays in traffic.\ngo-zero / user.rpc: go-zero can't"_s),
+        action == "drain");
     QTRY_COMPARE(entries(OwnChange::Drained) + entries(OwnChange::Deregistered), changed);
 
     ask("undo");

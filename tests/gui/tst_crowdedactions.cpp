@@ -113,6 +113,11 @@ void TestCrowdedActions::reportsAnIncident()
     QVERIFY(
         child<QLabel>(window.panel(), u"explanation"_s)->text().startsWith("returns is gone."_L1));
 
+    // The others are not mixed up with the leading alarm, which an answer would then silence.
+    button(banner, u"3 more"_s)->click();
+    QTRY_VERIFY(problems().find(u"account"_s, &Problem::subject) >= 0); // the note is unfolded
+    QVERIFY(window.page().selection().services.isEmpty());
+
     // A broken key degrades a service, which the heading counts too.
     QVERIFY(m_cluster->etcd().put(Api::V3, u"services/shop/cart/%1"_s.arg(QString(40, u'a')), "{",
                                   600));
@@ -288,15 +293,23 @@ void TestCrowdedActions::offersWhatTheFrameworkCanDo()
     }
 
     const auto *toolBar = child<QToolBar>(*window.operator->(), u"toolBar"_s);
+    window.session().expect(window.idOf(u"pricing"_s), {.minimum = 6});
+    QTRY_COMPARE(service(u"pricing"_s).expectation.minimum, 6);
     window.browser().setScope(Scope::of(window.idOf(u"pricing"_s)));
     window.trigger("drain");
     const QPushButton *cancel = button(*openDialog<QDialog>(), u"Cancel"_s);
     const auto buttons = cancel->parentWidget()->findChildren<QPushButton *>();
     QPushButton *drain = buttons.at(buttons.constFirst() == cancel ? 1 : 0);
     QTRY_VERIFY(drain->isEnabled());
+    QCOMPARE(consequencesIn(window.page()), u"Kratos / pricing, 1, 6 → 5, Must run: 6"_s);
     drain->click();
     QTRY_VERIFY(toolBar->actions().contains(window.action(u"undrain"_s)));
     QVERIFY(!toolBar->actions().contains(window.action(u"drain"_s)));
+    QTRY_VERIFY(!openDialog<QDialog>());
+    window.panel().table()->selectAll();
+    window.trigger("undrain"); // it leaves out the five that are in traffic
+    const QString question = child<QLabel>(*openDialog<QDialog>(), u"question"_s)->text();
+    QVERIFY2(question.startsWith("Undrain Kratos / pricing at "_L1), qPrintable(question));
 }
 
 void TestCrowdedActions::keepsThePausedRow()
@@ -314,7 +327,7 @@ void TestCrowdedActions::keepsThePausedRow()
     QTRY_COMPARE(paintedCell(table, row(), InstanceModel::Url), u"10.9.0.5:8080 yours"_s);
     QCOMPARE(panel.currentRow()->instance->id(), ours);
     QCOMPARE(panel.shown().rows.size(), 4); // an export has only what is registered
-    QCOMPARE(window.action(u"beat"_s)->iconText(), u"Resume heart&beat"_s);
+    QCOMPARE(window.action(u"beat"_s)->text(), u"Resume heart&beat"_s);
     QVERIFY(window.action(u"leave"_s)->isEnabled() && !window.action(u"edit"_s)->isEnabled());
 
     window.browser().setScope({});

@@ -160,7 +160,7 @@ void TestIncident::seesACrashAndTheRecovery()
     const auto chips = m_window->findChildren<Chip *>();
     Chip *down =
         *std::ranges::find(chips, StateFilter::value_type(InstanceState::Down), &Chip::state);
-    QCOMPARE(down->accessibleName(), u"Down 1"_s);
+    QCOMPARE(down->accessibleName(), u"1 down"_s);
     down->click();
     QCOMPARE(the<InstancePanel>().model().rowCount(), size);
     the<Browser>().choose(Scope::of(payment()));

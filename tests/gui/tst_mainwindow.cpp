@@ -1125,7 +1125,9 @@ void TestMainWindow::saysWhatTheOtherStoreHas()
     const bool isV2 = api == "v2"_L1;
     const Api other = isV2 ? Api::V3 : Api::V2;
     const QString nameSpace = u"moving-from-"_s + api, key = u"services/%1/web/"_s.arg(nameSpace);
-    QVERIFY(m_cluster.put(isV2 ? Api::V2 : Api::V3, key + u'1', R"({"name":"web"})"));
+    // A broken instance would be an alarm, which outranks this notice.
+    const auto own = nativeLayout().encode({.name = u"web"_s, .nameSpace = nameSpace, .port = 80});
+    QVERIFY(m_cluster.put(isV2 ? Api::V2 : Api::V3, own->key, own->value, 600));
     QVERIFY(m_cluster.put(other, key + u'2', R"({"name":"web"})"));
     connectTo(m_cluster.connectionString(u"/%1?api=%2"_s.arg(nameSpace, api)));
     const auto *notice = the<OtherStoreNotice>();

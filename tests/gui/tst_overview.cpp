@@ -83,7 +83,6 @@ void TestOverview::answersWithoutAClick()
     Q_EMIT overview.customContextMenuRequested(
         overview.visualRect(overview.currentIndex()).center());
     window.trigger("optional");
-    QApplication::activePopupWidget()->close();
     window->findChild<QDialog *>()->accept();
     QTRY_VERIFY(findService(window->session()->services(), pointed)->expectation.isOptional);
     QVERIFY(overview.isVisible());

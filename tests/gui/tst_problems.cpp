@@ -95,7 +95,7 @@ void TestProblems::incidentOnTheReferenceCluster()
     QTRY_COMPARE(textOf(nodes).count(u"/ 2.0 GiB (0%)"), 3);
     QTRY_VERIFY2(!textOf(nodes).contains(u"Unknown"), qPrintable(textOf(nodes)));
     const auto *members = child<TableView>(nodes, u"nodes"_s);
-    QCOMPARE(int(members->visibleColumns().size()), int(NodeModel::LastError));
+    QCOMPARE(members->header()->toolTip(), QString()); // it would name a column without room
     QCOMPARE(members->horizontalScrollBar()->maximum(), 0);
     QCOMPARE(members->verticalScrollBar()->maximum(), 0);
 

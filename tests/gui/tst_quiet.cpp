@@ -110,7 +110,7 @@ private Q_SLOTS:
         window->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(window->window()));
         QTest::keyClick(window->windowHandle(), Qt::Key_2, Qt::AltModifier);
-        QCOMPARE(chips(), QStringList{u"Late 0"_s});
+        QCOMPARE(chips(), QStringList{u"0 late"_s});
         QTest::keyClick(window->windowHandle(), Qt::Key_1, Qt::AltModifier);
         QCOMPARE(chips(), QStringList());
         window.trigger("showNodes");
@@ -136,7 +136,7 @@ private Q_SLOTS:
         }
         for (const qsizetype i : std::as_const(victims))
             m_cluster.crashInstance(i);
-        QTRY_COMPARE(chips(), (QStringList{u"Down 1"_s, u"Degraded 5"_s}));
+        QTRY_COMPARE(chips(), (QStringList{u"1 down"_s, u"5 degraded"_s}));
         QVERIFY(hasAmberOrRed(*window->window()));
         QTRY_VERIFY(hasAmberOrRed(*window->findChild<QWidget *>(u"problemsPage"_s)));
 

@@ -161,7 +161,12 @@ class TestSelection : public IsolatedTest
                        });
         };
         Rows rows = session().update()->rows;
-        rows.removeIf([&](const Row &each) { return !isMeant(*each.instance); });
+        const InstanceModel &model = panel().model();
+        rows.removeIf([&](const Row &each) {
+            const bool isShown =
+                model.scope().contains(*each.instance) && model.source().filter().matches(each);
+            return !isMeant(*each.instance) || (!row.isValid() && !isShown);
+        });
         return rows;
     }
 

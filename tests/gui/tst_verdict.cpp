@@ -180,7 +180,7 @@ private Q_SLOTS:
                 == (isWatched ? 1 : 0));
         QStringList inProblems;
         for (const Problem &each : problems) {
-            if (each.service && each.section == Problem::Section::Findings)
+            if (each.service && each.isCounted && each.section == Problem::Section::Findings)
                 inProblems += each.finding.where;
         }
         QStringList inDoctor;
@@ -310,7 +310,8 @@ private Q_SLOTS:
         QTRY_VERIFY(window.session() && window.session()->knowsPast());
         Session &session = *window.session();
         const auto *line = window.findChild<QLabel *>(u"cause"_s);
-        QTRY_VERIFY2(line->text().endsWith(u"1 service is gone, 1 service is smaller."),
+        QTRY_VERIFY2(line->text().contains(u"cart is smaller: 5 up, was 10. 5 instances left or")
+                         && line->text().endsWith(u"Was this intended?"),
                      qPrintable(line->text()));
         QTRY_COMPARE(session.counts()[InstanceState::Unchecked], 0);
         QCOMPARE(session.counts().worst(), InstanceState::Unchecked);
@@ -324,6 +325,7 @@ private Q_SLOTS:
                     && overview->summaries().at(0).totals.counts.questions == 1);
         overview->setCurrentIndex(overview->model()->index(0, 0));
         dismiss->trigger();
+        button(*QApplication::activeModalWidget(), u"Accept as normal"_s)->click();
         QTRY_COMPARE(session.counts().questions, 1);
 
         auto *undo = window.findChild<QAction *>(u"undoAction"_s);
@@ -341,7 +343,8 @@ private Q_SLOTS:
         QCOMPARE(problems->model()->rowCount(), 4); // they are folded
         photograph(window, u"changes"_s);
         problems->selectAll();
-        button(window, u"Accept as normal"_s)->click();
+        button(window, u"Accept as normal..."_s)->click();
+        button(*QApplication::activeModalWidget(), u"Accept as normal"_s)->click();
         QTRY_COMPARE(problems->model()->rowCount(), 0);
         QTRY_COMPARE(statusOf(cluster.connectionString()), States());
         undo->trigger();

@@ -105,7 +105,7 @@ QString hostOf(const CrowdedService &service, int number, int index)
     if (index == 0 && (path == "shop/search"_L1 || path == "checkout"_L1 || path == "user.rpc"_L1))
         return CrowdedCluster::doomedHost;
     if (service.hosts == Hosts::Ipv6)
-        return u"2001:db8:85a3:8d3:1319:8a2e:370:%1"_s.arg(7340 + index);
+        return u"[2001:db8:85a3:8d3:1319:8a2e:370:%1]"_s.arg(7340 + index);
     if (service.hosts == Hosts::Dns)
         return u"application-pool-worker-%1.eu-west-1.compute.internal.example"_s.arg(index + 1);
     return u"10.4.%1.%2"_s.arg(1 + (number + index) % 3).arg(21 + (number + index) % 4);
@@ -154,9 +154,7 @@ QJsonObject nativeDocument(const Member &instance, const QString &name, const QS
 /// Sets key and value as the instance's framework does, without the layouts under test.
 void encodeCrowded(Member &instance)
 {
-    const QString host =
-        instance.host.contains(u':') ? u"[%1]"_s.arg(instance.host) : instance.host;
-    const QString address = host + u':' + QString::number(instance.port);
+    const QString address = instance.host + u':' + QString::number(instance.port);
     const QString name = instance.path.section(u'/', -1);
     QJsonObject document;
     if (instance.registry == "go-zero"_L1) {
@@ -167,7 +165,7 @@ void encodeCrowded(Member &instance)
     if (instance.registry == "kratos"_L1) {
         const QString id = QUuid::createUuidV5({}, address).toString(QUuid::WithoutBraces);
         instance.key = u"/microservices/%1/%2"_s.arg(name, id);
-        const QString grpc = u"grpc://%1:%2"_s.arg(host).arg(instance.port + 1000);
+        const QString grpc = u"grpc://%1:%2"_s.arg(instance.host).arg(instance.port + 1000);
         document = {{u"id"_s, id},
                     {u"name"_s, name},
                     {u"version"_s, instance.version},

@@ -76,6 +76,7 @@ constexpr auto actionIcons = std::to_array<std::pair<QLatin1StringView, QLatin1S
     {"edit"_L1, "edit"_L1},
     {"weight"_L1, "weight"_L1},
     {"drain"_L1, "drain"_L1},
+    {"undrain"_L1, "resume"_L1},
     {"undo"_L1, "undo"_L1},
     {"copyRows"_L1, "copy"_L1},
     {"export"_L1, "export"_L1},

@@ -81,7 +81,7 @@ void PageActions::update(const SessionPage *page)
     });
     m_actions["beat"_L1]->setText(isHeartbeatPaused ? tr("Resume heart&beat")
                                                     : tr("Pause heart&beat"));
-    m_actions["beat"_L1]->setIconText(m_actions["beat"_L1]->text());
+    m_actions["beat"_L1]->setIconText(Actions::nameOf(*m_actions["beat"_L1]));
     m_actions["undo"_L1]->setText(EditCommands::undoText(page ? page->session() : nullptr));
     const bool isPaused = page && page->session()->isPaused();
     QAction *pause = m_actions["pause"_L1];

@@ -403,7 +403,14 @@ void InstancePanel::summarize()
         QString hint = tr("The filter hides %1.").arg(instancesText(hidden));
         const Rows searched = m_session.rows().size() <= fewDocuments ? m_session.rows() : Rows();
         hint = (QStringList{hint} + m_model.source().filter().hints(searched)).join(u' ');
-        m_nothingMatches->setText(tr("Nothing matches the filter"), hint);
+        const std::vector<int> counted = m_model.source().matchCounts();
+        const bool matchesElsewhere =
+            std::ranges::count(counted, FilteredRows::noMatch) < std::ssize(counted);
+        if (matchesElsewhere)
+            hint += u' ' + tr("Other services match: select one in the tree.");
+        m_nothingMatches->setText(matchesElsewhere ? tr("Nothing here matches the filter")
+                                                   : tr("Nothing matches the filter"),
+                                  hint);
         m_stack->setCurrentWidget(m_nothingMatches);
     } else {
         m_nothingLeft->setText(
@@ -420,7 +427,7 @@ void InstancePanel::summarize()
 void InstancePanel::explainService()
 {
     const ServiceCounts *service = serviceInScope(m_model);
-    const bool isDue = service && !shortageText(*service).isEmpty()
+    const bool isDue = service && (service->lost > 0 || service->counts.downServices > 0)
                        && !m_banner->subjects().contains(service->id());
     m_explanation->setVisible(isDue);
     if (!isDue)

@@ -189,7 +189,7 @@ void Panels::fitTree()
 {
     if (m_hasUserTreeWidth || !m_services->isVisible())
         return;
-    const int share = std::max(width() * 22 / 100, Measures::units(230));
+    const int share = std::max(width() * 22 / 100, Measures::units(290));
     const int wanted = std::max(std::min({Measures::units(m_treeWidth), share,
                                           width() - Measures::units(minSideBySide + 2)}),
                                 Measures::characters(26));

@@ -157,10 +157,11 @@ void ScopeHeading::refresh()
 
     const int room = contentsRect().width();
     const QString title = fittedTitle(room);
-    QString shown = QFontMetricsF(font()).elidedText(counts, Qt::ElideRight,
-                                                     room - Theme::textWidth(large, title));
-    while (shown != counts && shown.size() > 1 && shown.at(shown.size() - 2).isDigit())
-        shown.remove(shown.size() - 2, 1); // half a number would be a wrong one
+    QString shown = counts; // it loses whole parts, as half a number would be a wrong one
+    while (!shown.isEmpty()
+           && Theme::textWidth(font(), shown) > room - Theme::textWidth(large, title))
+        shown.truncate(
+            std::max({shown.lastIndexOf(u" · "), shown.lastIndexOf(u": "), qsizetype(0)}));
     const QString place = placeMarkup(room);
     // It begins with a blank without width: see LinkLabel.
     const QString heading =

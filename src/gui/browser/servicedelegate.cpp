@@ -50,7 +50,7 @@ void ServiceDelegate::paintCell(QPainter &painter, const QRect &rect,
         painter.setPen(
             Theme::color(isFiltered && matching.toInt() > 0 ? Accent : Dim, option.palette));
     painter.drawText(rect, Qt::AlignRight | Qt::AlignVCenter, count);
-    const int countWidth = int(Theme::textWidth(painter.font(), count)) + Measures::narrowGap();
+    const int countWidth = int(Theme::textWidth(painter.font(), count)) + Measures::smallGap();
     QRect name = rect.adjusted(-Measures::smallGap(), 0, -countWidth, 0);
 
     using Kind = ServiceModel::Kind;

@@ -215,7 +215,7 @@ void ServiceTree::measure(const QModelIndex &parent, int first, int last)
         if (row - first < maxMeasured) {
             const double name =
                 Theme::textWidth(font(), index.data().toString().left(maxNameLength));
-            const int signCountAndScrollBar = 80;
+            const int signCountAndScrollBar = 86;
             Q_EMIT widthNeeded((name + depth * indentation()) / Measures::unit()
                                + signCountAndScrollBar);
         }

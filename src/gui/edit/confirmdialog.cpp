@@ -151,11 +151,15 @@ void ConfirmDialog::showTraffic()
                                         u"%L1 → %L2"_s.arg(change.before).arg(change.after)});
         item->setToolTip(TrafficService, plainTip(change.title));
         if (change.isEmptied) {
-            item->setIcon(TrafficSign, Theme::stateIcon(InstanceState::Late));
             item->setFont(TrafficEffect, strong);
             item->setForeground(TrafficEffect, Theme::color(Theme::Role::Error, palette()));
             item->setText(TrafficRemark,
                           change.affected > 1 ? tr("Last instances") : tr("Last instance"));
+        } else if (change.after < change.before && change.after < change.minimum) {
+            item->setText(TrafficRemark, tr("Must run: %L1").arg(change.minimum));
+        }
+        if (!item->text(TrafficRemark).isEmpty()) {
+            item->setIcon(TrafficSign, Theme::stateIcon(InstanceState::Late));
             item->setForeground(TrafficRemark, Theme::color(InstanceState::Late, palette()));
         }
     }

@@ -55,9 +55,12 @@ void EditCommands::run(Edit::Action action, const QList<Instance> &instances,
         return;
     if (action == Edit::Action::Edit)
         return edit(instances.constFirst());
+    QList<Instance> targets = instances;
+    if (action == Edit::Action::Undrain && std::ranges::any_of(targets, &Instance::isDrained))
+        targets.removeIf(std::not_fn(&Instance::isDrained)); // the others are in traffic already
     PlanDialog *dialog =
-        confirm({.action = action, .instances = instances},
-                actionText(action, instancesTitle(instances, m_session.edits().titles())));
+        confirm({.action = action, .instances = targets},
+                actionText(action, instancesTitle(targets, m_session.edits().titles())));
     dialog->requireName(groupName);
     dialog->setHiddenInstances(hiddenInstances);
 }
@@ -141,7 +144,8 @@ void EditCommands::report(Edit::Action action, const EditPlan &result)
         !problems.isEmpty()) {
         const Edit edit =
             std::ranges::find(result.steps, EditStep::Status::Done, &EditStep::status)->edit;
-        m_notice->inform(outcome + u' ' + problems.join(u' '),
+        const QString rest = action == Edit::Action::Drain ? undrainedText(result) : QString();
+        m_notice->inform(QString(outcome + u' ' + rest).trimmed() + u'\n' + problems.join(u'\n'),
                          action == Edit::Action::Drain ? tr("Undo...") : QString(),
                          [this, edit] { undo(edit); });
     }

@@ -139,14 +139,17 @@ void PlanDialog::showPlan()
     // Without a change in traffic, only the list says what will happen, or why nothing will.
     if (m_stage == Stage::Ready && (hasFailed || (m_plan.traffic.isEmpty() && !m_weight)))
         m_showsList->setChecked(true);
+    QStringList warnings = m_plan.warnings + obstacleTexts(m_plan, m_request.titles);
+    if (const QString rest = undrainedText(m_plan);
+        m_request.action == Edit::Action::Drain && count > 0 && !rest.isEmpty())
+        warnings.prepend(rest);
     setContent({.question = done > 0 ? doneText(m_request.action, done, total) : m_question,
                 .button = hasFailed
                               ? tr("Try &again")
                               : withMnemonic(actionText(
                                   m_request.action, shareText(needsWeight ? total : count, total))),
                 .plan = {{},
-                         needsWeight ? QStringList()
-                                     : m_plan.warnings + obstacleTexts(m_plan, m_request.titles),
+                         needsWeight ? QStringList() : warnings,
                          m_plan.notes,
                          m_plan.traffic,
                          m_plan.harm},

@@ -40,8 +40,8 @@ Banner::Banner(Session &session, QWidget *parent)
     m_more->setProperty("link", true);
     QPushButton *show = m_bar->addButton(tr("Show"));
     show->setShortcut(QKeySequence(u"Alt+Shift+S"_s));
-    for (const QPushButton *button : {m_more, show})
-        connect(button, &QPushButton::clicked, this, [this] { Q_EMIT showRequested(m_subjects); });
+    connect(show, &QPushButton::clicked, this, [this] { Q_EMIT showRequested(m_subjects); });
+    connect(m_more, &QPushButton::clicked, this, [this] { Q_EMIT showRequested({}); });
     Measures::withoutGaps(new QVBoxLayout(this))->addWidget(m_bar);
     layout()->addWidget(m_fallbacks);
     Measures::withoutGaps(new QVBoxLayout(m_fallbacks));

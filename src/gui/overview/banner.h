@@ -27,7 +27,7 @@ public:
     const QList<ServiceId> &subjects() const { return m_subjects; } ///< that its text is about
 
 Q_SIGNALS:
-    void showRequested(const QList<EtcdRegistry::ServiceId> &services); ///< that it is about
+    void showRequested(const QList<EtcdRegistry::ServiceId> &services); ///< empty: all problems
 
 private:
     void refresh();

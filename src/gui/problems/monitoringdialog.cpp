@@ -5,6 +5,7 @@
 #include "model/rows/servicestate.h"
 #include "ui_monitoringdialog.h"
 
+#include <QButtonGroup>
 #include <QPushButton>
 
 namespace EtcdRegistry {
@@ -45,8 +46,10 @@ MonitoringDialog::MonitoringDialog(QList<ServiceCounts> services, const QString 
                 : first.isOptional ? Setting::ComesAndGoes
                                    : Setting::Default);
 
-    for (const QRadioButton *choice : {m_ui->standard, m_ui->required, m_ui->optional})
-        connect(choice, &QRadioButton::toggled, this, &MonitoringDialog::showEffect);
+    auto *choices = new QButtonGroup(this);
+    for (QRadioButton *choice : {m_ui->standard, m_ui->required, m_ui->optional})
+        choices->addButton(choice);
+    connect(choices, &QButtonGroup::buttonToggled, this, &MonitoringDialog::showEffect);
     connect(m_ui->minimum, &QSpinBox::valueChanged, this, [this] {
         m_ui->required->setChecked(true);
         showEffect();
@@ -96,6 +99,7 @@ void MonitoringDialog::showEffect()
         warnings += tr("Fewer are in traffic now, so this raises an alarm.");
     m_ui->effect->say(FieldMessage::Kind::Warning, warnings.join(u'\n'));
     m_ui->buttons->button(QDialogButtonBox::Save)->setEnabled(isChange);
+    Measures::resizeOnScreen(*this, 84); // a window does not grow for wrapped text by itself
 }
 
 } // namespace EtcdRegistry

@@ -284,12 +284,15 @@ Selection ProblemsView::selection() const
 void ProblemsView::select(const QList<ServiceId> &services)
 {
     m_table->setFocus();
+    m_table->selectionModel()->clear();
     int found = -1;
     for (int row = 0; row < m_model->rowCount(); ++row) {
         const Problem &problem = m_model->problem(row);
-        if (problem.isHeading() && problem.answered.contains(services.value(0)))
+        if (problem.isHeading()
+            && (services.isEmpty() || problem.answered.contains(services.constFirst())))
             m_model->setCollapsed(row, false);
-        else if (!problem.isHeading() && problem.answered == services && found < 0)
+        else if (!problem.isHeading() && !services.isEmpty() && problem.answered == services
+                 && found < 0)
             found = row;
     }
     if (found >= 0)

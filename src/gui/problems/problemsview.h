@@ -33,8 +33,9 @@ public:
     void setActive(bool active);
 
     Selection selection() const;
-    void select(
-        const QList<ServiceId> &services); ///< the first line about them, and gives it the keyboard
+    /// Selects the first line about them, and takes the focus. Without services it unfolds all
+    /// groups.
+    void select(const QList<ServiceId> &services);
     Answers &answers() const { return *m_answers; }
 
 Q_SIGNALS:

@@ -24,6 +24,7 @@ QSplitter::handle { background: $line; }
 QAbstractItemView, QTextEdit, QPlainTextEdit { border: 1px solid $base; outline: 0; }
 EtcdRegistry--FactsView { border-color: transparent; }
 QTextEdit[focusMark="true"]:focus, QPlainTextEdit[focusMark="true"]:focus, QPlainTextEdit[readOnly="false"]:focus { border-color: $accent; }
+EtcdRegistry--ServiceTree { background: $base; padding: 6u 0 0 3u; }
 QHeaderView { background: $base; border: 0; }
 QHeaderView::section { background: $base; color: $dim; border: 0; border-bottom: 1px solid $line; padding: 4u 8u; }
 QTabWidget::pane { border: 0; }

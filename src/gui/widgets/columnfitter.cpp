@@ -19,6 +19,21 @@ using namespace std::chrono_literals;
 /// The first entry of the stored widths. The others read "TABLE WIDTH COLUMN".
 constexpr auto widthsVersion = "1"_L1;
 
+/// Like QHeaderView::sectionSizeHint(), which is 0 for a hidden column.
+static int titleWidth(const QHeaderView &header, int column)
+{
+    QStyleOptionHeader option;
+    option.initFrom(&header);
+    option.state |= QStyle::State_Horizontal;
+    option.text = header.model()->headerData(column, Qt::Horizontal).toString();
+    QFont bold = header.font();
+    bold.setBold(true);
+    option.fontMetrics = QFontMetrics(bold);
+    if (header.isSortIndicatorShown())
+        option.sortIndicator = QStyleOptionHeader::SortDown;
+    return header.style()->sizeFromContents(QStyle::CT_HeaderSection, &option, {}, &header).width();
+}
+
 ColumnFitter::ColumnFitter(TableView &table, Formats formats)
     : QObject(&table)
     , m_table(table)
@@ -189,7 +204,7 @@ std::optional<ColumnDemand> ColumnFitter::demandOf(int column) const
         return demand;
     }
     const int title =
-        hasTitle && !m_table.isHeaderHidden() ? m_table.header()->sectionSizeHint(column) : 0;
+        hasTitle && !m_table.isHeaderHidden() ? titleWidth(*m_table.header(), column) : 0;
     demand.needed = std::max({contents.needed, title, m_table.header()->minimumSectionSize()});
     const auto atMost = [&](int characters) {
         return std::min(std::max(Measures::characters(characters), title), demand.needed);

@@ -386,12 +386,9 @@ void MainWindow::showViewActions(const SessionPage &page)
     }
     const Ui::MainWindow &ui = *m_ui;
     using View = Browser::Page;
-    QList<QAction *> forServices{ui.joinAction, ui.inspectAction, ui.editAction};
-    forServices << drainActions(*m_actions) << ui.leaveAction;
-    if (ui.beatAction->isEnabled())
-        forServices += ui.beatAction;
+    QAction *drain = drainActions(*m_actions).constLast();
     const QMap<View, QList<QAction *>> byView{
-        {View::Services, forServices},
+        {View::Services, {ui.joinAction, ui.inspectAction, ui.editAction, drain, ui.leaveAction}},
         {View::Problems, {ui.exportViewAction, ui.refreshAction}},
         {View::History, {ui.exportViewAction, ui.compareAction}},
         {View::Keys, {ui.newKeyAction, ui.editKeyAction, ui.deleteKeysAction, ui.refreshAction}},

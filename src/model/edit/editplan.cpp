@@ -451,6 +451,7 @@ QStringList compareTraffic(EditPlan &plan, const EditRequest &request,
         kept.insert(ServiceId::of(each));
     for (auto &[service, change] : changes) {
         change.service = service;
+        change.minimum = request.minimums.value(service);
         change.title = serviceNameIn(request, service);
         change.isEmptied = (change.before > 0 && change.after == 0)
                            || (plan.steps.isEmpty() && !kept.contains(service));

@@ -35,7 +35,8 @@ struct EditRequest
     QSet<InstanceId> ours{};    ///< Undo: this app keeps them alive, on whichever lease
     QSet<InstanceId> leaving{}; ///< about to be deleted, so they don't count as in traffic
     bool countsTraffic = false; ///< fill in EditPlan::traffic, and omit the warnings that it covers
-    RegistryTitles titles{};    ///< with `countsTraffic`: they name services with their places
+    QHash<ServiceId, int> minimums{}; ///< with `countsTraffic`: see Expectation
+    RegistryTitles titles{}; ///< with `countsTraffic`: they name services with their places
 };
 
 /// What a request means for one instance, and later how that ended.
@@ -72,6 +73,7 @@ struct TrafficChange
     int before = 0;   ///< in traffic
     int after = 0;
     bool isEmptied = false; ///< it loses its last instance
+    int minimum = 0;        ///< that must run; 0: none
     QString title{};        ///< the service with its place; a plain line
 };
 

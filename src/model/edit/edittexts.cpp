@@ -80,6 +80,18 @@ QString aboutServices(QStringList services, const QString &sentence)
         services.size() > maxNamed ? names + QStringLiteral("...") : names, sentence);
 }
 
+QString undrainedText(const EditPlan &plan)
+{
+    const auto count = std::ranges::count_if(plan.steps, [](const EditStep &step) {
+        return step.status > EditStep::Status::Unchanged && step.status != EditStep::Status::Gone
+               && !step.edit.instance.isDrained;
+    });
+    if (count == 0)
+        return {};
+    return count == 1 ? EditText::tr("1 instance stays in traffic.")
+                      : EditText::tr("%L1 instances stay in traffic.").arg(count);
+}
+
 QStringList obstacleTexts(const EditPlan &plan, const RegistryTitles &titles)
 {
     constexpr qsizetype maxReasons = 10;

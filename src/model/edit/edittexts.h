@@ -18,6 +18,8 @@ QString actionText(Edit::Action action, const QString &instances); ///< see inst
 QString doneText(Edit::Action action, int count, int total); ///< "Drained 11 of 15 instances."
 QString shareText(int count, int total); ///< "11 of 15 instances", or "15 instances" for all
 QString aboutServices(QStringList services, const QString &sentence); ///< "cart, web: SENTENCE"
+/// For a drain: "5 instances stay in traffic." Empty: none does.
+QString undrainedText(const EditPlan &plan);
 /// Why steps can't be carried out: each reason once, with the services that it applies to.
 QStringList obstacleTexts(const EditPlan &plan, const RegistryTitles &titles);
 

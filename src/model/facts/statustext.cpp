@@ -77,7 +77,8 @@ QString pausedText(int waiting)
                           : StatusTexts::tr("Paused: %Ln pending changes.", nullptr, waiting);
 }
 
-QString clusterText(const LiveStatus &status, qsizetype nodeCount, Instance::Clock::time_point now)
+QString clusterText(const LiveStatus &status, qsizetype nodeCount, Instance::Clock::time_point now,
+                    bool usesBothApis)
 {
     QStringList parts;
     if (!status.endpoint.isEmpty()) {
@@ -89,8 +90,9 @@ QString clusterText(const LiveStatus &status, qsizetype nodeCount, Instance::Clo
                              : StatusTexts::tr("%n nodes", nullptr, int(nodeCount)));
     if (status.cluster) {
         parts << StatusTexts::tr("etcd %1").arg(status.cluster->version);
-        parts << (status.cluster->api == Api::V2 ? StatusTexts::tr("v2 API")
-                                                 : StatusTexts::tr("v3 API"));
+        parts << (usesBothApis                     ? StatusTexts::tr("v2 and v3 APIs")
+                  : status.cluster->api == Api::V2 ? StatusTexts::tr("v2 API")
+                                                   : StatusTexts::tr("v3 API"));
     }
     return parts.join(u" · ");
 }

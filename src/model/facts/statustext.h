@@ -28,7 +28,8 @@ QString pausedText(int waiting);
 
 /// The node that answers, how many there are, and which etcd they run: "node1:2379 answers · 3
 /// nodes · etcd 3.5.9 · v3 store". Pure.
-QString clusterText(const LiveStatus &status, qsizetype nodeCount, Instance::Clock::time_point now);
+QString clusterText(const LiveStatus &status, qsizetype nodeCount, Instance::Clock::time_point now,
+                    bool usesBothApis = false);
 
 /// Whether all nodes that were asked are away, but for those of other clusters. Pure.
 bool isNoneThere(const QList<Node> &nodes);

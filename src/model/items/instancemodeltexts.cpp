@@ -136,28 +136,26 @@ QString InstanceModel::text(const Row &row, int column) const
     }
 }
 
-/// Without a scheme that all rows have. The first rows stand for all: another scheme is never
-/// removed, so addresses that differ still do.
+static QString schemeOf(const QString &address)
+{
+    const qsizetype end = address.indexOf("://"_L1);
+    return end < 0 ? QString() : address.first(end + 3);
+}
+
+/// Without its scheme, if no row has another one. The first rows stand for all: another scheme is
+/// never removed, so addresses that differ still do.
 QString InstanceModel::addressOf(const PackedInstance &instance) const
 {
     constexpr int maxSamples = 300;
-    const auto schemeOf = [](const QString &address) {
-        const qsizetype end = address.indexOf("://"_L1);
-        return end < 0 ? QString() : address.first(end + 3);
-    };
-    for (int i = 0, end = m_scheme ? 0 : std::min(rowCount(), maxSamples); i < end; ++i) {
-        const QString address = fullAddressOf(*row(i).instance);
-        if (address.isEmpty())
-            continue;
-        if (!m_scheme)
-            m_scheme = schemeOf(address);
-        else if (!address.startsWith(*m_scheme))
-            m_scheme->clear();
-        if (m_scheme->isEmpty())
-            break;
+    if (!m_scheme) {
+        QSet<QString> schemes;
+        for (int i = 0; i < std::min(rowCount(), maxSamples); ++i)
+            schemes.insert(schemeOf(fullAddressOf(*row(i).instance)));
+        schemes.remove(QString());
+        m_scheme = schemes.size() == 1 ? *schemes.cbegin() : QString();
     }
     const QString address = fullAddressOf(instance);
-    return m_scheme && address.startsWith(*m_scheme) ? address.sliced(m_scheme->size()) : address;
+    return address.startsWith(*m_scheme) ? address.sliced(m_scheme->size()) : address;
 }
 
 /// A part of the key, if another instance of the service has the same address.
@@ -175,8 +173,10 @@ QString InstanceModel::twinMarkOf(int row) const
         const auto add = [&](int i) {
             const bool isSibling = i >= 0 && i < rows.size() && std::abs(i - index) <= maxDistance
                                    && ServiceId::of(*rows[i].instance) == service;
-            if (isSibling)
-                byAddress[fullAddressOf(*rows[i].instance)] += i;
+            if (isSibling) {
+                const QString address = fullAddressOf(*rows[i].instance);
+                byAddress[address.sliced(schemeOf(address).size())] += i;
+            }
             return isSibling;
         };
         for (const int step : {1, -1}) {

@@ -109,8 +109,10 @@ QString whatHappenedTo(const ServiceCounts &service, const QString &name)
     } else if (service.lost + service.departed == 0) {
         sentences = {HeadlineText::tr("%1: %2.").arg(name, serviceSummary(service))};
     } else {
-        sentences = {service.inTraffic == 0 ? HeadlineText::tr("%1 is gone.").arg(name)
-                                            : HeadlineText::tr("%1 is smaller.").arg(name),
+        sentences = {service.inTraffic == 0
+                         ? HeadlineText::tr("%1 is gone.").arg(name)
+                         : HeadlineText::tr("%1 is smaller: %2.")
+                               .arg(name, (shortageTexts(service) + noteTexts(service)).value(0)),
                      departureSentence(service)};
     }
     if (service.oursInTraffic > 0 && service.lost > 0)

@@ -79,6 +79,10 @@ EditRequest SessionEdits::completed(EditRequest request) const
         request.leaving.insert(each.id());
     request.countsTraffic = true;
     request.titles = titles();
+    for (const ServiceCounts &each : m_session.services()) {
+        if (each.expectation.minimum > 0)
+            request.minimums.insert(each.id(), each.expectation.minimum);
+    }
     return request;
 }
 

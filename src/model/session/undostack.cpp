@@ -190,7 +190,7 @@ void UndoStack::undoAnswer(const UserActionPtr &action, Consent consent)
     }
     skip(action);
     action->undoAnswer();
-    Q_EMIT undone(tr("Undid the last change to alerts."));
+    Q_EMIT undone(tr("Undid the last change to monitoring."));
 }
 
 void UndoStack::undoHeartbeats(const UserActionPtr &action)
