@@ -83,7 +83,7 @@ void TestOverview::answersWithoutAClick()
     Q_EMIT overview.customContextMenuRequested(
         overview.visualRect(overview.currentIndex()).center());
     window.trigger("optional");
-    window->findChild<QDialog *>()->accept();
+    button(*QApplication::activeModalWidget(), u"Save"_s)->click();
     QTRY_VERIFY(findService(window->session()->services(), pointed)->expectation.isOptional);
     QVERIFY(overview.isVisible());
 

@@ -12,6 +12,7 @@
 #include "gui/wall/wall.h"
 #include "gui/widgets/chip.h"
 #include "model/base/translation.h"
+#include "model/rows/summary.h"
 #include "referencecluster.h"
 #include "testmain.h"
 #include "testwindow.h"
@@ -275,8 +276,11 @@ private:
         QString columns = name;
         for (const auto tables = window.findChildren<TableView *>();
              const TableView *table : tables) {
+            std::vector<int> shown = table->visibleColumns();
+            if (table->objectName() == "overview"_L1) // the chart comes and goes with time
+                std::erase(shown, int(Summary::LastHour));
             if (hasRows && table->isVisible())
-                columns += QDebug::toString(table->visibleColumns());
+                columns += QDebug::toString(shown);
         }
         const auto known = m_columns.try_emplace({name, (*m_window)->width()}, columns).first;
         if (columns != known->second)

@@ -18,7 +18,8 @@ namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
 
-constexpr int minSideBySide = 660; ///< units that the table and the details need together
+constexpr int minSideBySide = 660;   ///< units that the table and the details need together
+constexpr int maxUsualTreeRow = 290; ///< units; a wider row gets only a share of the window
 
 /// The last of the sizes in the stored state of a splitter, or the first; 0: there is none. States
 /// of settings format 2 have the details between the table and the tabs.
@@ -179,9 +180,11 @@ void Panels::fold(bool folded)
 
 void Panels::widenTree(double units)
 {
-    const bool isWider = units > m_treeWidth;
-    m_treeWidth = std::max(m_treeWidth, units);
-    if (isWider)
+    const std::pair before(m_widestRow, m_widestUsualRow);
+    m_widestRow = std::max(m_widestRow, units);
+    if (units <= maxUsualTreeRow)
+        m_widestUsualRow = std::max(m_widestUsualRow, units);
+    if (std::pair(m_widestRow, m_widestUsualRow) != before)
         fitTree();
 }
 
@@ -189,8 +192,8 @@ void Panels::fitTree()
 {
     if (m_hasUserTreeWidth || !m_services->isVisible())
         return;
-    const int share = std::max(width() * 22 / 100, Measures::units(290));
-    const int wanted = std::max(std::min({Measures::units(m_treeWidth), share,
+    const int share = std::max(width() * 22 / 100, Measures::units(m_widestUsualRow));
+    const int wanted = std::max(std::min({Measures::units(m_widestRow), share,
                                           width() - Measures::units(minSideBySide + 2)}),
                                 Measures::characters(26));
     QList<int> widths = sizes();

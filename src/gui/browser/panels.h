@@ -62,7 +62,8 @@ private:
     QAction *m_tabsShown;
     QAction *m_detailsBelow;
     QAction *m_tabsAside;
-    double m_treeWidth = 0; ///< in units
+    double m_widestRow = 0; ///< of the tree, in units, like the next one
+    double m_widestUsualRow = 0;
     bool m_hasUserTreeWidth = false;
     QByteArray m_openState; ///< of m_below, before the tabs were folded
     bool m_isLow = false;

@@ -128,10 +128,9 @@ QString ScopeHeading::placeMarkup(double room) const
     return links.join(placeSeparator);
 }
 
-QString ScopeHeading::fittedTitle(int room) const
+QString ScopeHeading::fittedTitle(const QFont &font, int room) const
 {
     const QString title = plainLine(lastNameOf(m_model.scope(), m_model.titles()));
-    const QFont font = Theme::titleFont(this->font());
     if (Theme::textWidth(font, title) <= room)
         return title;
     QStringList siblings;
@@ -145,7 +144,7 @@ QString ScopeHeading::fittedTitle(int room) const
 
 void ScopeHeading::refresh()
 {
-    const QFont large = Theme::titleFont(font());
+    QFont large = Theme::titleFont(font());
     const QString counts = plainLine(u"\u00a0\u00a0\u00a0"_s + countsLine());
     const QString name = plainLine(lastNameOf(m_model.scope(), m_model.titles()));
     const double needed =
@@ -156,7 +155,9 @@ void ScopeHeading::refresh()
     setMaximumWidth(qCeil(needed) + margins + Measures::gap()); // the chips follow it
 
     const int room = contentsRect().width();
-    const QString title = fittedTitle(room);
+    if (Theme::textWidth(large, name) > room) // it shrinks before it is shortened
+        large.setPointSizeF(QFontInfo(font()).pointSizeF());
+    const QString title = fittedTitle(large, room);
     QString shown = counts; // it loses whole parts, as half a number would be a wrong one
     while (!shown.isEmpty()
            && Theme::textWidth(font(), shown) > room - Theme::textWidth(large, title))

@@ -25,7 +25,7 @@ protected:
 private:
     QString countsLine() const;
     QString placeMarkup(double room) const;
-    QString fittedTitle(int room) const;
+    QString fittedTitle(const QFont &font, int room) const;
 
     const InstanceModel &m_model;
 };

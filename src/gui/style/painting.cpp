@@ -113,6 +113,13 @@ QString shortened(const QFont &font, const QString &text, int width, const Short
         text, [&](const QString &form) { return textWidth(font, form) <= width; }, keep);
 }
 
+QString shortenedFact(const QFont &font, const QString &text, int width, const Shortener &others)
+{
+    const bool isPhrase = text.contains(u", ") || text.contains(u'，');
+    return shortened(font, text, width, others,
+                     isPhrase ? Shortener::Keep::Start : Shortener::Keep::Ends);
+}
+
 void drawFigures(QPainter &painter, const QRectF &rect, Qt::Alignment alignment,
                  const QString &text)
 {

@@ -28,6 +28,9 @@ QString elided(const QPainter &painter, const QString &text, int width);
 /// The text, without what it shares with `others` if it is wider than `width` pixels.
 QString shortened(const QFont &font, const QString &text, int width, const Shortener &others,
                   Shortener::Keep keep = Shortener::Keep::Ends);
+/// The same for a fact, which may be a phrase such as "today 14:17, when this app connected". A
+/// phrase keeps its start.
+QString shortenedFact(const QFont &font, const QString &text, int width, const Shortener &others);
 
 /// Draws one line of text in which all digits are equally wide, so that a running time does not
 /// jitter: Qt 6.4 can't ask a font for its tabular figures. Uses the painter's font and pen, and

@@ -64,7 +64,7 @@ void LinkButton::paintEvent(QPaintEvent *)
     }
     painter.setPen(Theme::color(isDefault() ? Theme::Role::Base : Theme::Role::Accent, colors));
     painter.drawText(room, Qt::AlignVCenter,
-                     Theme::shortened(font(), m_text, room.width(), Shortener()));
+                     Theme::shortenedFact(font(), m_text, room.width(), Shortener()));
     if (Theme::showsFocus(*this))
         Theme::paintFocusMark(painter, rect());
 }

@@ -28,8 +28,8 @@ void ShortenedLabel::setOthers(const Shortener &others)
 
 QString ShortenedLabel::shownText() const
 {
-    return Theme::shortened(font(), text(), contentsRect().width() + 1,
-                            m_others); // sizeHint() rounds down
+    return Theme::shortenedFact(font(), text(), contentsRect().width() + 1,
+                                m_others); // sizeHint() rounds down
 }
 
 QSize ShortenedLabel::minimumSizeHint() const

@@ -254,7 +254,7 @@ QList<SummaryModel::ColumnSpec> SummaryModel::columns(SummaryModel *model, bool 
     return {{QString(), [](Item) { return QString(); }, Format{5}},
             {.title = areHosts ? tr("Host") : tr("Service"),
              .text = name,
-             .format = areHosts ? Format::name(24, 30) : Format::name(44, 48),
+             .format = areHosts ? Format::name(24, 24) : Format::name(44, 44),
              .toolTip = path},
             {.title = {}, .text = registry, .format = registryFormat, .shown = place},
             {tr("Instances"), count, Format::number(14, 4)},
@@ -275,7 +275,7 @@ QList<SummaryModel::ColumnSpec> SummaryModel::columns(SummaryModel *model, bool 
              [](Item each) { return countedNames(each.lostServices); }, Format{30, 24, 5}, nullptr,
              tr("Instances that were lost on this host and have not been replaced.")},
             {areHosts ? tr("Running") : QString(),
-             [](Item each) { return countedNames(each.services); }, Format{40, 30, 3}},
+             [](Item each) { return countedNames(each.services); }, Format{40, 22, 3}},
             {tr("Last change"), std::bind_front(&SummaryModel::lastChangeText, model),
              Format{14, 19, 2}, nullptr,
              tr("When an instance last joined, changed, left or expired.")}};
