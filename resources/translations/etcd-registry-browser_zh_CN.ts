@@ -303,7 +303,7 @@
         <translation>%1：丢失的实例将不再计入，脚本和指标中也是如此。这不会修复任何问题。</translation>
     </message>
     <message>
-        <source>%1: the minimum stays. Use Must run to change it.</source>
+        <source>%1: the minimum stays. Use &quot;Must run&quot; to change it.</source>
         <translation>%1：最少实例数保持不变。可通过“必须运行”修改。</translation>
     </message>
     <message>
@@ -5457,10 +5457,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>%1 正在反复重启：目前已有 %2 次。</translation>
     </message>
     <message>
-        <source>%1 is degraded: %2.</source>
-        <translation>%1 已降级：%2。</translation>
-    </message>
-    <message>
         <source>, </source>
         <translation>，</translation>
     </message>
@@ -5498,8 +5494,12 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>你的测试注册不算作恢复。</translation>
     </message>
     <message>
-        <source>%1 is smaller: %2.</source>
-        <translation>%1 的实例减少了：%2。</translation>
+        <source>%1 is degraded (%2).</source>
+        <translation>%1 已降级（%2）。</translation>
+    </message>
+    <message>
+        <source>%1 is smaller (%2).</source>
+        <translation>%1 的实例减少了（%2）。</translation>
     </message>
 </context>
 <context>
@@ -5581,15 +5581,15 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>请检查其进程是否在运行，并且注册了有效的文档和地址。如果已摘流，请使用“恢复流量”。</translation>
     </message>
     <message>
-        <source>Check its processes and hosts. If it was retired, use Accept as normal. If it is a job, use Comes and goes.</source>
+        <source>Check its processes and hosts. If it was retired, use &quot;Accept as normal&quot;. If it is a job, use &quot;Comes and goes&quot;.</source>
         <translation>请检查其进程和主机。如果它已下线，请使用“视为正常”。如果它是任务，请使用“时有时无”。</translation>
     </message>
     <message>
-        <source>Start more instances, or lower the minimum with Must run.</source>
+        <source>Start more instances, or lower the minimum with &quot;Must run&quot;.</source>
         <translation>请启动更多实例，或通过“必须运行”降低最少实例数。</translation>
     </message>
     <message>
-        <source>Start replacements. If the loss was intended, use Accept as normal.</source>
+        <source>Start replacements. If the loss was intended, use &quot;Accept as normal&quot;.</source>
         <translation>请启动替代实例。如果这是预期的，请使用“视为正常”。</translation>
     </message>
 </context>
@@ -8792,6 +8792,18 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Deregister %1 from %2?</source>
         <translation>要从 %2 注销 %1 吗？</translation>
     </message>
+    <message>
+        <source>%1 (yours)</source>
+        <translation>%1（你的）</translation>
+    </message>
+    <message>
+        <source>Leaving: %1.</source>
+        <translation>将注销：%1。</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>、</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::LineDiff</name>
@@ -10907,7 +10919,7 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>较小或常见的变化，无需处理。</translation>
     </message>
     <message>
-        <source>If it was intended, use Accept as normal. If not, start the service again, or use Must run to raise an alarm.</source>
+        <source>If it was intended, use &quot;Accept as normal&quot;. If not, start the service again, or use &quot;Must run&quot; to raise an alarm.</source>
         <translation>如果这符合预期，请使用“视为正常”。否则请重新启动该服务，或使用“必须运行”来触发告警。</translation>
     </message>
 </context>
@@ -11811,7 +11823,7 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>请用不同的实例 ID、端口或名称注册其中一个。</translation>
     </message>
     <message>
-        <source>If the service is dead, delete the key with Leave. If the entry is meant to be permanent, use Accept as normal. Otherwise register it with a TTL.</source>
+        <source>If the service is dead, delete the key with Leave. If the entry is meant to be permanent, use &quot;Accept as normal&quot;. Otherwise register it with a TTL.</source>
         <translation>如果服务已停止，请用“注销实例”删除该键。如果它本应是永久的，请使用“视为正常”。否则请带 TTL 注册。</translation>
     </message>
     <message>

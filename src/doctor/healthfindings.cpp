@@ -41,17 +41,17 @@ static QString serviceAdvice(const ServiceCounts &service)
             HealthFindingsText::tr(
                 "Check its processes and hosts. If it was retired: Accept as "
                 "normal (dismiss). If it is a job: Comes and goes (expect --optional)."),
-            HealthFindingsText::tr("Check its processes and hosts. If it was retired, use Accept "
-                                   "as normal. If it is a job, use Comes and goes."));
+            HealthFindingsText::tr("Check its processes and hosts. If it was retired, use \"Accept "
+                                   "as normal\". If it is a job, use \"Comes and goes\"."));
     return service.expectation.minimum > 0
                ? forAudience(HealthFindingsText::tr("Start more instances, or lower the minimum."),
                              HealthFindingsText::tr(
-                                 "Start more instances, or lower the minimum with Must run."))
+                                 "Start more instances, or lower the minimum with \"Must run\"."))
                : forAudience(
                    HealthFindingsText::tr(
                        "Start replacements. If the loss was intended: Accept as normal (dismiss)."),
                    HealthFindingsText::tr(
-                       "Start replacements. If the loss was intended, use Accept as normal."));
+                       "Start replacements. If the loss was intended, use \"Accept as normal\"."));
 }
 
 std::optional<Finding> serviceFinding(const ServiceCounts &service)

@@ -93,7 +93,7 @@ Findings withoutTtl(const PackedInstances &registry, const QSet<InstanceId> &acc
                  "If the service is dead, delete the key. Otherwise register it with a TTL."),
              RegistryChecksText::tr(
                  "If the service is dead, delete the key with Leave. If the entry is meant to be "
-                 "permanent, use Accept as normal. Otherwise register it with a TTL."))},
+                 "permanent, use \"Accept as normal\". Otherwise register it with a TTL."))},
         [&accepted](const PackedInstance &instance) {
             return lacksTtl(instance) && !accepted.contains(instance.id());
         });

@@ -67,6 +67,7 @@ etcd_registry_library(gui
         history/timelineview.cpp history/timelineview.h
         journal/journalpanel.cpp journal/journalpanel.h
         journal/journalundo.cpp journal/journalundo.h
+        journal/latestevent.cpp journal/latestevent.h
         problems/answers.cpp problems/answers.h
         problems/clusterfindings.cpp problems/clusterfindings.h
         problems/monitoringdialog.cpp problems/monitoringdialog.h

@@ -340,6 +340,16 @@ void TestCrowdedActions::keepsThePausedRow()
     QCOMPARE(panel.model().rowCount(), 5);
     QTRY_VERIFY(panel.currentRow() && panel.currentRow()->instance->id() == ours);
 
+    // The scheduler's document changes every second.
+    const auto changes = [&window] {
+        return std::ranges::count(window.session().journal().entries(), JournalEntry::Kind::Changed,
+                                  &JournalEntry::kind);
+    };
+    const auto before = changes();
+    QTRY_VERIFY(changes() > before + 1);
+    const QString latest = child<QLabel>(window.browser(), u"latestEvent"_s)->text();
+    QVERIFY2(latest.contains("shop / orders"_L1), qPrintable(latest));
+
     window.session().model().toggleBeats({ours});
     QTRY_COMPARE(panel.model().expiredCount(), 1);
     window.trigger("leave");

@@ -474,7 +474,7 @@ void TestTabs::advisesWithItsOwnActions()
     window->session()->expect(window->session()->services().constFirst().id(), {.minimum = 2});
     QTRY_COMPARE(window->session()->counts().shortServices, 1);
     QCOMPARE(serviceFinding(window->session()->services().constFirst())->advice,
-             u"Start more instances, or lower the minimum with Must run."_s);
+             u"Start more instances, or lower the minimum with \"Must run\"."_s);
 }
 
 void TestTabs::reopensAnotherRegistryOfAProfile()

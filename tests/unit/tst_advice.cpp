@@ -55,7 +55,7 @@ private Q_SLOTS:
                  u"Check its processes and hosts. If it was retired: Accept as normal (dismiss). "
                  "If it is a job: Comes and goes (expect --optional)."_s);
         setAudience(Audience::Window);
-        QVERIFY(serviceFinding(service)->advice.endsWith(u"use Comes and goes."));
+        QVERIFY(serviceFinding(service)->advice.endsWith(u"use \"Comes and goes\"."));
         for (int bit = 1; bit <= int(Reason::PartlyUsable); bit *= 2) {
             for (int variant = 0; variant < 4; ++variant) {
                 service.reasons = Reason(bit);
@@ -91,7 +91,7 @@ private Q_SLOTS:
             QVERIFY(file.open(QFile::ReadOnly));
             all += windowTextsIn(QString::fromUtf8(file.readAll()));
         }
-        QVERIFY(all.contains(u"Start more instances, or lower the minimum with Must run."));
+        QVERIFY(all.contains(u"Start more instances, or lower the minimum with \"Must run\"."));
         all.removeIf(
             [&](const QString &text) { return !namesACommand(text) || isException(text); });
         QVERIFY2(all.isEmpty(), qPrintable(all.join(u'\n')));

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "gui/browser/browser.h"
 
-#include "base/plaintext.h"
 #include "gui/browser/detailspanel.h"
 #include "gui/browser/heldpanel.h"
 #include "gui/browser/instancecolumns.h"
@@ -12,17 +11,14 @@
 #include "gui/browser/servicetree.h"
 #include "gui/journal/journalpanel.h"
 #include "gui/journal/journalundo.h"
+#include "gui/journal/latestevent.h"
 #include "gui/keys/keypages.h"
 #include "gui/problems/problemsview.h"
-#include "gui/style/fonts.h"
 #include "gui/style/measures.h"
 #include "gui/widgets/columnfitter.h"
-#include "gui/widgets/elidedlabel.h"
 #include "gui/widgets/foldbutton.h"
 #include "gui/widgets/tableview.h"
 #include "gui/widgets/viewswitch.h"
-#include "model/base/timetext.h"
-#include "model/journal/shownsubject.h"
 #include "model/session/session.h"
 
 #include <QAction>
@@ -69,7 +65,7 @@ Browser::Browser(Session &session, Settings &settings, const QString &connection
     , m_problems(new ProblemsView(session))
     , m_keyPages(std::make_unique<KeyPages>(session, settings))
     , m_historyPage(new QWidget)
-    , m_latest(new ElidedLabel(m_tabs))
+    , m_latest(new LatestEvent(session, m_tabs))
 {
     setUpRail(); // in the order of the Tab key
     m_panels->setPanels(m_tree, m_instances, m_details,
@@ -179,21 +175,6 @@ void Browser::setUpTabs()
 
     connect(m_tabs, &QTabWidget::currentChanged, this, &Browser::placeTools);
     connect(m_panels, &Panels::foldedChanged, this, &Browser::placeTools);
-    m_latest->setObjectName(u"latestEvent"_s);
-    m_latest->setTextFormat(Qt::PlainText);
-    m_latest->setFont(Theme::smallFont(font()));
-    m_latest->setForegroundRole(QPalette::PlaceholderText);
-    m_latest->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
-    connect(&m_session.journal(), &JournalModel::appended, this,
-            [this](const QList<JournalEntry> &added) {
-                if (added.isEmpty())
-                    return;
-                JournalEntry entry = added.constLast();
-                entry.error.reset(); // the banner has it
-                m_latest->setText(u"%1  %2: %3"_s.arg(
-                    clockText(entry.time), shownSubject(entry, m_instances->model().titles()),
-                    plainLine(entry.text())));
-            });
     m_tabs->installEventFilter(this);
 }
 

@@ -1,13 +1,30 @@
 // SPDX-License-Identifier: MIT
 #include "gui/browser/leavedialog.h"
 
+#include "base/plaintext.h"
 #include "gui/edit/instancelist.h"
 #include "model/edit/edittexts.h"
 #include "model/rows/instancestate.h"
+#include "model/rows/rowoverlay.h"
 #include "model/session/session.h"
 #include "model/session/sessionedits.h"
 
 namespace EtcdRegistry {
+
+/// Which few of a service's instances go, since the table only counts them. Empty: one or many.
+static QString addressesNote(const QList<Instance> &instances, const QSet<InstanceId> &ours)
+{
+    constexpr qsizetype maxAddresses = 4;
+    if (instances.size() < 2 || instances.size() > maxAddresses)
+        return {};
+    QStringList addresses;
+    for (const Instance &each : instances) {
+        const QString address = each.host.isEmpty() ? addressText(each) : plainLine(each.host);
+        addresses +=
+            ours.contains(each.id()) ? LeaveDialog::tr("%1 (yours)").arg(address) : address;
+    }
+    return LeaveDialog::tr("Leaving: %1.").arg(addresses.join(LeaveDialog::tr(", ")));
+}
 
 LeaveDialog::LeaveDialog(Session &session, const QList<Instance> &instances, QWidget *parent)
     : ConfirmDialog(tr("Leave"), session.writeGuard(), parent)
@@ -23,7 +40,10 @@ LeaveDialog::LeaveDialog(Session &session, const QList<Instance> &instances, QWi
     const QString question =
         tr("Deregister %1 from %2?")
             .arg(instancesTitle(instances, titles), session.writeGuard().title());
-    const auto show = [=, this](const EditPlan &plan) {
+    const QString addresses = addressesNote(instances, session.model().ourInstances());
+    const auto show = [=, this](EditPlan plan) {
+        if (!addresses.isEmpty())
+            plan.notes.prepend(addresses);
         setContent(
             {.question = question,
              .button = count == 1 ? tr("&Leave") : tr("&Leave (%1)").arg(instancesText(count)),

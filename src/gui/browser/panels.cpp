@@ -19,7 +19,7 @@ namespace EtcdRegistry {
 using namespace Qt::StringLiterals;
 
 constexpr int minSideBySide = 660;   ///< units that the table and the details need together
-constexpr int maxUsualTreeRow = 290; ///< units; a wider row gets only a share of the window
+constexpr int maxUsualTreeRow = 320; ///< units; a wider row gets only a share of the window
 
 /// The last of the sizes in the stored state of a splitter, or the first; 0: there is none. States
 /// of settings format 2 have the details between the table and the tabs.

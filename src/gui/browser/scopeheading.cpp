@@ -103,7 +103,7 @@ QString ScopeHeading::countsLine() const
     if (m_model.source().isFiltering())
         parts.append(tr("filtering…"));
     else if (m_model.rowCount() < counts.rows() && !m_model.source().filter().isEmpty())
-        parts.append(tr("%Ln shown", nullptr, m_model.rowCount()));
+        parts.prepend(tr("%Ln shown", nullptr, m_model.rowCount())); // the last parts go first
     return parts.join(u" · ");
 }
 
@@ -164,12 +164,15 @@ void ScopeHeading::refresh()
         shown.truncate(
             std::max({shown.lastIndexOf(u" · "), shown.lastIndexOf(u": "), qsizetype(0)}));
     const QString place = placeMarkup(room);
-    // It begins with a blank without width: see LinkLabel.
+    const QString dim = palette().color(QPalette::PlaceholderText).name();
+    // The place begins with a blank without width: see LinkLabel.
     const QString heading =
-        u"<span style='color:%1'>\u200b%2</span><span style='font-size:%3pt; font-weight:600'>%4"
+        u"%2<span style='font-size:%3pt; font-weight:600'>%4"
         "</span><span style='color:%1'>%5</span>"_s.arg(
-            palette().color(QPalette::PlaceholderText).name(),
-            place.isEmpty() ? place : QString(place + "<br>"_L1),
+            dim,
+            place.isEmpty() ? place
+                            : u"<div style='color:%1; margin-bottom:%2px'>\u200b%3</div>"_s.arg(
+                                dim, QString::number(Measures::hairGap()), place),
             QString::number(QFontInfo(large).pointSizeF()), title.toHtmlEscaped(),
             shown.toHtmlEscaped());
     if (heading != text()) // the same text would be laid out again

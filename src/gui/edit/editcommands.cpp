@@ -145,9 +145,10 @@ void EditCommands::report(Edit::Action action, const EditPlan &result)
         const Edit edit =
             std::ranges::find(result.steps, EditStep::Status::Done, &EditStep::status)->edit;
         const QString rest = action == Edit::Action::Drain ? undrainedText(result) : QString();
-        m_notice->inform(QString(outcome + u' ' + rest).trimmed() + u'\n' + problems.join(u'\n'),
-                         action == Edit::Action::Drain ? tr("Undo...") : QString(),
-                         [this, edit] { undo(edit); });
+        m_notice->inform(
+            QString(outcome + u' ' + rest).trimmed() + u'\n' + problems.join(u'\n'),
+            action == Edit::Action::Drain ? tr("Undo...") : QString(), [this, edit] { undo(edit); },
+            rest.isEmpty() ? std::nullopt : std::optional(InstanceState::Late));
     }
 }
 

@@ -82,7 +82,7 @@ void Answers::accept(const Selection &selection)
                                .arg(namesOf(changed));
     if (!withMinimum.isEmpty())
         effect.warnings +=
-            tr("%1: the minimum stays. Use Must run to change it.").arg(namesOf(withMinimum));
+            tr("%1: the minimum stays. Use \"Must run\" to change it.").arg(namesOf(withMinimum));
     if (!selection.withoutTtl.isEmpty())
         effect.warnings += tr("%1 without a TTL will count as healthy, even after a crash. Further "
                               "keys without a TTL are still reported.")

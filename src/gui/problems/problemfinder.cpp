@@ -42,8 +42,9 @@ Problem problemOf(Finding finding, RegistryId registry = {}, const RegistryTitle
 
 QString questionAdvice()
 {
-    return ProblemFinder::tr("If it was intended, use Accept as normal. If not, start the service "
-                             "again, or use Must run to raise an alarm.");
+    return ProblemFinder::tr(
+        "If it was intended, use \"Accept as normal\". If not, start the service "
+        "again, or use \"Must run\" to raise an alarm.");
 }
 
 Problem headingOf(const std::vector<const Problem *> &group)

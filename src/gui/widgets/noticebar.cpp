@@ -40,14 +40,13 @@ NoticeBar::NoticeBar(QWidget *parent, std::optional<InstanceState> sign)
 
 void NoticeBar::show(const QString &message, const QString &nextStep, std::function<void()> action)
 {
-    inform(message, nextStep, std::move(action));
-    showSign(m_sign);
+    inform(message, nextStep, std::move(action), m_sign);
 }
 
 void NoticeBar::inform(const QString &message, const QString &nextStep,
-                       std::function<void()> action)
+                       std::function<void()> action, std::optional<InstanceState> sign)
 {
-    showSign({});
+    showSign(sign);
     m_message->setText(message);
     setLabel(m_next, nextStep);
     m_action = std::move(action);

@@ -31,8 +31,9 @@ public:
     /// of show() covers it.
     void setState(const QString &state);
     void show(const QString &message, const QString &nextStep, std::function<void()> action);
-    /// Like show(), but without the sign and tint: for an action that succeeded.
-    void inform(const QString &message, const QString &nextStep, std::function<void()> action);
+    /// Like show(), but with another sign or none: for an action that succeeded, or did in part.
+    void inform(const QString &message, const QString &nextStep, std::function<void()> action,
+                std::optional<InstanceState> sign = {});
     void setSign(std::optional<InstanceState> sign); ///< it also tints the bar
     QPushButton *addButton(const QString &text);     ///< a permanent one, which the bar owns
     void dismiss() { showState(); } ///< the notice of the last show() is out of date

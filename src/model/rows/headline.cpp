@@ -103,7 +103,7 @@ QString whatHappenedTo(const ServiceCounts &service, const QString &name)
                          .arg(name, QLocale().toString(service.restarts))};
     } else if (level == Level::Degraded) {
         const QStringList symptoms = shortageTexts(service).mid(0, 1) + stateCountTexts(service);
-        sentences = {HeadlineText::tr("%1 is degraded: %2.")
+        sentences = {HeadlineText::tr("%1 is degraded (%2).")
                          .arg(name, symptoms.join(HeadlineText::tr(", "))),
                      service.lost > 0 ? departureSentence(service) : QString()};
     } else if (service.lost + service.departed == 0) {
@@ -111,7 +111,7 @@ QString whatHappenedTo(const ServiceCounts &service, const QString &name)
     } else {
         sentences = {service.inTraffic == 0
                          ? HeadlineText::tr("%1 is gone.").arg(name)
-                         : HeadlineText::tr("%1 is smaller: %2.")
+                         : HeadlineText::tr("%1 is smaller (%2).")
                                .arg(name, (shortageTexts(service) + noteTexts(service)).value(0)),
                      departureSentence(service)};
     }
