@@ -21,6 +21,7 @@ class TestBanner : public QObject
 private Q_SLOTS:
     void leadsWithTheWorst();
     void listsCausesUnderOneHeading();
+    void keepsNoTroubleWaiting();
 };
 
 enum class Fate : quint8 { Healthy, Note, Question, Degraded, Down };
@@ -124,6 +125,24 @@ void TestBanner::listsCausesUnderOneHeading()
     QCOMPARE(std::ranges::count(lines, u"Causes"_s, &Problem::subject), 1);
     QCOMPARE(lines.at(0).finding.severity, Finding::Severity::Error);
     QCOMPARE(lines.at(1).subject, u"10.0.0.9"_s);
+}
+
+void TestBanner::keepsNoTroubleWaiting()
+{
+    Session session(connectionTo(u"127.0.0.1:1"_s));
+    RegistryModel &model = session.model();
+    model.enableTree();
+    RowsUpdate update;
+    const auto add = [&](Fate fate) {
+        update.services += serviceWith(fate, int(update.services.size()), true);
+        model.apply(std::make_shared<const RowsUpdate>(update));
+        return model.find(Scope::of(update.services.constLast().id())).isValid();
+    };
+    QVERIFY(add(Fate::Healthy));
+    model.setHovered(true);
+    QVERIFY(!add(Fate::Healthy)); // it would move the rows under the pointer
+    QVERIFY(add(Fate::Question));
+    QCOMPARE(model.waiting(), 0);
 }
 
 QTEST_MAIN(TestBanner)

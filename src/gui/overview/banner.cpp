@@ -54,7 +54,8 @@ Banner::Banner(Session &session, QWidget *parent)
 void Banner::setScope(const Scope &scope)
 {
     m_scope = scope;
-    refresh();
+    if (!m_more->isHidden()) // one of the others may lead now
+        refresh();
 }
 
 void Banner::setFallbacks(const QWidgetList &notices)

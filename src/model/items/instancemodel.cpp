@@ -97,8 +97,9 @@ void InstanceModel::setScope(const Scope &scope)
         dropGone();
         if (std::exchange(m_scope, scope) == scope)
             return;
+        const int before = rowCount();
         arrange();
-        if (rowCount() > 0) // places are relative to the scope
+        if (rowCount() == before && before > 0) // they may be the same rows, with other places
             Q_EMIT dataChanged(index(0, Service), index(rowCount() - 1, Url));
     });
 }

@@ -134,6 +134,9 @@ Headline headlineOf(const RowsUpdate &update, const ServiceId &preferred)
             worst = subject;
     };
     for (const ServiceCounts &service : update.services) {
+        if (service.counts[InstanceState::Alive] == service.counts.rows()
+            && service.counts.downServices + service.counts.shortServices == 0)
+            continue; // a quick test, as there may be thousands of healthy ones
         if (const Level level = levelOf(service); level >= Level::Degraded) {
             levels.insert(service.id(), level);
             consider({level, {service.id()}, &service});
