@@ -19,7 +19,8 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// Fusion outlines a check box in a darker shade of the window, which can't be seen on a dark one.
-void paintCheckBox(const QStyleOption &option, QPainter &painter)
+/// A radio button is the same, but round.
+void paintCheckBox(const QStyleOption &option, QPainter &painter, bool isRound)
 {
     const QPalette &palette = option.palette;
     const bool enabled = option.state & QStyle::State_Enabled,
@@ -27,7 +28,7 @@ void paintCheckBox(const QStyleOption &option, QPainter &painter)
     const QColor line = enabled ? color(checked ? Role::Accent : Role::Dim, palette)
                                 : palette.color(QPalette::Disabled, QPalette::Text);
     const int side = std::min(option.rect.width(), option.rect.height()) - 1;
-    const double radius = 3 * Measures::unit();
+    const double radius = isRound ? side / 2.0 : 3 * Measures::unit();
     QRectF box(0, 0, side, side);
     box.moveCenter(QRectF(option.rect).center());
     painter.save();
@@ -35,7 +36,10 @@ void paintCheckBox(const QStyleOption &option, QPainter &painter)
     painter.setPen(line);
     painter.setBrush(checked ? line : color(Role::Base, palette));
     painter.drawRoundedRect(box, radius, radius);
-    if (checked) {
+    if (checked && isRound) {
+        painter.setBrush(color(Role::Base, palette));
+        painter.drawEllipse(box.center(), side / 4.0, side / 4.0);
+    } else if (checked) {
         painter.translate(box.topLeft());
         painter.scale(side / 12.0, side / 12.0);
         painter.setPen(QPen(color(Role::Base, palette), 1.6));
@@ -119,7 +123,8 @@ void Style::drawPrimitive(PrimitiveElement element, const QStyleOption *option, 
 {
     switch (element) {
     case PE_IndicatorCheckBox:
-        return paintCheckBox(*option, *painter);
+    case PE_IndicatorRadioButton:
+        return paintCheckBox(*option, *painter, element == PE_IndicatorRadioButton);
     case PE_FrameFocusRect:
         // The style sheet gives a frame to a tab.
         if (isKeyboardInUse() && !qobject_cast<const QTabBar *>(widget))
