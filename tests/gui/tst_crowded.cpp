@@ -218,8 +218,10 @@ void TestCrowded::showsPlacesAndNoEmptyColumn()
     QTRY_COMPARE(cell(u"orders"_s, u"shop/eu"_s, Summary::Status), QString());
     QCOMPARE(cell(u"orders"_s, u"shop"_s, Summary::Versions), u"2.14.1 and 1 more"_s);
     QVERIFY(overview.isColumnHidden(Summary::Registry));
-    for (const Cells cells = paintedCells(overview); const QMap<int, QString> &row : cells)
-        QVERIFY2(!row.values().join(u' ').contains(u'…'), qPrintable(row.values().join(u' ')));
+    for (const Cells cells = paintedCells(overview); const QMap<int, QString> &row : cells) {
+        for (const QString &text : row)
+            QVERIFY2(!text.contains(u'…'), qPrintable(text));
+    }
     const QString spoken = overview.model()
                                ->index(window.rowOf(u"orders"_s, u"shop/eu"_s), 0)
                                .data(Qt::AccessibleDescriptionRole)

@@ -112,7 +112,7 @@ private Q_SLOTS:
 
     void saysHowManyStay()
     {
-        const QList<Instance> some = instancesNamed(u"^checkout$"_s).first(2);
+        const QList<Instance> some = instancesNamed(u"^checkout$"_s).mid(0, 2);
         const auto takeNotes = [this] {
             const std::unique_ptr<ConfirmDialog> dialog(child<ConfirmDialog>(m_window->page(), {}));
             drainEvents();

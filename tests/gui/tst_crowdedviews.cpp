@@ -198,7 +198,7 @@ private Q_SLOTS:
             }
             QTest::keyClick(&wall, Qt::Key_Right);
         }
-        QCOMPARE(QStringList(seen.values()).removeDuplicates(), 0);
+        QCOMPARE(QSet<QString>(seen.cbegin(), seen.cend()).size(), seen.size());
         QCOMPARE(seen.size(), session().services().size());
         QVERIFY(seen.contains(u"/acme/discovery / blue / ledger"_s));
     }

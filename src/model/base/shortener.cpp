@@ -99,11 +99,12 @@ QList<qsizetype> Shortener::differencesOf(const QString &text) const
         const auto unitOf = [i](const QString &each) {
             return i < each.size() ? int(each[i].unicode()) : -1;
         };
-        const auto alike = std::ranges::equal_range(first, last, unitOf(text), {}, unitOf);
-        if (alike.begin() != first || alike.end() != last)
+        const auto begin = std::ranges::lower_bound(first, last, unitOf(text), {}, unitOf);
+        const auto end = std::ranges::upper_bound(begin, last, unitOf(text), {}, unitOf);
+        if (begin != first || end != last)
             positions += i;
-        first = alike.begin();
-        last = alike.end();
+        first = begin;
+        last = end;
     }
     return positions;
 }
