@@ -371,14 +371,14 @@ void TestUndo::namesWhatItTakesBack()
     perform(Weight, instances(), 7);
     QTRY_COMPARE(entry->text(), u"&Undo Set weight (3 instances)"_s);
     settle();
-    perform(Leave, instances().first(1), 0);
+    perform(Leave, {instances().constFirst()}, 0);
     QTRY_COMPARE(entry->text(), u"&Undo Leave (web at 127.0.0.1:1)"_s);
     session().model().join({{.name = u"R&D"_s, .hostname = u"127.0.0.1"_s, .port = 80}});
     QTRY_COMPARE(entry->text(), u"&Undo Join (R&&D at 127.0.0.1:80)"_s);
     QTRY_COMPARE(session().model().ourInstances().size(), 1);
     perform(Pause, {}, 0);
     QTRY_COMPARE(entry->text(), u"&Undo Pause heartbeat (R&&D at 127.0.0.1:80)"_s);
-    perform(Minimum, instances().last(1), 2);
+    perform(Minimum, {instances().constLast()}, 2);
     QTRY_COMPARE(entry->text(), u"&Undo Monitoring (web)"_s);
 }
 
