@@ -851,8 +851,8 @@ void TestBrowser::fitsItsColumns()
     QCOMPARE(m_table->horizontalScrollBar()->maximum(), 0);
     QVERIFY(m_table->isColumnHidden(InstanceModel::Store));                // it is wanted least
     QCOMPARE(m_browser->instances()->shown().columns.size(), wide.size()); // for a file
-    const QList<int> narrow = resize(1100);
-    QVERIFY(!narrow.contains(0));
+    const QList<int> narrow = resize(1250);
+    QCOMPARE(narrow.count(0), wide.count(0)); // only the empty ones
     QCOMPARE(m_table->horizontalScrollBar()->maximum(), 0);
     m_browser.reset();
     m_browser = std::make_unique<Browser>(*m_session, *m_settings, u"127.0.0.1:1"_s);

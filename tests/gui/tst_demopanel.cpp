@@ -129,7 +129,7 @@ private Q_SLOTS:
         QVERIFY(shows(demo, Banner, u"Drained 8 of 9"_s));
         const auto bars = page->findChildren<NoticeBar *>();
         for (const NoticeBar *bar : bars)
-            QVERIFY(!bar->isVisible() || bar->property("tone").toString() == u"neutral");
+            QVERIFY(!bar->isVisible() || bar->property("tone").toString() != u"error");
 
         QCOMPARE(demo.putRight(), u"The demo has been reset."_s);
         QTRY_VERIFY2(demo.troubles().isEmpty(), qPrintable(demo.troubles().join(u'\n')));

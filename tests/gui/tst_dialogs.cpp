@@ -119,6 +119,8 @@ private Q_SLOTS:
         QStringList shown;
         for (const auto *note : dialog->findChild<QScrollArea *>()->findChildren<FieldMessage *>())
             shown.append(note->text());
+        if (others == 2)
+            notes.prepend(u"Leaving: %1, %2."_s.arg(instances[0].host, instances[1].host));
         if (ours == 0) // this session has no registrations
             QCOMPARE(shown, notes);
         const auto *list = dialog->findChild<InstanceList *>();

@@ -201,9 +201,13 @@ void TestEditWindow::drainsAHostInProduction()
     for (const char *action : {"drain", "undrain"}) {
         QTRY_VERIFY(selectHost());
         m_window->trigger(action);
-        QTRY_VERIFY(shows(u"go-zero can't be drained"_s));
-        QVERIFY(shows(action == "drain"_ba ? u"Drain 2 instances on 127.0.0.2"_s
-                                           : u"Undrain 2 instances on 127.0.0.2"_s));
+        if (action == "drain"_ba) {
+            QTRY_VERIFY(shows(u"go-zero can't be drained"_s));
+            QVERIFY(shows(u"Drain 2 instances on 127.0.0.2"_s));
+            QVERIFY(shows(u"1 instance stays in traffic."_s));
+        } else {
+            QVERIFY(shows(u"Undrain Kratos / orders at 127.0.0.2:1"_s));
+        }
         QVERIFY(!child(window(), u"nameField"_s)->isVisible()); // other instances stay in traffic
         QVERIFY(confirm());
         QTRY_COMPARE(row(key).instance->isDrained, action == "drain"_ba);

@@ -647,9 +647,8 @@ void TestMainWindow::goesStaleAndRecovers()
     QCOMPARE(textAt(0, InstanceModel::LivesOn), QString());
     const auto *trouble = the<NoticeBar>(u"trouble"_s);
     QTRY_VERIFY(trouble->isVisible());
-    drainEvents();
-    QVERIFY(trouble->mapToGlobal(trouble->rect().bottomLeft()).y()
-            < table()->mapToGlobal(QPoint()).y());
+    QTRY_VERIFY(trouble->mapToGlobal(trouble->rect().bottomLeft()).y()
+                < table()->mapToGlobal(QPoint()).y());
     QTest::mouseMove(line);
     QTRY_VERIFY(textIn(line).contains(u"Stale since"_s));
     const QString told = cause + cluster.endpoints().first().authority();

@@ -91,7 +91,7 @@ private Q_SLOTS:
             QVERIFY(file.open(QFile::ReadOnly));
             all += windowTextsIn(QString::fromUtf8(file.readAll()));
         }
-        QVERIFY(all.contains(u"Start more instances, or lower the minimum with \"Must run\"."));
+        QVERIFY(all.contains(uR"(Start more instances, or lower the minimum with \"Must run\".)"));
         all.removeIf(
             [&](const QString &text) { return !namesACommand(text) || isException(text); });
         QVERIFY2(all.isEmpty(), qPrintable(all.join(u'\n')));
