@@ -176,6 +176,22 @@ private Q_SLOTS:
             child<QLabel>(browser(), u"latestEvent"_s)->text().contains(u"Kratos / account: "_s));
         browser().setScope({u"shop/eu"_s, {}, row.instance->registry});
         QCOMPARE(child<QCheckBox>(browser(), u"journalScope"_s)->text(), u"Only shop / eu"_s);
+
+        // Both stores have this service.
+        browser().setScope({});
+        JournalModel &journal = session().journal();
+        for (const ServiceCounts &each : session().services()) {
+            if (each.nameSpace != "shop"_L1 || each.service != "cart"_L1)
+                continue;
+            journal.append({{.time = QDateTime::currentDateTimeUtc(),
+                             .nameSpace = each.nameSpace,
+                             .service = each.service,
+                             .key = u"k"_s,
+                             .registry = each.registry}});
+            const QModelIndex cell = journal.index(0, JournalModel::Subject);
+            QCOMPARE(cell.data(TableModel::PlaceRole),
+                     RegistryTitles(session().services()).place(each.id()));
+        }
     }
 
     void keepsWallTilesDistinct()

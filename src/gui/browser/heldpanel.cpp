@@ -60,7 +60,10 @@ HeldPanel::HeldPanel(Session &session, QWidget *parent)
     connect(&session.model(), &RegistryModel::registrationsChanged, this,
             &HeldPanel::showRegistrations);
     connect(&session, &Session::ticked, &m_model, &RegistrationModel::tick);
-    connect(&session.model(), &RegistryModel::updated, &m_model, &RegistrationModel::tick);
+    connect(&session.model(), &RegistryModel::updated, this, [this] {
+        m_model.setTitles(RegistryTitles(m_session.services()));
+        m_model.tick();
+    });
     showRegistrations();
 }
 

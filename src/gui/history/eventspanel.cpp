@@ -16,9 +16,10 @@ namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
 
-static QList<ColumnModel<HistoryLine>::ColumnSpec> historyColumns(EventsPanel::Content content)
+static QList<ColumnModel<HistoryLine>::ColumnSpec> historyColumns(EventsPanel::Content content,
+                                                                  const RegistryTitles *titles)
 {
-    auto columns = EventColumns::of<HistoryLine>();
+    auto columns = EventColumns::of<HistoryLine>(titles);
     if (content == EventsPanel::Content::Summaries)
         return {columns.first(), columns.last()};
     columns.insert(
@@ -30,7 +31,7 @@ static QList<ColumnModel<HistoryLine>::ColumnSpec> historyColumns(EventsPanel::C
 EventsPanel::EventsPanel(Content content, QWidget *parent)
     : QWidget(parent)
     , m_content(content)
-    , m_model(historyColumns(content))
+    , m_model(historyColumns(content, &m_titles))
     , m_table(new TableView)
     , m_empty(new EmptyState)
     , m_document(new DocumentView)
@@ -66,8 +67,10 @@ EventsPanel::EventsPanel(Content content, QWidget *parent)
     connect(m_table, &TableView::activated, this, &EventsPanel::activated);
 }
 
-void EventsPanel::setSpan(const std::shared_ptr<const HistorySpan> &span)
+void EventsPanel::setSpan(const std::shared_ptr<const HistorySpan> &span,
+                          const RegistryTitles &titles)
 {
+    m_titles = titles;
     QList<HistoryLine> lines = m_content == Content::Summaries ? HistoryLine::summariesOf(*span)
                                                                : HistoryLine::eventsOf(*span);
     if (m_content == Content::Summaries) // they would push the outages out of view

@@ -3,6 +3,7 @@
 
 #include "model/history/report.h"
 #include "model/items/columnmodel.h"
+#include "model/rows/registrytitles.h"
 
 #include <QWidget>
 
@@ -27,7 +28,7 @@ public:
 
     explicit EventsPanel(Content content, QWidget *parent = nullptr);
 
-    void setSpan(const std::shared_ptr<const HistorySpan> &span);
+    void setSpan(const std::shared_ptr<const HistorySpan> &span, const RegistryTitles &titles);
     void setPlaceholder(const QString &title, const QString &hint); ///< shown without lines
     int count() const;
     const HistoryEvent *selectedEvent() const; ///< see HistoryLine::event()
@@ -42,6 +43,7 @@ private:
 
     const Content m_content;
     std::shared_ptr<const HistorySpan> m_span; ///< the lines refer to it
+    RegistryTitles m_titles;
     ColumnModel<HistoryLine> m_model;
     TableView *m_table;
     EmptyState *m_empty;

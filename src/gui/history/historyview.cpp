@@ -328,8 +328,8 @@ void HistoryView::showSpan(const Result<HistorySpan> &read)
 {
     const auto span = std::make_shared<const HistorySpan>(read ? *read : HistorySpan());
     m_readError = read ? QString() : read.error().message();
-    m_summaries->setSpan(span);
-    m_events->setSpan(span);
+    m_summaries->setSpan(span, m_history.titles());
+    m_events->setSpan(span, m_history.titles());
     const QString count = QLocale().toString(span->events.size());
     m_switch->button(int(Page::Events))
         ->setText(span->hasMore ? tr("Events (last %1)").arg(count) : tr("Events (%1)").arg(count));

@@ -38,7 +38,8 @@ bool hasExpired(const Registration &registration)
 
 } // namespace
 
-QList<RegistrationModel::ColumnSpec> RegistrationModel::columns(const ConnectionString &connection)
+QList<RegistrationModel::ColumnSpec> RegistrationModel::columns(const ConnectionString &connection,
+                                                                const RegistryTitles *titles)
 {
     using Item = const Registration &;
     using Format = ColumnFormat;
@@ -51,8 +52,8 @@ QList<RegistrationModel::ColumnSpec> RegistrationModel::columns(const Connection
             .decode({.key = each.key, .value = each.document}, Api::V3, {})
             .url;
     };
-    const auto place = [](Item each) {
-        return RegistryTitles().briefPlace({idOf(each).registry, each.service.nameSpace, {}});
+    const auto place = [titles](Item each) {
+        return titles->place({idOf(each).registry, each.service.nameSpace, {}});
     };
     const auto age = [](Item each) {
         return each.lastBeat.msecsTo(QDateTime::currentDateTimeUtc());
@@ -84,7 +85,7 @@ QList<RegistrationModel::ColumnSpec> RegistrationModel::columns(const Connection
 }
 
 RegistrationModel::RegistrationModel(const ConnectionString &connection, QObject *parent)
-    : ColumnModel(columns(connection), &Registration::id, parent)
+    : ColumnModel(columns(connection, &m_titles), &Registration::id, parent)
 {}
 
 void RegistrationModel::tick()

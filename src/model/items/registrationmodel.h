@@ -4,6 +4,7 @@
 #include "base/connectionstring.h"
 #include "holding/registration.h"
 #include "model/items/columnmodel.h"
+#include "model/rows/registrytitles.h"
 
 namespace EtcdRegistry {
 
@@ -18,9 +19,14 @@ public:
 
     /// Updates what changes just because time passes, such as the age of the last beats.
     void tick();
+    /// They spell the places from the next tick() on.
+    void setTitles(const RegistryTitles &titles) { m_titles = titles; }
 
 private:
-    static QList<ColumnSpec> columns(const ConnectionString &connection);
+    static QList<ColumnSpec> columns(const ConnectionString &connection,
+                                     const RegistryTitles *titles);
+
+    RegistryTitles m_titles;
 };
 
 /// "Alive", "Lost", ... in the user's language.

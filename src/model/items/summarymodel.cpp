@@ -51,12 +51,18 @@ static QString versionMixText(const Summary &summary)
     return names.join(u", ");
 }
 
-/// "1.4.0 and 1 more", with the most common one.
+/// "1.4.0 and 1 more", with the most common one. A service without instances has its last ones.
 static QString commonVersionText(const Summary &summary)
 {
-    const QMap<QString, int> &counts = summary.totals.stats.versions;
+    ServiceStats last;
+    if (summary.totals.counts.total() == 0) {
+        for (const Lifetime &each : summary.totals.missing)
+            last.countVersion(*each.instance, 1);
+    }
+    const QMap<QString, int> &counts =
+        last.versions.isEmpty() ? summary.totals.stats.versions : last.versions;
     if (counts.size() <= 1)
-        return versionMixText(summary);
+        return counts.isEmpty() ? QString() : counts.firstKey();
     const QString common = std::max_element(counts.cbegin(), counts.cend()).key();
     return SummaryModel::tr("%1 and %2 more")
         .arg(common.isEmpty() ? SummaryModel::tr("no version") : common,

@@ -13,9 +13,10 @@ class EventColumns
 {
     Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::EventColumns)
 public:
-    /// `Line` is JournalLine or HistoryLine.
+    /// `Line` is JournalLine or HistoryLine. `titles` spells the places, and must outlive the
+    /// columns.
     template <typename Line>
-    static QList<typename ColumnModel<Line>::ColumnSpec> of()
+    static QList<typename ColumnModel<Line>::ColumnSpec> of(const RegistryTitles *titles)
     {
         const auto name = [](const Line &line) {
             return line.service() ? line.service()->name : line.subject();
@@ -23,8 +24,8 @@ public:
         const auto registry = [](const Line &line) {
             return line.service() ? registryPath(*line.service()) : QString();
         };
-        const auto place = [](const Line &line) {
-            return line.service() ? RegistryTitles().briefPlace(*line.service()) : QString();
+        const auto place = [titles](const Line &line) {
+            return line.service() ? titles->place(*line.service()) : QString();
         };
         return {
             {tr("Time"), [](const Line &line) { return line.when().text(); }, ColumnFormat{10, 36},

@@ -12,9 +12,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-QList<JournalModel::ColumnSpec> journalColumns()
+QList<JournalModel::ColumnSpec> journalColumns(const RegistryTitles *titles)
 {
-    QList<JournalModel::ColumnSpec> columns = EventColumns::of<JournalLine>();
+    QList<JournalModel::ColumnSpec> columns = EventColumns::of<JournalLine>(titles);
     columns[JournalModel::Subject].format.minWidth = 28; // the journal shares the window's width
     columns[JournalModel::Time].toolTip = [](const JournalLine &line) -> QString {
         return dateTimeText(line.entry->time) + u'\n' + plainLine(line.entry->key);
@@ -101,9 +101,15 @@ bool JournalFilter::matches(const Term &term, const JournalEntry &entry)
 }
 
 JournalModel::JournalModel(qsizetype limit, QObject *parent)
-    : ColumnModel(journalColumns(), {}, parent)
+    : ColumnModel(journalColumns(&m_titles), {}, parent)
     , m_limit(limit)
 {}
+
+void JournalModel::setTitles(const RegistryTitles &titles)
+{
+    if (std::exchange(m_titles, titles).registries() != titles.registries() && rowCount() > 0)
+        Q_EMIT dataChanged(index(0, Subject), index(rowCount() - 1, Subject));
+}
 
 void JournalModel::append(const QList<JournalEntry> &all)
 {

@@ -4,6 +4,7 @@
 #include "model/base/timetext.h"
 #include "model/items/columnmodel.h"
 #include "model/journal/journalentry.h"
+#include "model/rows/registrytitles.h"
 #include "model/rows/scope.h"
 
 #include <deque>
@@ -75,6 +76,7 @@ public:
     void prepend(const QList<JournalEntry> &entries); ///< those of earlier sessions, likewise
     void setFilter(const JournalFilter &filter);
     const JournalFilter &filter() const { return m_filter; }
+    void setTitles(const RegistryTitles &titles); ///< that spell the places
     void setFolding(bool isFolding);
     /// The next append() does not fold this row or those below it into newer ones.
     void keepRowsFrom(int row) { m_firstKept = row; }
@@ -100,6 +102,7 @@ private:
     void linkNewEntries();
     void updateRows();
 
+    RegistryTitles m_titles;
     qsizetype m_limit;
     std::deque<JournalEntry> m_entries; ///< the oldest first
     std::deque<Link> m_links;           ///< one for each entry

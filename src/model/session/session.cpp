@@ -117,6 +117,8 @@ void Session::startLiveThread()
 void Session::connectModel()
 {
     m_model.setEdits(*m_edits);
+    connect(&m_model, &RegistryModel::updated, &m_journalModel,
+            [this] { m_journalModel.setTitles(RegistryTitles(services())); });
     connect(&m_model, &RegistryModel::registrationsChanged, m_keeper, &RowKeeper::setOurs);
     connect(&m_model, &RegistryModel::registrationStatesChanged, m_keeper, &RowKeeper::claim);
     connect(&m_model, &RegistryModel::registrationStatesChanged, m_journal,
