@@ -376,6 +376,10 @@
         <source>%1 notes</source>
         <translation>%1 条备注</translation>
     </message>
+    <message>
+        <source>Retry no&amp;w</source>
+        <translation>立即重试(&amp;W)</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Browser</name>
@@ -10503,16 +10507,16 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>知道了</translation>
     </message>
     <message>
-        <source>Register agai&amp;n</source>
-        <translation>重新注册(&amp;N)</translation>
-    </message>
-    <message>
         <source>Forge&amp;t</source>
         <translation>不再保留(&amp;T)</translation>
     </message>
     <message>
         <source>Register %1 on %2?</source>
         <translation>要在 %2 上注册 %1 吗？</translation>
+    </message>
+    <message>
+        <source>Join agai&amp;n</source>
+        <translation>重新注册(&amp;N)</translation>
     </message>
 </context>
 <context>
@@ -13775,6 +13779,10 @@ Production clusters always require confirmation.</source>
     <message>
         <source>v2 and v3 APIs</source>
         <translation>v2 和 v3 API</translation>
+    </message>
+    <message>
+        <source>The services cannot be read at present. Showing data from %1.</source>
+        <translation>目前无法读取服务。显示的是 %1 的数据。</translation>
     </message>
 </context>
 <context>

@@ -493,7 +493,8 @@ Findings leader(const Observations &seen)
 
 Findings alarms(const Observations &seen)
 {
-    const bool isV2 = seen.opened && seen.opened->api == Api::V2; // whose store has no such limit
+    // The v2 store has no such limit.
+    const bool isV2 = seen.opened && seen.opened->api == Api::V2 && !seen.usesBothApis;
     QStringList told;
     Findings found;
     for (const Node &node : seen.nodes) {

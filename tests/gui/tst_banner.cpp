@@ -2,6 +2,7 @@
 #include "gui/overview/banner.h"
 #include "gui/problems/problemfinder.h"
 #include "layout/nativelayout.h"
+#include "model/rows/headline.h"
 #include "model/session/session.h"
 #include "seededrandom.h"
 #include "testmain.h"
@@ -20,6 +21,7 @@ class TestBanner : public QObject
     Q_OBJECT
 private Q_SLOTS:
     void leadsWithTheWorst();
+    void ranksTheTroubleOfEtcd();
     void listsCausesUnderOneHeading();
     void keepsNoTroubleWaiting();
 };
@@ -111,6 +113,35 @@ void TestBanner::leadsWithTheWorst()
         QCOMPARE(more.isVisible() ? more.text() : u"0 more"_s, u"%1 more"_s.arg(others));
     }
     QCOMPARE(tried.size(), 5);
+}
+
+void TestBanner::ranksTheTroubleOfEtcd()
+{
+    using enum ClusterTrouble::Kind;
+    QRandomGenerator random = seededRandom();
+    for (int round = 0; round < 500; ++round) {
+        RowsUpdate update;
+        Fate worst = Fate::Healthy;
+        int unwell = 0;
+        for (int i = 0, count = random.bounded(4); i < count; ++i) {
+            const auto fate = Fate(random.bounded(int(Fate::Down) + 1));
+            update.services += serviceWith(fate, i, random.bounded(2) == 0);
+            update.counts += update.services.constLast().counts;
+            worst = std::max(worst, fate);
+            unwell += fate == Fate::Healthy ? 0 : 1;
+        }
+        for (const auto &[kind, leads] : {std::pair(NodeAway, worst < Fate::Degraded),
+                                          {NodeAlarm, worst < Fate::Down},
+                                          {CutOff, true}}) {
+            const Headline headline = headlineOf(update, {}, {kind, u"Trouble."_s});
+            QCOMPARE(headline.isAboutCluster, leads);
+            QCOMPARE(headline.text == "Trouble."_L1, leads);
+            QCOMPARE(headline.level, kind == NodeAway && worst < Fate::Down
+                                         ? Headline::Level::Degraded
+                                         : Headline::Level::Down);
+            QCOMPARE(headline.others(), unwell);
+        }
+    }
 }
 
 void TestBanner::listsCausesUnderOneHeading()

@@ -2,6 +2,8 @@
 // What the user does on the crowded cluster.
 #include "crowdedwindow.h"
 #include "gui/browser/leavedialog.h"
+#include "gui/browser/nodespanel.h"
+#include "gui/overview/banner.h"
 #include "gui/problems/monitoringdialog.h"
 #include "gui/problems/problemmodel.h"
 #include "gui/problems/problemsview.h"
@@ -28,6 +30,7 @@ private Q_SLOTS:
     void init();
     void cleanup() { m_window.reset(); }
     void reportsAnIncident();
+    void leadsWithAnAlarmOfEtcd();
     void noKeyChangesAVerdict();
     void showsAndChangesMonitoring();
     void actsOnWhatIsShown();
@@ -103,6 +106,9 @@ void TestCrowdedActions::reportsAnIncident()
                  qPrintable(sentence.text()));
     QCOMPARE(sentence.parentWidget()->property("tone"), u"error"_s);
     QCOMPARE(button(banner, u"2 more"_s)->toolTip(), u"1 question, 1 note"_s);
+    QTRY_COMPARE(paintedCell(*window.panel().currentTable(),
+                             window.rowOf(u"orders"_s, u"shop/eu"_s), Summary::Versions),
+                 u"2.14.1"_s); // its last one
 
     m_cluster->killHost();
     QTRY_VERIFY2(sentence.text().contains("search is down; 2 services are degraded"_L1),
@@ -137,9 +143,38 @@ void TestCrowdedActions::reportsAnIncident()
 
     window.trigger("showServices");
     QVERIFY(m_cluster->etcd().kill(0));
-    const auto *trouble = child<NoticeBar>(window.page(), u"trouble"_s);
-    QTRY_VERIFY(trouble->isVisible() && !sentence.isVisible());
-    QTRY_VERIFY(trouble->mapToGlobal(QPoint()).y() < window.panel().mapToGlobal(QPoint()).y());
+    QTRY_VERIFY2(sentence.text().startsWith("No node is reachable."_L1),
+                 qPrintable(sentence.text()));
+    QVERIFY(sentence.isVisible());
+}
+
+/// A question must not keep the banner calm while etcd refuses every registration.
+void TestCrowdedActions::leadsWithAnAlarmOfEtcd()
+{
+    const CrowdedWindow &window = *m_window;
+    const Banner &banner = *window.panel().banner();
+    const QLabel &sentence = *child<QLabel>(banner, u"cause"_s);
+    const auto alarm = [this](const char *action) {
+        const QByteArray body =
+            QByteArray(R"({"action":"%","alarm":"NOSPACE","memberID":"0"})").replace('%', action);
+        return m_cluster->etcd().request(Api::V3, "POST", u"/v3/maintenance/alarm"_s, body).status;
+    };
+    QCOMPARE(alarm("ACTIVATE"), 200);
+    QTRY_VERIFY2(sentence.text().startsWith("Storage quota exceeded"_L1),
+                 qPrintable(sentence.text()));
+    QCOMPARE(sentence.parentWidget()->property("tone"), u"error"_s);
+    QCOMPARE(button(banner, u"2 more"_s)->toolTip(), u"1 question, 1 note"_s);
+    // The connection's own registry is in v2, which has no quota.
+    QCOMPARE(window.page().health().sign, InstanceState::Broken);
+    window.trigger("showProblems");
+    QTRY_COMPARE(problems().count(Finding::Severity::Error), 1);
+    button(banner, u"Show"_s)->click();
+    QVERIFY(window.browser().findChild<NodesPanel *>()->isVisible());
+    QVERIFY(sentence.isVisible());
+
+    QCOMPARE(alarm("DEACTIVATE"), 200);
+    QTRY_VERIFY(sentence.text().contains("returns is gone"_L1));
+    QVERIFY(!sentence.isVisible()); // only the Services view has a banner about services
 }
 
 void TestCrowdedActions::noKeyChangesAVerdict()
@@ -380,7 +415,7 @@ void TestCrowdedActions::givesNoticesFreeLetters()
 {
     const CrowdedWindow &window = *m_window;
     window.browser().setScope(Scope::of(window.idOf(u"shop/orders"_s)));
-    const QStringList labels{u"Register agai&n"_s, u"Show the &journal"_s, u"Sho&w the nodes"_s,
+    const QStringList labels{u"Join agai&n"_s, u"Show the &journal"_s, u"Sho&w the nodes"_s,
                              u"Retry no&w"_s, u"再次注册(&N)"_s};
     for (const QString &label : labels) {
         auto *bar = new NoticeBar;

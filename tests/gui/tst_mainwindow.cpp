@@ -24,6 +24,7 @@
 #include "gui/browser/statechips.h"
 #include "gui/connections/startpage.h"
 #include "gui/journal/journalpanel.h"
+#include "gui/overview/banner.h"
 #include "gui/page/closedialog.h"
 #include "gui/page/sessionpage.h"
 #include "gui/scenario/scenariodialog.h"
@@ -636,6 +637,7 @@ void TestMainWindow::goesStaleAndRecovers()
     QTRY_VERIFY(textIn(line).contains(u"Connected,"_s));
     QVERIFY(!state().contains(u"Unknown"_s));
     QTest::mouseMove(table()->viewport());
+    the<NoticeBar>(u"trouble"_s)->show(u"An unread notice"_s, {}, {}); // it must hide nothing
     if (hangs)
         cluster.suspend(0);
     else
@@ -645,7 +647,7 @@ void TestMainWindow::goesStaleAndRecovers()
     QVERIFY2(textIn(line).contains(u"Last response from"_s), qPrintable(textIn(line)));
     QCOMPARE(table()->model()->rowCount(), 1);
     QCOMPARE(textAt(0, InstanceModel::LivesOn), QString());
-    const auto *trouble = the<NoticeBar>(u"trouble"_s);
+    const auto *trouble = the<Banner>()->findChild<NoticeBar *>();
     QTRY_VERIFY(trouble->isVisible());
     QTRY_VERIFY(trouble->mapToGlobal(trouble->rect().bottomLeft()).y()
                 < table()->mapToGlobal(QPoint()).y());
@@ -663,7 +665,7 @@ void TestMainWindow::goesStaleAndRecovers()
     if (QPushButton *retry = buttonIn(trouble, u"Retry now"_s)) // else the node is heard already
         QTest::mouseClick(retry, Qt::LeftButton);
     QTRY_VERIFY(textIn(line).contains(u"Connected,"_s));
-    QTRY_VERIFY(!trouble->isVisible());
+    QTRY_VERIFY(!the<Banner>()->isAboutCluster());
     QTRY_VERIFY(!state().contains(u"Unknown"_s));
     QVERIFY(!buttonIn(line, u"Retry"_s)->isVisible());
     QCOMPARE(m_resets, 0);
@@ -1152,7 +1154,7 @@ void TestMainWindow::tellsAnAlarm()
         return full.request(Api::V3, "POST", u"/v3/maintenance/alarm"_s, body).status == 200;
     };
     QVERIFY(alarm("ACTIVATE"));
-    auto *notice = the<NoticeBar>(u"trouble"_s);
+    const auto *notice = the<Banner>()->findChild<NoticeBar *>();
     QTRY_VERIFY(notice->isVisible());
     QVERIFY2(textIn(notice).contains(u"Storage quota exceeded"_s), qPrintable(textIn(notice)));
     QVERIFY(alarm("DEACTIVATE"));

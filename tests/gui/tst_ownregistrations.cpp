@@ -272,11 +272,11 @@ private Q_SLOTS:
                             .connection = m_etcd.connectionString()}));
         QTRY_VERIFY(previous().isOffering());
         QCOMPARE(previous().names().count("web"_L1), 2);
-        button(m_window->page(), u"Register again"_s)->click();
+        button(m_window->page(), u"Join again"_s)->click();
         drainEvents();
         QVERIFY(session().model().registrations().isEmpty() && !stored(kept[0])
                 && !stored(kept[1]));
-        button(*child<ConfirmDialog>(m_window->page(), {}), u"Register again"_s)->click();
+        button(*child<ConfirmDialog>(m_window->page(), {}), u"Join again"_s)->click();
         QTRY_COMPARE(session().rows().size(), 2);
         QCOMPARE(session().model().registrations().size(), 2);
         for (const Registration &each : kept)
@@ -351,7 +351,7 @@ private Q_SLOTS:
         QVERIFY(m_etcd.put(api, ours.key, "{}"));
         QVERIFY(reopen(options));
         QTRY_VERIFY(previous().isOffering());
-        button(m_window->page(), u"Register again"_s)->click();
+        button(m_window->page(), u"Join again"_s)->click();
         QTRY_VERIFY(previous().text().contains("Could not register taken"_L1));
         QCOMPARE(stored(ours), QByteArray("{}"));
         QVERIFY(m_etcd.remove(api, ours.key));

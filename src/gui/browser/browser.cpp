@@ -13,6 +13,7 @@
 #include "gui/journal/journalundo.h"
 #include "gui/journal/latestevent.h"
 #include "gui/keys/keypages.h"
+#include "gui/overview/banner.h"
 #include "gui/problems/problemsview.h"
 #include "gui/style/measures.h"
 #include "gui/widgets/columnfitter.h"
@@ -72,6 +73,7 @@ Browser::Browser(Session &session, Settings &settings, const QString &connection
                         {m_problems, scrollable(m_nodes), m_keyPages->keysPage(),
                          m_keyPages->leasesPage(), m_historyPage});
     m_panels->setBanner(m_instances->banner());
+    connect(m_instances->banner(), &Banner::nodesRequested, this, &Browser::showNodes);
     connect(m_tree, &ServiceTree::widthNeeded, m_panels, &Panels::widenTree);
     setUpTabs();
     m_tree->restore(m_view);

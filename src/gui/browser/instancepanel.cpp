@@ -222,7 +222,7 @@ bool InstancePanel::hasHostFilter() const
     return filter && !filter->isEmpty() && *filter == m_model.source().filter();
 }
 
-QWidget *InstancePanel::banner() const
+Banner *InstancePanel::banner() const
 {
     return m_banner;
 }

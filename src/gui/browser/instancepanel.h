@@ -50,7 +50,7 @@ public:
     QString selectedText() const;    ///< the selected rows of it, for a spreadsheet
     Selection selection() const;
     TableView *currentTable() const; ///< of the mode, even while an empty state covers it
-    QWidget *banner() const;         ///< for the browser to place above the table and the details
+    Banner *banner() const;          ///< for the browser to place above the table and the details
     SummaryView *hosts() const { return m_hosts; }
     std::optional<Row> currentRow() const;
     void select(const InstanceId &id);           ///< now, or when the filter lets it through

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "gui/browser/panels.h"
 
+#include "gui/overview/banner.h"
 #include "gui/style/measures.h"
 #include "model/session/settings.h"
 
@@ -107,20 +108,22 @@ void Panels::setMessages(QWidget *messages)
     m_pages->parentWidget()->layout()->addWidget(messages);
 }
 
-void Panels::setAlarm(QWidget *alarm)
+void Panels::setBanner(Banner *banner)
 {
-    qobject_cast<QBoxLayout *>(m_pages->parentWidget()->layout())->insertWidget(0, alarm);
+    m_banner = banner;
+    qobject_cast<QBoxLayout *>(m_pages->parentWidget()->layout())->insertWidget(0, banner);
+    connect(banner, &Banner::aboutClusterChanged, this, &Panels::placeBanner);
 }
 
-void Panels::setBanner(QWidget *banner)
+void Panels::placeBanner()
 {
-    setAlarm(m_banner = banner);
+    if (m_banner)
+        m_banner->setVisible(m_pages->currentWidget() == m_side || m_banner->isAboutCluster());
 }
 
 void Panels::arrange()
 {
-    if (m_banner)
-        m_banner->setVisible(m_pages->currentWidget() == m_side);
+    placeBanner();
     const bool areTabsAside = m_tabsAside->isChecked();
     if (QSplitter *splitter = areTabsAside ? this : m_below; splitter->indexOf(m_tabs) < 0)
         splitter->addWidget(m_tabs);

@@ -8,6 +8,7 @@ class QTabWidget;
 
 namespace EtcdRegistry {
 
+class Banner;
 struct ViewSettings;
 
 /// Places the panels of a browser: the tree on the left, then the current page, and the tabs below
@@ -25,11 +26,10 @@ public:
                    const QWidgetList &otherPages);
     QStackedWidget *pages() const { return m_pages; } ///< only the first has the tree and the tabs
     void setMessages(QWidget *messages);              ///< shown below every page
-    void setAlarm(QWidget *alarm);                    ///< shown above every page
-    void setBanner(QWidget *banner);                  ///< shown above the first page
-    void setDetailsEmpty(bool isEmpty);               ///< empty details take no room
-    void widenTree(double units); ///< if there is room, and the user has not set its width
-    void showTabs();              ///< even if they were hidden
+    void setBanner(Banner *banner);     ///< above the first page, or all if it is about the cluster
+    void setDetailsEmpty(bool isEmpty); ///< empty details take no room
+    void widenTree(double units);       ///< if there is room, and the user has not set its width
+    void showTabs();                    ///< even if they were hidden
 
     void setTabsOpen(bool isOpen); ///< they stay folded in a low window
     bool areTabsFolded() const { return m_isFolded; }
@@ -46,6 +46,7 @@ protected:
 private:
     QAction *addSwitch(const QString &id, const QString &text);
     void arrange();
+    void placeBanner();
     void placeDetails();
     void fitTree();
     void fold(bool folded);
@@ -56,7 +57,7 @@ private:
     QTabWidget *m_tabs;
     QWidget *m_services = nullptr;
     QWidget *m_details = nullptr;
-    QWidget *m_banner = nullptr;
+    Banner *m_banner = nullptr;
     QAction *m_servicesShown;
     QAction *m_detailsShown;
     QAction *m_tabsShown;

@@ -34,13 +34,20 @@ Banner::Banner(Session &session, QWidget *parent)
     , m_session(session)
     , m_bar(new NoticeBar)
     , m_more(m_bar->addButton({}))
+    , m_show(m_bar->addButton(tr("Show")))
+    , m_retry(m_bar->addButton(tr("Retry no&w")))
     , m_fallbacks(new QWidget)
 {
     m_bar->findChild<QLabel *>()->setObjectName(u"cause"_s);
     m_more->setProperty("link", true);
-    QPushButton *show = m_bar->addButton(tr("Show"));
-    show->setShortcut(QKeySequence(u"Alt+Shift+S"_s));
-    connect(show, &QPushButton::clicked, this, [this] { Q_EMIT showRequested(m_subjects); });
+    m_show->setShortcut(QKeySequence(u"Alt+Shift+S"_s));
+    connect(m_show, &QPushButton::clicked, this, [this] {
+        if (m_isAboutCluster)
+            Q_EMIT nodesRequested();
+        else
+            Q_EMIT showRequested(m_subjects);
+    });
+    connect(m_retry, &QPushButton::clicked, &session, &Session::refresh);
     connect(m_more, &QPushButton::clicked, this, [this] { Q_EMIT showRequested({}); });
     Measures::withoutGaps(new QVBoxLayout(this))->addWidget(m_bar);
     layout()->addWidget(m_fallbacks);
@@ -48,6 +55,7 @@ Banner::Banner(Session &session, QWidget *parent)
     connect(&session.model(), &RegistryModel::updated, this, &Banner::refresh);
     for (const auto changed : {&Session::freshnessChanged, &Session::nodesChanged})
         connect(&session, changed, this, &Banner::refresh);
+    connect(&session, &Session::silenceChanged, this, &Banner::refresh);
     refresh();
 }
 
@@ -66,19 +74,26 @@ void Banner::setFallbacks(const QWidgetList &notices)
 
 void Banner::refresh()
 {
-    const bool isOutranked = isCutOff(m_session.status(), m_session.nodes());
     const Headline headline =
-        isOutranked ? Headline() : headlineOf(*m_session.update(), m_scope.serviceId());
+        headlineOf(*m_session.update(), m_scope.serviceId(),
+                   troubleOf(m_session.status(), m_session.nodes(), Session::Clock::now(),
+                             m_session.usesBothApis()));
     using enum InstanceState;
     constexpr std::array<std::optional<InstanceState>, 5> signs{std::nullopt, std::nullopt,
                                                                 Question, Late, Down};
     m_subjects = headline.services;
-    m_bar->setSign(signs.at(size_t(headline.level)));
+    const std::optional<InstanceState> sign = signs.at(size_t(headline.level));
+    m_bar->setSign(headline.isAboutCluster && sign == Down ? Broken : sign);
     m_bar->setState(headline.text);
     m_more->setText(tr("%L1 more").arg(headline.others()));
     m_more->setToolTip(othersText(headline));
     m_more->setVisible(headline.others() > 0);
-    m_fallbacks->setVisible(headline.text.isEmpty() && !isOutranked);
+    const bool isUnreachable = isNoneThere(m_session.nodes());
+    m_show->setVisible(!isUnreachable);
+    m_retry->setVisible(isUnreachable);
+    m_fallbacks->setVisible(headline.text.isEmpty());
+    if (std::exchange(m_isAboutCluster, headline.isAboutCluster) != headline.isAboutCluster)
+        Q_EMIT aboutClusterChanged();
 }
 
 } // namespace EtcdRegistry

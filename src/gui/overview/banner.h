@@ -13,8 +13,8 @@ namespace EtcdRegistry {
 class NoticeBar;
 class Session;
 
-/// The one banner above the table, with the Headline of the cluster. It gives way to the notice of
-/// a lost connection or quorum. It changes no verdict. The session must outlive it.
+/// The one banner above the table, with the Headline of the cluster. It changes no verdict. The
+/// session must outlive it.
 class Banner : public QWidget
 {
     Q_OBJECT
@@ -25,9 +25,12 @@ public:
     /// Takes notices that are only shown while there is nothing else to report.
     void setFallbacks(const QWidgetList &notices);
     const QList<ServiceId> &subjects() const { return m_subjects; } ///< that its text is about
+    bool isAboutCluster() const { return m_isAboutCluster; }        ///< see Headline
 
 Q_SIGNALS:
     void showRequested(const QList<EtcdRegistry::ServiceId> &services); ///< empty: all problems
+    void nodesRequested();
+    void aboutClusterChanged();
 
 private:
     void refresh();
@@ -35,9 +38,12 @@ private:
     Session &m_session;
     NoticeBar *m_bar;
     QPushButton *m_more;
+    QPushButton *m_show;
+    QPushButton *m_retry;
     QWidget *m_fallbacks;
     Scope m_scope;
     QList<ServiceId> m_subjects;
+    bool m_isAboutCluster = false;
 };
 
 } // namespace EtcdRegistry

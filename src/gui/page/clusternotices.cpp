@@ -16,7 +16,7 @@ ClusterNotices::ClusterNotices(Session &session, NoticeBar *bar, QObject *parent
     , m_bar(bar)
 {
     connect(&session, &Session::nodesChanged, this, &ClusterNotices::lookAtNodes);
-    connect(&session, &Session::freshnessChanged, this, [this] { showTrouble(); });
+    connect(&session, &Session::freshnessChanged, this, [this] { showErrors(); });
     connect(&session.registry(), &Registry::registrationsChanged, this,
             &ClusterNotices::lookAtOurs);
     connect(&session.registry(), &Registry::clusterReplaced, this, [this] {
@@ -35,16 +35,15 @@ ClusterNotices::~ClusterNotices()
     m_bar->dismiss(); // a notice whose button calls this object
 }
 
-void ClusterNotices::showTrouble()
+void ClusterNotices::showErrors()
 {
-    const QString trouble = troubleText(m_session.status(), m_session.nodes());
-    if (trouble.isEmpty() || isNoneThere(m_session.nodes()))
-        m_bar->setNextStep(tr("Retry no&w"), [this] { m_session.refresh(); });
-    else
-        m_bar->setNextStep(tr("Sho&w the nodes"), [this] { Q_EMIT nodesRequested(); });
-    m_bar->setState(trouble.isEmpty()
-                        ? (m_session.errors() + layoutFileErrors()).mid(0, 3).join(u'\n')
-                        : trouble);
+    // They follow from a lost connection or quorum, which the banner explains.
+    const bool isExplained = m_session.freshness() == Session::Freshness::Stale
+                             && !troubleText(m_session.status(), m_session.nodes()).isEmpty();
+    const QStringList errors =
+        isExplained ? QStringList() : m_session.errors() + layoutFileErrors();
+    m_bar->setNextStep(tr("Retry no&w"), [this] { m_session.refresh(); });
+    m_bar->setState(errors.mid(0, 3).join(u'\n'));
 }
 
 void ClusterNotices::lookAtOurs(const QList<Registration> &registrations)
@@ -70,7 +69,7 @@ void ClusterNotices::lookAtOurs(const QList<Registration> &registrations)
 
 void ClusterNotices::lookAtNodes()
 {
-    showTrouble();
+    showErrors();
     QStringList names;
     for (const Node &node : m_session.nodes()) {
         const bool stranger = node.lastError && node.lastError->code == Error::Code::OtherCluster

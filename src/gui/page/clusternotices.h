@@ -13,9 +13,9 @@ namespace EtcdRegistry {
 
 class Session;
 
-/// Shows in the page's notice bar what is wrong with the cluster as a whole, and that another
-/// program writes to the keys of our registrations. A lasting trouble (no leader, an alarm) is
-/// shown until it is over; a node of another cluster or a contested registration is reported once.
+/// Shows the session's errors in the page's notice bar while they last. A node of another cluster,
+/// a rebuilt cluster or a contested registration is reported there once. The Banner has the state
+/// of the nodes.
 class ClusterNotices : public QObject
 {
     Q_OBJECT
@@ -28,7 +28,7 @@ Q_SIGNALS:
     void journalRequested();
 
 private:
-    void showTrouble();
+    void showErrors();
     void lookAtNodes();
     void lookAtOurs(const QList<Registration> &registrations);
 

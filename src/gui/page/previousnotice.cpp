@@ -16,7 +16,7 @@ QWidget *makePreviousNotice(Session &session, const QString &folder, QObject *ow
     auto *previous = new PreviousRegistrations(session, folder, owner);
     auto *bar = new NoticeBar(page, std::nullopt);
     const QPushButton *forget = bar->addButton(NoticeBar::tr("Forge&t"));
-    const QString label = NoticeBar::tr("Register agai&n");
+    const QString label = NoticeBar::tr("Join agai&n");
     const auto restore = [=, &session] {
         if (!session.guards().isProduction)
             return previous->restore(Consent::Ordinary);

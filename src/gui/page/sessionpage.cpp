@@ -22,7 +22,6 @@
 #include "gui/widgets/tableview.h"
 #include "layout/layouts.h"
 #include "model/facts/connectionfacts.h"
-#include "model/facts/statustext.h"
 #include "model/history/history.h"
 #include "model/session/alerts.h"
 #include "model/session/clusterguard.h"
@@ -337,15 +336,6 @@ void SessionPage::makeBrowser()
     }
     qobject_cast<QBoxLayout *>(layout())->addWidget(m_browser, 1);
     m_browser->panels()->setMessages(m_messages);
-    const auto placeTrouble = [this] { // a lost connection or quorum takes the banner's place
-        const bool isAlarm = isCutOff(m_session->status(), m_session->nodes());
-        if (isAlarm && m_trouble->parentWidget() == m_messages)
-            m_browser->panels()->setAlarm(m_trouble);
-        else if (!isAlarm && m_trouble->parentWidget() != m_messages)
-            m_messages->layout()->addWidget(m_trouble);
-    };
-    for (const auto changed : {&Session::freshnessChanged, &Session::nodesChanged})
-        connect(m_session.get(), changed, m_browser, placeTrouble);
     const auto *notices = new ClusterNotices(*m_session, m_trouble, m_browser);
     connect(notices, &ClusterNotices::nodesRequested, m_browser, &Browser::showNodes);
     connect(notices, &ClusterNotices::journalRequested, m_browser, &Browser::showJournal);
@@ -406,7 +396,6 @@ void SessionPage::deleteBrowser()
     saveView();
     m_clusterGuard.reset();
     layout()->addWidget(m_messages);
-    m_messages->layout()->addWidget(m_trouble);
     delete std::exchange(m_browser, nullptr);
     delete std::exchange(m_alerts, nullptr);
     delete std::exchange(m_commands, nullptr);

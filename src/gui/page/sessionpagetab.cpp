@@ -87,8 +87,9 @@ void SessionPage::showLoading()
 
 StatusText SessionPage::health() const
 {
-    StatusText cluster = farText(m_session->status(), m_session->nodes(), m_session->isPaused(),
-                                 m_session->waitingChanges(), Session::Clock::now());
+    StatusText cluster =
+        farText(m_session->status(), m_session->nodes(), m_session->isPaused(),
+                m_session->waitingChanges(), Session::Clock::now(), m_session->usesBothApis());
     if (cluster.sign == InstanceState::Broken || cluster.sign == InstanceState::Paused)
         return cluster;
     const StateCounts &counts = m_session->counts();

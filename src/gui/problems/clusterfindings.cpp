@@ -21,6 +21,7 @@ struct ClusterFindingsText
 Observations observationsOf(const Session &session)
 {
     Observations seen{.connection = session.connection(), .opened = Error()};
+    seen.usesBothApis = session.usesBothApis();
     if (session.cluster())
         seen.opened = *session.cluster();
     if (const auto &error = session.status().error; error && error->code == Error::Code::NoLeader)

@@ -132,8 +132,9 @@ void Wall::setMoving(bool isMoving)
 
 void Wall::showCluster()
 {
-    const StatusText told = farText(m_session.status(), m_session.nodes(), m_session.isPaused(),
-                                    m_session.waitingChanges(), Session::Clock::now());
+    const StatusText told =
+        farText(m_session.status(), m_session.nodes(), m_session.isPaused(),
+                m_session.waitingChanges(), Session::Clock::now(), m_session.usesBothApis());
     const bool isWell = told.sign == InstanceState::Alive;
     // No green sign: above an outage it would read as the state of the services.
     m_cluster->say(isWell ? std::nullopt : told.sign, told.text);

@@ -65,12 +65,8 @@ void StatusLine::show(const Session &session)
     // If no node is reachable, the bar above the table has the button.
     m_retry->setVisible(session.freshness() == Session::Freshness::Stale
                         && !isNoneThere(session.nodes()));
-    const QList<ServiceCounts> &services = session.services();
-    const bool usesBothApis = std::ranges::any_of(services, [&services](const ServiceCounts &each) {
-        return each.registry.api() != services.constFirst().registry.api();
-    });
-    m_cluster->setText(
-        plainText(clusterText(session.status(), session.nodes().size(), now, usesBothApis), 120));
+    m_cluster->setText(plainText(
+        clusterText(session.status(), session.nodes().size(), now, session.usesBothApis()), 120));
 }
 
 } // namespace EtcdRegistry

@@ -98,9 +98,10 @@ QString clusterText(const LiveStatus &status, qsizetype nodeCount, Instance::Clo
 }
 
 /// The first alarm that a node reports, and the node; null: there is none.
-static std::pair<const Node *, QString> alarmOf(const LiveStatus &status, const QList<Node> &nodes)
+static std::pair<const Node *, QString> alarmOf(const LiveStatus &status, const QList<Node> &nodes,
+                                                bool usesBothApis)
 {
-    const bool isV2 = status.cluster && status.cluster->api == Api::V2;
+    const bool isV2 = status.cluster && status.cluster->api == Api::V2 && !usesBothApis;
     const auto isAlarm = [isV2](const QString &trouble) { // the v2 store is never full
         return !tellsNoLeader(trouble) && !(isV2 && tellsNoSpace(trouble));
     };
@@ -173,18 +174,13 @@ static QString awayText(const LiveStatus &status, const QList<Node> &nodes)
                      .arg(names.join(StatusTexts::tr(", ")));
 }
 
-bool isCutOff(const LiveStatus &status, const QList<Node> &nodes)
-{
-    return (hasNoLeader(status) || isNoneThere(nodes)) && !troubleText(status, nodes).isEmpty();
-}
-
-QString troubleText(const LiveStatus &status, const QList<Node> &nodes)
+QString troubleText(const LiveStatus &status, const QList<Node> &nodes, bool usesBothApis)
 {
     if (hasNoLeader(status))
         return StatusTexts::tr("Quorum lost: the cluster has no leader. Instances cannot join, "
                                "leave or expire until quorum is restored. Showing data from %1.")
             .arg(clockText(status.heardAt));
-    const auto [node, alarm] = alarmOf(status, nodes);
+    const auto [node, alarm] = alarmOf(status, nodes, usesBothApis);
     if (!node)
         return awayText(status, nodes);
     return tellsNoSpace(alarm)
@@ -195,8 +191,24 @@ QString troubleText(const LiveStatus &status, const QList<Node> &nodes)
                      .arg(node->endpoint.authority(), plainLine(alarm));
 }
 
+ClusterTrouble troubleOf(const LiveStatus &status, const QList<Node> &nodes,
+                         Instance::Clock::time_point now, bool usesBothApis)
+{
+    using enum ClusterTrouble::Kind;
+    const QString text = troubleText(status, nodes, usesBothApis);
+    if (hasNoLeader(status) || isNoneThere(nodes))
+        return {CutOff, text};
+    if (status.isSilent(now)) // statusText() has the error
+        return {CutOff,
+                StatusTexts::tr("The services cannot be read at present. Showing data from %1.")
+                    .arg(clockText(status.heardAt))};
+    if (text.isEmpty())
+        return {};
+    return {alarmOf(status, nodes, usesBothApis).first ? NodeAlarm : NodeAway, text};
+}
+
 StatusText farText(const LiveStatus &status, const QList<Node> &nodes, bool isPaused, int waiting,
-                   Instance::Clock::time_point now)
+                   Instance::Clock::time_point now, bool usesBothApis)
 {
     if (hasNoLeader(status))
         return {InstanceState::Broken,
@@ -204,7 +216,7 @@ StatusText farText(const LiveStatus &status, const QList<Node> &nodes, bool isPa
     if (status.isSilent(now))
         return {InstanceState::Broken, StatusTexts::tr("Connection lost: showing data from %1")
                                            .arg(clockText(status.heardAt))};
-    if (const auto [node, alarm] = alarmOf(status, nodes); node)
+    if (const auto [node, alarm] = alarmOf(status, nodes, usesBothApis); node)
         return {InstanceState::Broken,
                 tellsNoSpace(alarm)
                     ? StatusTexts::tr("Storage quota exceeded: new instances cannot join")

@@ -3,6 +3,7 @@
 
 #include "cluster/node.h"
 #include "live/livestatus.h"
+#include "model/rows/headline.h"
 #include "model/rows/instancestate.h"
 
 #include <optional>
@@ -35,15 +36,16 @@ QString clusterText(const LiveStatus &status, qsizetype nodeCount, Instance::Clo
 bool isNoneThere(const QList<Node> &nodes);
 
 /// The lasting trouble of the cluster and what to do about it: it has no leader, a node has
-/// raised an alarm, or does not answer. Empty: there is none. Pure.
-QString troubleText(const LiveStatus &status, const QList<Node> &nodes);
-/// Whether that is a lost connection or quorum, so that no state of a service is current.
-bool isCutOff(const LiveStatus &status, const QList<Node> &nodes);
+/// raised an alarm, or does not answer. Empty: there is none. Pure. `usesBothApis`: see Session.
+QString troubleText(const LiveStatus &status, const QList<Node> &nodes, bool usesBothApis = false);
+/// The same with its kind. A cluster that is silent for another reason is cut off too. Pure.
+ClusterTrouble troubleOf(const LiveStatus &status, const QList<Node> &nodes,
+                         Instance::Clock::time_point now, bool usesBothApis);
 
 /// How the cluster and the view of it fare, for people who are far away: short, and without
 /// addresses. The sign is that of something alive only if all is well. Pure. `waiting`: see
 /// Session::waitingChanges().
 StatusText farText(const LiveStatus &status, const QList<Node> &nodes, bool isPaused, int waiting,
-                   Instance::Clock::time_point now);
+                   Instance::Clock::time_point now, bool usesBothApis = false);
 
 } // namespace EtcdRegistry

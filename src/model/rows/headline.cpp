@@ -90,6 +90,26 @@ struct Subject
     const Cause *cause = nullptr;
 };
 
+Level levelOf(const ClusterTrouble &trouble)
+{
+    using enum ClusterTrouble::Kind;
+    return trouble.kind == None       ? Level::None
+           : trouble.kind == NodeAway ? Level::Degraded
+                                      : Level::Down;
+}
+
+Headline headlineAbout(const Subject &subject, const RegistryTitles &titles)
+{
+    QString text = subject.cause ? causeText(*subject.cause, titles)
+                                 : whatHappenedTo(*subject.service,
+                                                  titles.placeAndName(subject.service->id()));
+    if (subject.level == Level::Note)
+        text = HeadlineText::tr("%1 Nothing points to a failure.").arg(text);
+    else if (subject.level == Level::Question)
+        text = HeadlineText::tr("%1 Was this intended?").arg(text);
+    return {.level = subject.level, .text = text, .services = subject.services};
+}
+
 } // namespace
 
 QString whatHappenedTo(const ServiceCounts &service, const QString &name)
@@ -121,7 +141,8 @@ QString whatHappenedTo(const ServiceCounts &service, const QString &name)
     return sentences.join(HeadlineText::tr(" ", "between sentences"));
 }
 
-Headline headlineOf(const RowsUpdate &update, const ServiceId &preferred)
+Headline headlineOf(const RowsUpdate &update, const ServiceId &preferred,
+                    const ClusterTrouble &trouble)
 {
     const QList<ServiceCounts> changes = changesOf(update);
     QHash<ServiceId, Level> levels;
@@ -158,19 +179,16 @@ Headline headlineOf(const RowsUpdate &update, const ServiceId &preferred)
                       .cause = &cause});
     }
 
-    Headline headline{.level = worst.level, .services = worst.services};
-    if (worst.level == Level::None)
+    Headline headline;
+    if (trouble.kind == ClusterTrouble::Kind::CutOff || levelOf(trouble) > worst.level) {
+        headline = {.level = levelOf(trouble), .text = trouble.text, .isAboutCluster = true};
+    } else if (worst.level == Level::None) {
         return headline;
-    const RegistryTitles titles(update.services);
-    headline.text = worst.cause
-                        ? causeText(*worst.cause, titles)
-                        : whatHappenedTo(*worst.service, titles.placeAndName(worst.service->id()));
-    if (worst.level <= Level::Question)
-        headline.text =
-            (worst.level == Level::Note ? HeadlineText::tr("%1 Nothing points to a failure.")
-                                        : HeadlineText::tr("%1 Was this intended?"))
-                .arg(headline.text);
-    for (const ServiceId &id : std::as_const(worst.services))
+    } else {
+        headline = headlineAbout(worst, RegistryTitles(update.services));
+        headline.alarms = trouble.kind == ClusterTrouble::Kind::None ? 0 : 1;
+    }
+    for (const ServiceId &id : std::as_const(headline.services))
         levels.remove(id);
     for (const Level level : std::as_const(levels))
         ++(level == Level::Note       ? headline.notes

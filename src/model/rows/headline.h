@@ -5,7 +5,21 @@
 
 namespace EtcdRegistry {
 
-/// The worst that is known about the services of a cluster, for the banner. A value; any thread.
+/// What is wrong with etcd itself, or with the connection to it. A value; any thread.
+struct ClusterTrouble
+{
+    enum class Kind : quint8 {
+        None,
+        NodeAway,  ///< the others answer
+        NodeAlarm, ///< such as an exceeded storage quota
+        CutOff,    ///< no state of a service is current
+    };
+
+    Kind kind = Kind::None;
+    QString text{}; ///< plain sentences
+};
+
+/// The worst that is known about a cluster, for the banner. A value; any thread.
 struct Headline
 {
     enum class Level : quint8 { None, Note, Question, Degraded, Down };
@@ -13,7 +27,8 @@ struct Headline
     Level level = Level::None;
     QString text{};              ///< plain sentences; empty at Level::None
     QList<ServiceId> services{}; ///< that the text is about
-    // The other services, by their level:
+    bool isAboutCluster = false; ///< the text is that of a ClusterTrouble
+    // The other services, by their level. A ClusterTrouble that does not lead is one more alarm.
     int alarms = 0;
     int questions = 0;
     int notes = 0;
@@ -22,8 +37,10 @@ struct Headline
 };
 
 /// Among equally bad states, that of `preferred` leads. Notes alone make a headline only if nobody
-/// observed the change.
-Headline headlineOf(const RowsUpdate &update, const ServiceId &preferred = {});
+/// observed the change. An absent node ranks just below a degraded service, an alarm of etcd just
+/// below an outage, and a lost connection or quorum above everything.
+Headline headlineOf(const RowsUpdate &update, const ServiceId &preferred = {},
+                    const ClusterTrouble &trouble = {});
 
 /// Sentences that say what has happened to a service, and when. They begin with `name`.
 QString whatHappenedTo(const ServiceCounts &service, const QString &name);

@@ -178,6 +178,14 @@ Session::Clock::time_point Session::now() const
     return m_paused ? m_pausedAt : m_status.time(Clock::now());
 }
 
+bool Session::usesBothApis() const
+{
+    const QList<ServiceCounts> &all = services();
+    return std::ranges::any_of(all, [&all](const ServiceCounts &each) {
+        return each.registry.api() != all.constFirst().registry.api();
+    });
+}
+
 std::optional<QDateTime> Session::silentSince() const
 {
     return m_status.isSilent(Clock::now()) ? std::optional(m_status.heardAt) : std::nullopt;
