@@ -22,6 +22,7 @@ class TestBanner : public QObject
 private Q_SLOTS:
     void leadsWithTheWorst();
     void ranksTheTroubleOfEtcd();
+    void prefersTheGreaterLoss();
     void listsCausesUnderOneHeading();
     void keepsNoTroubleWaiting();
 };
@@ -140,6 +141,22 @@ void TestBanner::ranksTheTroubleOfEtcd()
                                          ? Headline::Level::Degraded
                                          : Headline::Level::Down);
             QCOMPARE(headline.others(), unwell);
+        }
+    }
+}
+
+void TestBanner::prefersTheGreaterLoss()
+{
+    for (const Fate fate : {Fate::Question, Fate::Degraded}) {
+        for (const int worse : {0, 1}) {
+            RowsUpdate update;
+            for (int i = 0; i < 2; ++i) {
+                ServiceCounts &service = update.services.emplaceBack(serviceWith(fate, i, false));
+                service.counts.add(InstanceState::Alive);
+                service.lost = service.departed = i == worse ? 9 : 1;
+                update.counts += service.counts;
+            }
+            QCOMPARE(headlineOf(update).services, QList{update.services.at(worse).id()});
         }
     }
 }

@@ -148,7 +148,8 @@ Headline headlineOf(const RowsUpdate &update, const ServiceId &preferred,
     QHash<ServiceId, Level> levels;
     Subject worst;
     const auto rankOf = [&preferred](const Subject &each) {
-        return std::tuple(each.level, each.services.contains(preferred), each.cause != nullptr);
+        return std::tuple(each.level, each.services.contains(preferred), each.cause != nullptr,
+                          each.service ? urgencyOf(*each.service) : 0);
     };
     const auto consider = [&](const Subject &subject) {
         if (rankOf(subject) > rankOf(worst))

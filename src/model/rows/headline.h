@@ -36,9 +36,10 @@ struct Headline
     int others() const { return alarms + questions + notes; }
 };
 
-/// Among equally bad states, that of `preferred` leads. Notes alone make a headline only if nobody
-/// observed the change. An absent node ranks just below a degraded service, an alarm of etcd just
-/// below an outage, and a lost connection or quorum above everything.
+/// At the same level `preferred` leads, then a cause, then the highest urgencyOf(). Notes alone
+/// make a headline only if nobody observed the change. An absent node ranks just below a degraded
+/// service, an alarm of etcd just below an outage, and a lost connection or quorum above
+/// everything.
 Headline headlineOf(const RowsUpdate &update, const ServiceId &preferred = {},
                     const ClusterTrouble &trouble = {});
 
