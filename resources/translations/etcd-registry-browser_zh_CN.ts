@@ -2701,6 +2701,10 @@ JSON 字段：layout、namespace、name、state、instances、late（含 expirin
         <source>Register %1 and the following ports on %2?</source>
         <translation>要在 %2 上注册 %1 及其后续端口吗？</translation>
     </message>
+    <message>
+        <source>Open a window for each of the first %1 of %L2 rows?</source>
+        <translation>共有 %L2 行。要为前 %1 行各打开一个窗口吗？</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::CompareWindow</name>

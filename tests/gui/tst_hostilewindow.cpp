@@ -88,6 +88,7 @@ private Q_SLOTS:
     void staysInItsCell_data() { texts(); }
     void staysInItsCell();
     void asksBeforeManyWindows();
+    void limitsOpenedWindows();
     void asksBeforeManyPages();
 
 public Q_SLOTS:
@@ -266,6 +267,16 @@ void TestHostileWindow::asksBeforeManyWindows()
     QCOMPARE(windows(), 10);
     fixture.box()->button(QMessageBox::Open)->click();
     QCOMPARE(windows(), 11);
+}
+
+void TestHostileWindow::limitsOpenedWindows()
+{
+    Fixture fixture;
+    fixture.commands.inspect(fixture.rows(25));
+    const QString question = fixture.box()->text();
+    fixture.box()->button(QMessageBox::Open)->click();
+    QCOMPARE(fixture.window.findChildren<InspectDialog *>().size(), 20);
+    QCOMPARE(question, u"Open a window for each of the first 20 of 25 rows?"_s);
 }
 
 void TestHostileWindow::asksBeforeManyPages()

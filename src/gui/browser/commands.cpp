@@ -207,8 +207,14 @@ void Commands::inspect(const QList<Row> &rows)
     constexpr int mostUnasked = 10;
     if (rows.size() <= mostUnasked)
         return inspectAll(rows);
-    ask(tr("Inspect"), tr("Open %1 windows, one for each row?").arg(rows.size()), {},
-        [this, rows] { inspectAll(rows); });
+    constexpr qsizetype maxWindows = 20; // thousands would block the window for minutes
+    const QList<Row> first = rows.first(std::min(rows.size(), maxWindows));
+    ask(tr("Inspect"),
+        rows.size() > first.size() ? tr("Open a window for each of the first %1 of %L2 rows?")
+                                         .arg(first.size())
+                                         .arg(rows.size())
+                                   : tr("Open %1 windows, one for each row?").arg(rows.size()),
+        {}, [this, first] { inspectAll(first); });
 }
 
 void Commands::inspectAll(const QList<Row> &rows)
