@@ -310,7 +310,7 @@ private Q_SLOTS:
         QTRY_VERIFY(window.session() && window.session()->knowsPast());
         Session &session = *window.session();
         const auto *line = window.findChild<QLabel *>(u"cause"_s);
-        QTRY_VERIFY2(line->text().contains(u"cart is smaller (5 up, was 10). 5 instances left or")
+        QTRY_VERIFY2(line->text().contains(u"account is gone. All 10 of its instances left or")
                          && line->text().endsWith(u"Was this intended?"),
                      qPrintable(line->text()));
         QTRY_COMPARE(session.counts()[InstanceState::Unchecked], 0);
