@@ -33,7 +33,7 @@ struct Observations
     Result<void> watch{};
     bool isWatchSilent = false; ///< the watch was neither accepted nor refused in time
     qsizetype inOtherStore = 0; ///< number of registrations in the other API's store
-    bool usesBothApis = false;  ///< services of both stores are being monitored
+    bool usesBothApis = false;  ///< see Session::usesBothApis()
 
     bool isReached() const; ///< true if any node answers
 };

@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: MIT
+#include "etcdcluster.h"
+#include "fill.h"
 #include "gui/overview/banner.h"
 #include "gui/problems/problemfinder.h"
 #include "layout/nativelayout.h"
@@ -6,6 +8,7 @@
 #include "model/session/session.h"
 #include "seededrandom.h"
 #include "testmain.h"
+#include "testwindow.h"
 #include "widgets.h"
 
 #include <QLabel>
@@ -22,6 +25,7 @@ class TestBanner : public QObject
 private Q_SLOTS:
     void leadsWithTheWorst();
     void ranksTheTroubleOfEtcd();
+    void reportsTheQuotaOfTheOtherStore();
     void prefersTheGreaterLoss();
     void listsCausesUnderOneHeading();
     void keepsNoTroubleWaiting();
@@ -143,6 +147,25 @@ void TestBanner::ranksTheTroubleOfEtcd()
             QCOMPARE(headline.others(), unwell);
         }
     }
+}
+
+/// The connection uses v2 where etcd serves it, although every service may be in v3.
+void TestBanner::reportsTheQuotaOfTheOtherStore()
+{
+    EtcdCluster etcd;
+    QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+    const QList<Layout::Record> records = foreignRecords(Api::V3);
+    QVERIFY(fill(connectionTo(etcd.connectionString()), Api::V3, records, 3600));
+    const QByteArray raise = R"({"action":"ACTIVATE","alarm":"NOSPACE","memberID":"0"})";
+    QCOMPARE(etcd.request(Api::V3, "POST", u"/v3/maintenance/alarm"_s, raise).status, 200);
+    const TestWindow window;
+    QVERIFY(window.open(etcd.connectionString()));
+    QTRY_VERIFY(!window->session()->services().isEmpty());
+    QCOMPARE(window->session()->cluster()->api, etcd.api());
+    const QLabel &sentence = *child<QLabel>(window.page(), u"cause"_s);
+    QTRY_VERIFY2(sentence.text().startsWith("Storage quota exceeded"_L1),
+                 qPrintable(sentence.text()));
+    QCOMPARE(window.page().health().sign, InstanceState::Broken);
 }
 
 void TestBanner::prefersTheGreaterLoss()

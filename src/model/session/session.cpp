@@ -180,10 +180,9 @@ Session::Clock::time_point Session::now() const
 
 bool Session::usesBothApis() const
 {
-    const QList<ServiceCounts> &all = services();
-    return std::ranges::any_of(all, [&all](const ServiceCounts &each) {
-        return each.registry.api() != all.constFirst().registry.api();
-    });
+    return cluster() && std::ranges::any_of(services(), [this](const ServiceCounts &each) {
+               return each.registry.api() != cluster()->api;
+           });
 }
 
 std::optional<QDateTime> Session::silentSince() const

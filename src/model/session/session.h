@@ -49,7 +49,7 @@ public:
     const Rows &rows() const { return update()->registered; }
     const StateCounts &counts() const { return update()->counts; }
     const QList<ServiceCounts> &services() const { return update()->services; }
-    bool usesBothApis() const; ///< whether there are services in the v2 and in the v3 store
+    bool usesBothApis() const; ///< whether a service is in another store than the connection's
 
     RegistryList &registries() { return m_registries; }
     const RegistryList &registries() const { return m_registries; }
