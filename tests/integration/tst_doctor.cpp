@@ -52,6 +52,8 @@ private Q_SLOTS:
     void certificates();
     void alarm_data() { stores(); }
     void alarm();
+    void alarmWithBothStores_data() { onlyV2(); }
+    void alarmWithBothStores();
     void addressOfAMember();
     void apiNotServed();
     void leadingSlash_data() { stores(); }
@@ -81,8 +83,8 @@ QString option(Api api)
 /// What it found, and how it ended.
 struct Visit
 {
-    explicit Visit(const QString &connection)
-        : cli({u"-e"_s, connection, u"doctor"_s, u"--output"_s, u"jsonl"_s})
+    explicit Visit(const QString &connection, const QStringList &options = {})
+        : cli(QStringList{u"-e"_s, connection, u"doctor"_s, u"--output"_s, u"jsonl"_s} + options)
     {
         outcome = QString::number(cli.runAside().status());
         for (const QByteArray &line : cli.output.trimmed().split('\n')) {
@@ -308,6 +310,19 @@ void TestDoctor::alarm()
     const QByteArray effect =
         api == Api::V2 ? "still accepts registrations" : "rejects registrations";
     QVERIFY2(visit.cli.output.contains(effect), visit.cli.output);
+}
+
+void TestDoctor::alarmWithBothStores()
+{
+    EtcdCluster etcd;
+    QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+    QVERIFY(registered(etcd, Api::V2, record({}, u"web"_s)));
+    QVERIFY(registered(etcd, Api::V3, record({}, u"cart"_s)));
+    const QByteArray raise = R"({"action":"ACTIVATE","alarm":"NOSPACE","memberID":"0"})";
+    QCOMPARE(etcd.request(Api::V3, "POST", u"/v3/maintenance/alarm"_s, raise).status, 200);
+    const Visit visit(etcd.connectionString(), {u"--layout"_s, u"all"_s});
+    QCOMPARE(visit.outcome.count("alarm"_L1), 1);
+    QVERIFY2(visit.cli.output.contains("rejects registrations"), visit.cli.output);
 }
 
 void TestDoctor::addressOfAMember()

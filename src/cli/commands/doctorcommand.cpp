@@ -127,12 +127,16 @@ void DoctorCommand::examine(const QList<ConnectionString> &registries)
     QList<QFuture<Doctor::Report>> examinations;
     for (const ConnectionString &registry : registries)
         examinations.append((new Doctor(registry, this))->examine());
-    whenAll(examinations, this) | then(this, [this](const QList<Doctor::Report> &reports) {
+    // Each report has the findings about the nodes, but an exceeded quota stops only v3.
+    const auto v3 = std::ranges::find(registries, std::optional(Api::V3), &ConnectionString::api);
+    const qsizetype alarmSource = v3 == registries.end() ? 0 : v3 - registries.begin();
+    whenAll(examinations, this) | then(this, [=, this](const QList<Doctor::Report> &reports) {
         for (const Doctor::Report &report : reports) {
             m_report.isReached |= report.isReached;
             for (const Finding &finding : report.findings) {
                 const bool isAboutNodes = finding.check <= Finding::Check::Alarm;
-                if (!isAboutNodes || &report == &reports.first())
+                const qsizetype source = finding.check == Finding::Check::Alarm ? alarmSource : 0;
+                if (!isAboutNodes || &report == &reports.at(source))
                     m_report.findings.append(finding);
             }
         }
