@@ -323,6 +323,9 @@ void TestModelValues::givesUpRunawayExpression()
         QVERIFY(!InstanceFilter(filter).matches(rows[0]));
         QVERIFY2(filter.fault().contains(u"takes too long"), qPrintable(text));
     }
+    const InstanceFilter marking = InstanceFilter::parse(u"/(.*)*[#~]/"_s).value();
+    QVERIFY(marking.matchesIn(QString(200, u'x')).isEmpty());
+    QVERIFY(marking.matchesIn(u"#"_s).isEmpty()); // else each repaint would search every cell again
     const InstanceFilter harmless = InstanceFilter::parse(u"!/.*[#~]/"_s).value();
     QVERIFY(harmless.matches(rows[1]));
     QCOMPARE(harmless.fault(), QString());

@@ -245,15 +245,18 @@ InstanceFilter::Pattern::Pattern(const QString &text)
     , m_hasGivenUp(std::make_shared<std::atomic_bool>(false))
 {}
 
-bool InstanceFilter::Pattern::isIn(QStringView text) const
+std::optional<std::pair<qsizetype, qsizetype>>
+InstanceFilter::Pattern::findIn(QStringView text) const
 {
     if (*m_hasGivenUp)
-        return false;
+        return std::nullopt;
     const QRegularExpressionMatch match =
         m_regex.match(QString::fromRawData(text.data(), text.size()));
     if (!match.isValid() && text.isValidUtf16())
         *m_hasGivenUp = true;
-    return match.hasMatch();
+    if (!match.hasMatch())
+        return std::nullopt;
+    return std::pair(match.capturedStart(), match.capturedLength());
 }
 
 Result<InstanceFilter> InstanceFilter::parse(const QString &text)
@@ -457,9 +460,8 @@ QList<std::pair<qsizetype, qsizetype>> InstanceFilter::matchesIn(const QString &
         if (term.negated || !shownFields.contains(term.field, Qt::CaseInsensitive))
             continue;
         if (!term.pattern.text().isEmpty()) {
-            const QRegularExpressionMatch match = term.pattern.regex().match(text);
-            if (match.capturedLength() > 0)
-                parts.emplaceBack(match.capturedStart(), match.capturedLength());
+            if (const auto part = term.pattern.findIn(text); part && part->second > 0)
+                parts += *part;
             continue;
         }
         for (const Spelling &spelling : term.spellings) {

@@ -10,6 +10,7 @@
 
 #include <atomic>
 #include <memory>
+#include <optional>
 
 namespace EtcdRegistry {
 
@@ -87,7 +88,9 @@ private:
 
         const QString &text() const { return m_text; } ///< empty: there is none
         const QRegularExpression &regex() const { return m_regex; }
-        bool isIn(QStringView text) const;
+        /// The start and length of the first match.
+        std::optional<std::pair<qsizetype, qsizetype>> findIn(QStringView text) const;
+        bool isIn(QStringView text) const { return findIn(text).has_value(); }
         bool hasGivenUp() const { return m_hasGivenUp && *m_hasGivenUp; }
 
         bool operator==(const Pattern &other) const { return m_text == other.m_text; }
