@@ -164,8 +164,16 @@ private Q_SLOTS:
         QVERIFY2(run(u"status"_s) == 0, qPrintable(m_output));
     }
 
+    void aLaterJoinOfOursErasesNoRecordedStop_data()
+    {
+        QTest::addColumn<bool>("isRecorderLate");
+        QTest::newRow("prompt recorder") << false;
+        QTest::newRow("late recorder") << true;
+    }
+
     void aLaterJoinOfOursErasesNoRecordedStop()
     {
+        QFETCH(bool, isRecorderLate);
         QVERIFY(put(u"web"_s, 1) && put(u"pay"_s, 1));
         QCOMPARE(run(u"status --record"_s), 0);
         Cli recorder(arguments(u"watch --record"_s));
@@ -178,7 +186,11 @@ private Q_SLOTS:
             return run(u"status"_s) == 1 && m_output.contains(u"down native pay 0 Stopped");
         };
         QTRY_VERIFY2(isDown(), qPrintable(m_output));
+        QVERIFY(recorder.processId() > 0); // 0 would signal the whole process group
+        if (isRecorderLate)
+            QCOMPARE(::kill(pid_t(recorder.processId()), SIGSTOP), 0);
         QCOMPARE(Held(arguments(u"join pay -h 127.7.0.9 -p 80"_s)).end(SIGINT), 0);
+        QCOMPARE(::kill(pid_t(recorder.processId()), SIGCONT), 0);
         QTest::qWait(2500); // the recorder learns of own exits a moment later
         QVERIFY2(isDown(), qPrintable(m_output));
     }

@@ -19,7 +19,10 @@ static Ownership ownershipOfExit(const Lifetime &departure, const OwnExits &exit
     const auto [first, last] = exits.equal_range(exits.isEmpty() ? QString() : instance.key());
     const auto found = std::find_if(first, last, [&](const OwnExit &exit) {
         const qint64 margin = inMs(HealthRules::shutdownWindow);
-        return exit.lease == instance.lease && exit.time >= departure.began.earliest
+        // A lease of ours needs no clock: a busy recorder can see the start after the exit.
+        const bool isThisLife =
+            (exit.wasHeld && exit.lease != 0) || exit.time >= departure.began.earliest;
+        return exit.lease == instance.lease && isThisLife
                && exit.time >= departure.ended.earliest - margin
                && exit.time <= departure.ended.latest;
     });
