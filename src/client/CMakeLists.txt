@@ -106,6 +106,7 @@ etcd_registry_library(client
         layout/instance.h
         layout/addresssearch.cpp layout/addresssearch.h
         layout/claims.cpp layout/claims.h
+        layout/contradiction.cpp layout/contradiction.h
         layout/decodedpages.cpp layout/decodedpages.h
         layout/describedlayout.cpp layout/describedlayout.h
         layout/documentfields.cpp layout/documentfields.h

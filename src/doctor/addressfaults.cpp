@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "doctor/addressfaults.h"
 
+#include "layout/contradiction.h"
 #include "layout/usability.h"
 
 #include <QHostAddress>
@@ -10,25 +11,6 @@ using namespace Qt::StringLiterals;
 
 namespace EtcdRegistry {
 namespace {
-
-/// Host and port, as clients read them from the fields of a document.
-struct Address
-{
-    QString host;
-    int port = -1;
-};
-
-/// The address in "10.0.0.1:80", "[::1]:80" or a host alone.
-Address addressIn(const QString &host)
-{
-    const QUrl url(u"http://"_s + host, QUrl::StrictMode);
-    return {url.host(), url.port()};
-}
-
-bool isBare6(const QString &host)
-{
-    return QHostAddress(host).protocol() == QAbstractSocket::IPv6Protocol;
-}
 
 /// True if an IPv6 address lacks the brackets that separate it from the port.
 bool lacksBrackets(const Instance &instance)
@@ -61,26 +43,6 @@ bool isNoUrl(const Instance &instance)
 {
     const QUrl url(instance.url, QUrl::StrictMode);
     return !url.isValid() || url.scheme().isEmpty() || url.host().isEmpty();
-}
-
-int portOf(const QUrl &url)
-{
-    return url.port(url.scheme() == "https"_L1 ? 443 : url.scheme() == "http"_L1 ? 80 : -1);
-}
-
-/// True if the URL disagrees with the other fields: some clients use the one, some the others.
-bool contradictsItself(const Instance &instance)
-{
-    const QUrl url(instance.url);
-    const auto isOther = [&](const Address &address) {
-        return (!address.host.isEmpty() && address.host.compare(url.host(), Qt::CaseInsensitive))
-               || (address.port > 0 && address.port != portOf(url));
-    };
-    const Address host = addressIn(instance.host);
-    const Address hostname{isBare6(instance.hostname) ? instance.hostname
-                                                      : addressIn(instance.hostname).host,
-                           instance.port.toInt()};
-    return isOther(host) || isOther(hostname);
 }
 
 QString hostOf(const Instance &instance)

@@ -20,6 +20,10 @@ public:
 
     Api api() const override { return m_store->api(); }
     QFuture<Result<Listing>> list(const QString &prefix) override { return m_store->list(prefix); }
+    QFuture<Result<std::optional<Entry>>> find(const QString &key) override
+    {
+        return m_store->find(key);
+    }
     QFuture<Result<QStringList>> lost(const Lease &lease, const QStringList &keys) override
     {
         return m_store->lost(lease, keys);

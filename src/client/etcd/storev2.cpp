@@ -304,6 +304,11 @@ void StoreV2::keepAlive(const Lease &lease, const QMap<QString, Kept> &keys, Kep
     m_writes.keepAlive(keys.firstKey(), keys.first(), lease, std::move(done));
 }
 
+QFuture<Result<std::optional<Entry>>> StoreV2::find(const QString &key)
+{
+    return m_writes.find(key);
+}
+
 QFuture<Result<bool>> StoreV2::remove(const Entry &seen)
 {
     return m_writes.remove(seen);

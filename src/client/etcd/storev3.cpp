@@ -173,6 +173,21 @@ QFuture<Result<QStringList>> StoreV3::lost(const Lease &lease, const QStringList
              });
 }
 
+QFuture<Result<std::optional<Entry>>> StoreV3::find(const QString &key)
+{
+    using Found = Result<std::optional<Entry>>;
+    return m_calls.call(m_calls.requestOf(V3::range, {{V3::Range::key, bytesOf(key)}}))
+           | then(this, [](const Result<HttpReply> &reply) -> Found {
+                 bool hasMore = false;
+                 const Result<Listing> found =
+                     reply ? ListingV3::decodePage(*reply, &hasMore) : reply.error();
+                 if (!found)
+                     return found.error();
+                 return found->entries.isEmpty() ? Found(std::nullopt)
+                                                 : Found(found->entries.constFirst());
+             });
+}
+
 QFuture<Result<bool>> StoreV3::remove(const Entry &seen)
 {
     const QByteArray key = bytesOf(seen.key);

@@ -25,6 +25,8 @@ public:
     WritesV2(Transport &transport, LeadersV2 &leaders);
 
     // See Store.
+    QFuture<Result<std::optional<Entry>>> find(const QString &key,
+                                               std::chrono::milliseconds within = {});
     QFuture<Result<Written>> put(const QString &key, const Kept &own, const Lease &lease,
                                  WhenThere whenThere);
     void keepAlive(const QString &key, const Kept &own, const Lease &lease, Store::KeptAlive done);
@@ -38,8 +40,6 @@ private:
     struct Put;
     struct Beat;
 
-    QFuture<Result<std::optional<Entry>>> find(const QString &key,
-                                               std::chrono::milliseconds within = {});
     QFuture<Result<Written>> sendPut(const std::shared_ptr<Put> &put);
     QFuture<Result<Written>> putOver(const std::shared_ptr<Put> &put);
     void sendBeat(const std::shared_ptr<Beat> &beat);

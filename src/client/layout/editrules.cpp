@@ -75,6 +75,11 @@ Instance withValue(const Instance &instance, const QByteArray &value)
 {
     Entry entry = seenEntry(instance);
     entry.value = value;
+    return withEntry(instance, entry);
+}
+
+Instance withEntry(const Instance &instance, const Entry &entry)
+{
     Instance edited = layoutOf(instance.registry).decode(entry, instance.api, instance.observed);
     edited.siblings = instance.siblings;
     if (const LayoutDescription *about = descriptionOf(instance.registry))

@@ -14,6 +14,8 @@ namespace EtcdRegistry {
 Entry seenEntry(const Instance &instance); ///< as it was seen
 /// The instance as its clients would read it with another value.
 Instance withValue(const Instance &instance, const QByteArray &value);
+/// The instance as a later read of its key has it. It keeps its siblings.
+Instance withEntry(const Instance &instance, const Entry &entry);
 
 /// Why clients would reject or misread the instance with this value; no value: they would not.
 /// An instance whose modRevision is 0 is a key that does not exist yet.

@@ -103,6 +103,8 @@ QByteArray joinedObjects(const QByteArray &first, const QByteArray &second)
     return a && b ? Json::object(*a + *b) : first;
 }
 
+} // namespace
+
 QStringView keyBelowRoot(const LayoutDescription &about, const Instance &instance)
 {
     const auto withoutSlash = [](QStringView text) {
@@ -111,8 +113,6 @@ QStringView keyBelowRoot(const LayoutDescription &about, const Instance &instanc
     const QString root = instance.registry.root().isEmpty() ? about.root : instance.registry.root();
     return withoutSlash(withoutSlash(instance.key).mid(withoutSlash(root).size()));
 }
-
-} // namespace
 
 EntryReader::EntryReader(const LayoutDescription &about, const Instance &instance)
     : EntryReader(about, keyBelowRoot(about, instance), instance.document, instance.siblings)

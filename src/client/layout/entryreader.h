@@ -8,6 +8,9 @@
 
 namespace EtcdRegistry {
 
+/// The part of the instance's key that the layout's key pattern describes, as a view of that key.
+QStringView keyBelowRoot(const LayoutDescription &about, const Instance &instance);
+
 /// Reads one key and its value as the clients of a described layout do. Short-lived: the
 /// description and the key must outlive it. Any thread.
 class EntryReader
