@@ -35,16 +35,24 @@ etcd_registry_library(model
         connections/profile.h
         connections/profiles.cpp connections/profiles.h
         connections/sessionsecrets.cpp connections/sessionsecrets.h
+        edit/addresschange.cpp edit/addresschange.h
+        edit/addresscopies.cpp edit/addresscopies.h
+        edit/deregistration.cpp edit/deregistration.h
         edit/edit.h
         edit/editlog.cpp edit/editlog.h
         edit/editor.cpp edit/editor.h
         edit/editplan.cpp edit/editplan.h
+        edit/editpreview.h
         edit/editsurvey.cpp edit/editsurvey.h
         edit/edittexts.cpp edit/edittexts.h
+        edit/edittraffic.cpp edit/edittraffic.h
         edit/editwatch.cpp edit/editwatch.h
         edit/ownchanges.cpp edit/ownchanges.h
         edit/grpchealth.cpp edit/grpchealth.h
+        edit/moveplan.cpp edit/moveplan.h
         edit/probe.cpp edit/probe.h
+        edit/rebase.cpp edit/rebase.h
+        edit/stepwriter.cpp edit/stepwriter.h
         edit/writeguard.cpp edit/writeguard.h
         facts/connectionfacts.cpp facts/connectionfacts.h
         facts/detectionnotes.cpp facts/detectionnotes.h

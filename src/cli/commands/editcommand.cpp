@@ -14,6 +14,7 @@
 #include "model/base/linediff.h"
 #include "model/base/savefile.h"
 #include "model/base/valuetext.h"
+#include "model/edit/addresschange.h"
 #include "model/edit/edittexts.h"
 #include "model/session/sessionedits.h"
 #include "platform/shell.h"
@@ -39,6 +40,7 @@ QString resultWord(EditStep::Status status)
 QByteArray stepJson(const EditStep &step)
 {
     const Edit &edit = step.edit;
+    const Edit &written = step.arrival ? *step.arrival : edit;
     const bool writes =
         step.status == EditStep::Status::Planned || step.status == EditStep::Status::Done;
     const auto text = [writes](const std::optional<QByteArray> &value) {
@@ -49,9 +51,9 @@ QByteArray stepJson(const EditStep &step)
         + Json::Fields{{u"action"_s, Json::quoted(actionWord(edit.action))},
                        {u"result"_s, Json::quoted(resultWord(step.status))},
                        {u"message"_s, Json::quoted(step.message)},
-                       {u"writtenKey"_s, writes ? Json::quoted(edit.key) : "null"_ba},
+                       {u"writtenKey"_s, writes ? Json::quoted(written.key) : "null"_ba},
                        {u"before"_s, text(edit.before)},
-                       {u"after"_s, text(edit.after)}});
+                       {u"after"_s, text(written.after)}});
 }
 
 void showDiff(const QByteArray &before, const QByteArray &after)
@@ -70,6 +72,8 @@ EditCommand::EditCommand(const Options &options)
     m_request.isPreview = true;
     m_session.storeServicesIn(ServiceFile::defaultFolder(), ServiceFile::Access::ReadOnly);
     m_session.setGuards({.isProduction = options.isProduction});
+    connect(&m_session.edits().editor(), &Editor::aboutToMove, this,
+            [](const QList<Instance> &instances) { noteOwnExits(instances); });
 }
 
 void EditCommand::surveyed()
@@ -168,7 +172,7 @@ bool EditCommand::readFromEditor()
     m_request.value = original.valueOf(QString::fromUtf8(text));
     if (!m_request.value)
         return end(WrongUsage, tr("The file must contain pairs of hexadecimal digits."));
-    if (const auto fault = checkEditedValue(instance, text);
+    if (const auto fault = consistentEdit(instance, text, false).fault;
         fault && original.format() != ValueText::Format::Hex) {
         const Json::Position at = Json::position(text, std::max<qsizetype>(fault->offset, 0));
         return end(WrongUsage,
@@ -200,8 +204,8 @@ void EditCommand::review(const EditPlan &plan)
     if (plan.count(Status::Planned) == 0)
         return report(plan);
     const EditStep &first = plan.steps.constFirst();
-    if (m_request.value)
-        showDiff(first.edit.instance.document, *m_request.value);
+    if (m_request.value && first.result)
+        showDiff(first.edit.instance.document, first.result->document);
     const bool asks = !m_options.yes && !m_options.dryRun;
     for (const EditStep &step : plan.steps) {
         if (asks)

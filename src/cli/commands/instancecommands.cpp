@@ -12,6 +12,7 @@
 #include "layout/semantics.h"
 #include "layout/servicenames.h"
 #include "model/base/translation.h"
+#include "model/edit/deregistration.h"
 #include "model/rows/countdown.h"
 #include "model/rows/registrytitles.h"
 #include "model/session/servicefile.h"
@@ -348,19 +349,22 @@ void LeaveCommand::leaveNext()
     const qsizetype at = m_next++;
     ++m_pending;
     Registry &registry = registryOf(m_instances[at].registry);
-    registry.remove(m_instances[at]) | then(this, [this, at](const Result<bool> &removed) {
-        --m_pending;
-        if (removed)
-            m_isGone[at] = true;
-        else if (!m_error)
-            m_error = removed.error();
-        if (!m_error)
-            tellProgress(m_next - m_pending, m_instances.size());
-        if (!m_error && m_next < m_instances.size())
-            leaveNext();
-        else if (m_pending == 0)
-            tellWhatIsGone();
-    });
+    deregister(registry, m_instances[at])
+        | then(this, [this, at](const Result<std::optional<Instance>> &removed) {
+              --m_pending;
+              if (removed && *removed) // a heartbeat may have changed it since it was listed
+                  m_instances[at].createRevision = (*removed)->createRevision;
+              if (removed)
+                  m_isGone[at] = true;
+              else if (!m_error)
+                  m_error = removed.error();
+              if (!m_error)
+                  tellProgress(m_next - m_pending, m_instances.size());
+              if (!m_error && m_next < m_instances.size())
+                  leaveNext();
+              else if (m_pending == 0)
+                  tellWhatIsGone();
+          });
 }
 
 void LeaveCommand::tellWhatIsGone()

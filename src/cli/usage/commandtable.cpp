@@ -124,6 +124,8 @@ QList<CommandInfo> CommandTable::commands()
          tr("deregister instances by deleting their keys"),
          tr("Select the instances with NAME, --url or both. Asks for confirmation unless --yes is "
             "given.\n"
+            "A key that was registered again meanwhile, or has another address, is not deleted. In "
+            "v2, neither is one that has changed in more than the noise fields of its layout.\n"
             "Whether a running instance re-registers depends on its framework. Keys with a TTL are "
             "watched for up to 5 s, and those that reappear are reported on stderr."),
          0,
@@ -135,15 +137,16 @@ QList<CommandInfo> CommandTable::commands()
          u"deregister"_s},
         {u"edit"_s, u"NAME"_s, tr("change the document of a running instance"),
          tr("With --field, changes every instance of NAME, or the one that --url selects. "
-            "Otherwise "
-            "opens the document of one instance in VISUAL or EDITOR. The key keeps its lease, and "
-            "a "
-            "value that has changed meanwhile is not overwritten.\n"
+            "Otherwise opens the document of one instance in VISUAL or EDITOR. The key keeps its "
+            "lease. If the value has changed meanwhile in more than the noise fields of its "
+            "layout, that is a conflict.\n"
+            "A changed address moves a permanent entry: its other address fields and its key "
+            "follow, and writtenKey is the new key. For an instance with a TTL, the change is "
+            "refused if the key or another field would disagree.\n"
             "Like weight, drain and undrain, it finds the service in any detected registry, shows "
             "the "
             "change and asks for confirmation. The exit status is 1 if an instance has gone, 2 if "
-            "its "
-            "framework does not support the change, and 3 on a conflict.\n"
+            "the change is refused, and 3 on a conflict.\n"
             "JSON fields: layout, namespace, name, url, key, action, result, message, writtenKey, "
             "before and after."),
          1, 1, QStringList{u"field"_s} + edit, Scopes::change},

@@ -20,6 +20,11 @@ struct Edit
         Overwritten, ///< by its owner or another client
     };
 
+    /// A move to another key is two edits, whose IDs differ only in these suffixes: the deletion of
+    /// the old key, followed by the creation of the new one.
+    static constexpr QLatin1StringView departureSuffix{"/from"};
+    static constexpr QLatin1StringView arrivalSuffix{"/to"};
+
     QString id; ///< "ACTION/UUID", or only a UUID if it is an action of its own
     Action action = Action::Edit;
     State state = State::Pending;
@@ -39,6 +44,8 @@ struct Edit
     bool isOpen() const { return state == State::Pending || state == State::Done; }
     bool isOpenDrain() const { return isDrain && isOpen(); }
     bool deletesInstance() const { return !after && key == instance.key; }
+    bool isDeparture() const { return id.endsWith(departureSuffix); }
+    bool isArrival() const { return id.endsWith(arrivalSuffix); }
 };
 
 using Edits = QList<Edit>; ///< the oldest first

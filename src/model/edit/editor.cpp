@@ -3,12 +3,12 @@
 
 #include "base/ready.h"
 #include "cluster/connection.h"
-#include "cluster/deniedkeys.h"
 #include "etcd/etcderror.h"
 #include "etcd/gatewayjson.h"
 #include "etcd/storev3.h"
 #include "layout/layouts.h"
 #include "model/edit/edittexts.h"
+#include "model/edit/stepwriter.h"
 #include "model/rows/rowoverlay.h"
 #include "registryaccess.h"
 
@@ -106,18 +106,6 @@ QFuture<Result<Listing>> queryPastKey(Connection &target, const Edit &edit)
     });
 }
 
-/// Adds to a denial which permissions the swap needs.
-Error explainedDenial(const Error &error, const Connection &target, const Instance &instance,
-                      const Swap &swap)
-{
-    Error explained = withDeniedKeys(error, target.text(), instance.nameSpace, instance.service);
-    if (isDenial(error) && swap.seen.modRevision == 0 && swap.seen.lease != 0)
-        explained.detail =
-            Editor::tr("%1, and every other key on the lease %2")
-                .arg(explained.detail, QString::number(quint64(swap.seen.lease), 16));
-    return explained;
-}
-
 void failPlanned(EditPlan &plan, const QString &message, const std::optional<Error> &error = {})
 {
     for (EditStep &step : plan.steps) {
@@ -208,8 +196,10 @@ void Editor::settle(const Edits &pending, qsizetype done, qsizetype uncertain)
         edits.removeIf(
             [&](const Edit &edit) { return positions.value(edit.id, -1) >= done + uncertain; });
         for (Edit &edit : edits) {
-            if (edit.state == Edit::State::Pending && positions.value(edit.id, done) < done)
+            if (edit.state == Edit::State::Pending && positions.value(edit.id, done) < done) {
+                edit = pending.at(positions.value(edit.id));
                 edit.state = Edit::State::Done;
+            }
         }
     });
 }
@@ -364,14 +354,23 @@ void Editor::recordAndApply(const std::shared_ptr<Run> &run)
     Edits records;
     for (EditStep &step : run->plan.steps) {
         step.edit.time = QDateTime::currentDateTimeUtc();
+        if (step.arrival)
+            step.arrival->time = step.edit.time;
         if (step.status == EditStep::Status::Planned)
-            records.append(step.edit);
+            records += step.records();
     }
     if (records.isEmpty()) {
         run->promise.addResult(run->plan);
         return run->promise.finish();
     }
     ++m_runs;
+    QList<Instance> moving;
+    for (const Edit &edit : std::as_const(records)) {
+        if (edit.isDeparture())
+            moving += edit.instance;
+    }
+    if (!moving.isEmpty())
+        Q_EMIT aboutToMove(moving);
     record(records) | then(this, [this, run, records](const Result<void> &stored) {
         if (!stored && std::ranges::any_of(records, &Edit::isDrain))
             failPlanned(run->plan, tr("Nothing was drained, because the previous value could "
@@ -391,62 +390,54 @@ void Editor::applyNext(const std::shared_ptr<Run> &run)
         ++run->next;
     if (run->next == steps.size())
         return finishRun(run);
-    if (const Result<void> allowed = m_guard.check(run->consent); !allowed) {
+    const auto mayWrite = [this, consent = run->consent] { return m_guard.check(consent); };
+    if (const Result<void> allowed = mayWrite(); !allowed) {
         failPlanned(run->plan, allowed.error().message(), allowed.error());
         return finishRun(run);
     }
-    Connection &target =
-        RegistryAccess::connectionTo(m_registry, steps[run->next].edit.instance.registry);
-    target.withStore<Swapped>([this, step = steps[run->next]] {
-        return RegistryAccess::swap(m_registry, step.edit.instance.registry, step.swap);
-    }) | then(this, [this, run, &target](const Result<Swapped> &swapped) {
-        EditStep &step = run->plan.steps[run->next];
-        if (!swapped) {
-            const Error error =
-                explainedDenial(swapped.error(), target, step.edit.instance, step.swap);
-            step.status = Status::Failed;
-            step.error = error;
-            step.message = error.retryable()
-                               ? tr("%1 The change may have been applied.").arg(error.message())
-                               : error.message();
-            if (error.code != Error::Code::PermissionDenied && error.code != Error::Code::ReadOnly)
-                run->uncertain = step.edit.id;
-            failPlanned(run->plan, tr("Not attempted, because an earlier write failed."));
-        } else if (swapped->outcome == Swapped::Outcome::Done) {
-            step.status = Status::Done;
-        } else if (swapped->outcome == Swapped::Outcome::Gone) {
-            step.status = Status::Gone;
-            step.message = tr("It is no longer registered, and is not recreated.");
-        } else {
-            step.status = Status::Conflict;
-            step.message = tr("Another client wrote the key meanwhile. Check it and try again.");
-            if (swapped->current)
-                step.current = swapped->current->value;
-        }
-        if (step.status == Status::Done || step.edit.id == run->uncertain)
-            Q_EMIT applied(step);
-        applyNext(run);
-    });
+    writeStep(m_registry, steps[run->next], mayWrite, this)
+        | then(this, [this, run](const WrittenStep &written) {
+              const EditStep &step = written.step;
+              run->plan.steps[run->next] = step;
+              if (written.isUncertain)
+                  run->uncertain = step.edit.id;
+              if (step.status == Status::Failed)
+                  failPlanned(run->plan, tr("Not attempted, because an earlier write failed."));
+              if (step.status == Status::Done || written.isUncertain)
+                  Q_EMIT applied(step);
+              applyNext(run);
+          });
 }
 
 void Editor::finishRun(const std::shared_ptr<Run> &run)
 {
+    using Status = EditStep::Status;
+    QHash<QString, Edit> written; // a retry has changed their values
     QSet<QString> done, closed, dropped;
     for (const EditStep &step : std::as_const(run->plan.steps)) {
-        if (step.status == EditStep::Status::Done) {
-            done.insert(step.edit.id);
+        if (step.status == Status::Done || step.status == Status::Unchanged)
             closed += QSet(step.closes.begin(), step.closes.end());
-        } else if (step.status == EditStep::Status::Unchanged) {
-            closed += QSet(step.closes.begin(), step.closes.end());
-        } else if (step.edit.id != run->uncertain
-                   && !(step.edit.isDrain && step.status == EditStep::Status::Conflict)) {
-            dropped.insert(step.edit.id); // a conflict may follow a drain whose reply was lost
+        // A conflict may follow a drain whose reply was lost.
+        const bool isKept = step.status == Status::Done || step.edit.id == run->uncertain
+                            || (step.edit.isDrain && step.status == Status::Conflict);
+        for (const Edits records = step.records(); const Edit &edit : records) {
+            if (isKept)
+                written.insert(edit.id, edit);
+            else
+                dropped.insert(edit.id);
+            if (step.status == Status::Done)
+                done.insert(edit.id);
         }
     }
     // If this fails the edits stay pending, and can still be taken back.
     changeLog([=](Edits &edits) {
         edits.removeIf([&](const Edit &edit) { return dropped.contains(edit.id); });
         for (Edit &edit : edits) {
+            if (const auto last = written.constFind(edit.id); last != written.cend()) {
+                edit.instance = last->instance;
+                edit.before = last->before;
+                edit.after = last->after;
+            }
             if (closed.contains(edit.id))
                 edit.state = Edit::State::Closed;
             else if (done.contains(edit.id))

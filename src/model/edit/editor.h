@@ -12,9 +12,9 @@ namespace EtcdRegistry {
 
 class Registry;
 
-/// Edits, weights, drains and restores instances. Every write is a compare-and-swap that keeps the
-/// lease, and is recorded in the EditLog before it is sent. Lives in the thread of its Registry
-/// and WriteGuard, which must outlive it; the disk is used from another thread.
+/// Edits, moves, weights, drains and restores instances. Every write is a compare-and-swap that
+/// keeps the lease, and is recorded in the EditLog before it is sent. Lives in the thread of its
+/// Registry and WriteGuard, which must outlive it; the disk is used from another thread.
 class Editor : public QObject
 {
     Q_OBJECT
@@ -38,7 +38,7 @@ public:
     /// Stores edits that the caller is about to write itself. Call settle() afterwards.
     QFuture<Result<void>> record(const Edits &pending);
     /// Marks the first `done` of them as written, leaves the next `uncertain` ones pending, and
-    /// forgets the rest.
+    /// forgets the rest. The first `done` replace the stored ones.
     void settle(const Edits &pending, qsizetype done, qsizetype uncertain = 0);
     QFuture<Result<void>> reload();
     QFuture<Result<void>> changeLog(const std::function<void(Edits &edits)> &change);
@@ -46,6 +46,7 @@ public:
 Q_SIGNALS:
     void logReplaced();
     void editsChanged();
+    void aboutToMove(const QList<EtcdRegistry::Instance> &instances); ///< their keys are deleted
     void applied(const EtcdRegistry::EditStep &step); ///< or possibly applied, if it has Failed
     void overwritten(const EtcdRegistry::Edit &edit); ///< once for each; see EditWatch
 

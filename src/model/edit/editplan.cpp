@@ -9,17 +9,17 @@
 #include "layout/semantics.h"
 #include "layout/siblingkeys.h"
 #include "model/base/documentdifference.h"
+#include "model/edit/addresschange.h"
 #include "model/edit/edittexts.h"
-#include "model/rows/instancestate.h"
+#include "model/edit/edittraffic.h"
+#include "model/edit/moveplan.h"
 #include "model/rows/registrytitles.h"
 #include "model/rows/rowoverlay.h"
-#include "model/rows/serviceid.h"
 
 #include <QCoreApplication>
 #include <QUuid>
 
 #include <algorithm>
-#include <map>
 
 using namespace Qt::StringLiterals;
 
@@ -62,7 +62,8 @@ public:
         , m_about(descriptionOf(seen.registry))
         , m_isRegistered(survey.instances.contains(seen.id()))
         , m_now(survey.instances.value(seen.id(), seen))
-        , m_step{.edit = newEdit(request.action, withAddressOf(m_now, seen), request.actionId)}
+        , m_step{.edit = newEdit(request.action, withAddressOf(m_now, seen), request.actionId),
+                 .tolerance = request.tolerance}
     {
         std::ranges::copy_if(m_edits, std::back_inserter(m_drains), &Edit::isOpenDrain);
     }
@@ -83,6 +84,8 @@ public:
             undo();
         else if (!m_isRegistered)
             planForAbsent();
+        else if (isSuccessor())
+            conflict(successorText());
         else if (action == Action::Edit)
             edit();
         else if (action == Action::Weight)
@@ -107,6 +110,27 @@ private:
 
     void gone() { end(Status::Gone, tr("It is no longer registered, and is not recreated.")); }
     Entry entry() const { return m_survey.entries.value(m_now.id(), seenEntry(m_now)); }
+
+    void conflict(const QString &message)
+    {
+        m_step.current = m_now.document;
+        m_step.found = m_now;
+        end(Status::Conflict, message);
+    }
+
+    /// Whether another registration has taken the key since the user selected the instance. A
+    /// command plans as soon as it has selected, and a whole value is compared in edit().
+    bool isSuccessor() const
+    {
+        if (m_request.tolerance == Tolerance::Noise || m_request.value
+            || m_request.action == Edit::Action::Undrain || m_request.ours.contains(m_now.id())
+            || (m_request.action == Edit::Action::Drain && m_now.isDrained))
+            return false;
+        Instance seen = m_seen;
+        if (m_seen.isDrained || m_now.isDrained) // a drain can remove the address
+            seen.document = m_now.document;
+        return !isSameRegistration(seen, m_now);
+    }
 
     void planForAbsent()
     {
@@ -153,12 +177,14 @@ private:
 
     void edit()
     {
-        if (m_request.value && m_now.document != m_seen.document
-            && m_now.document != *m_request.value) {
-            m_step.current = m_now.document;
-            return end(Status::Conflict, tr("Another client has changed the document meanwhile."));
+        QByteArray typed = m_request.value.value_or(m_now.document);
+        if (m_now.document != m_seen.document && m_now.document != typed) {
+            const RebasedChange change = rebasedChange(m_seen, typed, m_now, m_request.tolerance);
+            if (!change.conflict.isEmpty())
+                return conflict(change.conflict);
+            typed = *change.value;
         }
-        Instance edited = withValue(m_now, m_request.value.value_or(m_now.document));
+        Instance edited = withValue(m_now, typed);
         for (const EditRequest::Field &field : m_request.fields) {
             const Result<QByteArray> value =
                 withTypedField(edited, field.path, field.text, field.isJson);
@@ -166,7 +192,16 @@ private:
                 return end(Status::Refused, value.error().detail);
             edited = withValue(m_now, *value);
         }
-        setValue(edited.document);
+        const bool isOurs = m_request.ours.contains(m_now.id());
+        const ConsistentEdit consistent = consistentEdit(m_now, edited.document, isOurs);
+        if (consistent.fault)
+            end(Status::Refused, consistent.fault->message);
+        else if (consistent.result.key == m_now.key)
+            setValue(consistent.result.document);
+        else if (isOurs) // its heartbeats must move too: see UndoStack::move()
+            end(Status::Refused, tr("This moves your registration. Use Edit on it alone."));
+        else
+            planMove(m_step, consistent.result, m_survey);
     }
 
     void setWeight()
@@ -206,14 +241,10 @@ private:
         }
         const QString &path = m_about->drain.path;
         const Edit *drain = m_drains.isEmpty() ? nullptr : m_drains.constLast();
-        const auto restoredIt = [&](const Edit *each) { // by undoing a leave after the drain
-            return each->action == Edit::Action::Undo && !each->before && each->time >= drain->time
-                   && each->instance.lease == m_now.lease;
-        };
         const bool isOurs = drain && !drain->deletesInstance()
                             && (m_now.api == Api::V2 || m_request.ours.contains(m_now.id())
                                 || drain->instance.createRevision == m_now.createRevision
-                                || std::ranges::any_of(m_edits, restoredIt));
+                                || wasRestoredSince(*drain));
         if (isOurs && !requireOwner(*drain))
             return;
         if (!isOurs && !m_about->drain.restore.isEmpty()) {
@@ -244,6 +275,8 @@ private:
         if (found == m_edits.rend())
             return end(Status::Refused, tr("The previous value is no longer stored."));
         const Edit *edit = *found;
+        if (edit->isArrival())
+            return planMoveBack(m_step, *edit, m_survey);
         m_step.closes += edit->id;
         // Undoing an undrain has made this drain again.
         const bool isRenewed = edit->isDrain && !m_drains.isEmpty()
@@ -253,14 +286,16 @@ private:
         const auto written = m_survey.entries.constFind({m_now.registry, edit->key});
         const auto value =
             written == m_survey.entries.cend() ? std::nullopt : std::optional(written->value);
-        if (value == edit->before && m_isRegistered)
+        const std::optional<QByteArray> reverted =
+            value == edit->after ? std::nullopt : revertedValue(*edit);
+        if ((value == edit->before || (reverted && value == reverted)) && m_isRegistered)
             return end(Status::Unchanged, tr("It already has its previous value."));
         if (m_survey.isLeftBehind(*edit))
             return removeLeftover(*edit);
         if (!m_isRegistered && !edit->deletesInstance())
             return gone();
         const bool isOurs = m_request.ours.contains(m_now.id());
-        if (value != edit->after || (m_now.lease != edit->instance.lease && !isOurs)
+        if ((value != edit->after && !reverted) || (m_now.lease != edit->instance.lease && !isOurs)
             || !(edit->isOpen() || isRenewed))
             return end(Status::Conflict, tr("The key was written again since, so undoing would "
                                             "overwrite a newer value."));
@@ -270,9 +305,34 @@ private:
             return;
         if (edit->key != m_now.key)
             return setSibling(edit->key, edit->before);
-        m_step.swap = {entry(), edit->before};
-        if (edit->before)
-            m_step.result = withValue(m_now, *edit->before);
+        m_step.swap = {entry(), reverted ? reverted : edit->before};
+        if (m_step.swap.value)
+            m_step.result = withValue(m_now, *m_step.swap.value);
+    }
+
+    /// The current value without the edit's fields, if its owner has changed only others since.
+    std::optional<QByteArray> revertedValue(const Edit &edit) const
+    {
+        if (!m_isRegistered || edit.key != m_now.key || !edit.before || !edit.after)
+            return {};
+        Instance written = withValue(edit.instance, *edit.after);
+        if (m_request.ours.contains(m_now.id()) || wasRestoredSince(edit)) {
+            written.lease = m_now.lease;
+            written.createRevision = m_now.createRevision;
+        }
+        const auto value = rebasedChange(written, edit.before, m_now, m_request.tolerance).value;
+        const bool spoilsIt =
+            value && checkExactValue(m_now, *value) && !checkExactValue(written, *edit.before);
+        return spoilsIt ? std::nullopt : value;
+    }
+
+    /// Whether the key was deleted after the edit, and put back by an undo or an undrain.
+    bool wasRestoredSince(const Edit &edit) const
+    {
+        return std::ranges::any_of(m_edits, [&](const Edit *each) {
+            return !each->before && each->key == m_now.key && each->time >= edit.time
+                   && each->instance.lease == m_now.lease;
+        });
     }
 
     void recreate(const Edit &deletion)
@@ -362,7 +422,9 @@ private:
         const bool wasOut = !m_isRegistered || m_now.isDrained;
         const bool isOut =
             m_step.result ? m_step.result->isDrained : m_about && m_about->drain.deletes;
-        edit.isDrain = !wasOut && isOut && drainRefusal(m_now.registry).isEmpty();
+        const bool isPartOfMove =
+            m_step.arrival || m_step.closes.value(0).endsWith(Edit::departureSuffix);
+        edit.isDrain = !wasOut && isOut && !isPartOfMove && drainRefusal(m_now.registry).isEmpty();
         if (edit.isDrain && !m_survey.logError.isEmpty())
             return end(Status::Failed, m_survey.logError);
         if (wasOut && !isOut) {
@@ -396,107 +458,6 @@ private:
     EditStep m_step;
 };
 
-/// A service's instances for the clients of one protocol; with an empty protocol, for all clients.
-using TrafficPool = std::pair<ServiceId, QString>;
-
-/// The total weight of each pool that has an instance in traffic. A default weight counts as 1.
-std::map<TrafficPool, qint64> trafficPools(const QHash<InstanceId, Instance> &instances)
-{
-    std::map<TrafficPool, qint64> pools;
-    for (const Instance &instance : instances) {
-        const LayoutDescription *about = descriptionOf(instance.registry);
-        if (!isInTraffic(instance) || (about && about->dns && instance.url.isEmpty()))
-            continue;
-        bool isSet = false;
-        const int weight = about && about->weight.allowsZero ? weightOf(instance).toInt(&isSet) : 0;
-        QStringList urls{QString()};
-        if (about && about->isPerProtocol)
-            urls += endpointsOf(instance).filter(u"://"_s);
-        for (const QString &url : std::as_const(urls))
-            pools[{ServiceId::of(instance), url.section(u':', 0, 0)}] += isSet ? weight : 1;
-    }
-    return pools;
-}
-
-/// The window can act on namesakes in several places at once, so it also names the place.
-QString serviceNameIn(const EditRequest &request, const ServiceId &service)
-{
-    return request.countsTraffic ? request.titles.placeAndName(service) : service.name;
-}
-
-/// Sets the plan's traffic and harm. Returns the warnings about services that are left empty.
-QStringList compareTraffic(EditPlan &plan, const EditRequest &request,
-                           QHash<InstanceId, Instance> present, QHash<InstanceId, Instance> planned)
-{
-    for (const InstanceId &id : request.leaving) {
-        present.remove(id);
-        planned.remove(id);
-    }
-    std::map<ServiceId, TrafficChange> changes;
-    for (const Instance &each : std::as_const(present)) {
-        TrafficChange &change = changes[ServiceId::of(each)];
-        change.before += isInTraffic(each);
-        change.affected += plan.steps.isEmpty() && !planned.contains(each.id());
-    }
-    for (const Instance &each : std::as_const(planned))
-        changes[ServiceId::of(each)].after += isInTraffic(each);
-    for (const EditStep &step : std::as_const(plan.steps)) {
-        TrafficChange &change = changes[ServiceId::of(step.edit.instance)];
-        change.after += step.awaitsOwner && isInTraffic(step.edit.instance);
-        change.affected += step.awaitsOwner || step.status == EditStep::Status::Planned;
-    }
-    // A service whose instances are all drained or broken can be emptied by leaving too.
-    QSet<ServiceId> kept;
-    for (const Instance &each : std::as_const(planned))
-        kept.insert(ServiceId::of(each));
-    for (auto &[service, change] : changes) {
-        change.service = service;
-        change.minimum = request.minimums.value(service);
-        change.title = serviceNameIn(request, service);
-        change.isEmptied = (change.before > 0 && change.after == 0)
-                           || (plan.steps.isEmpty() && !kept.contains(service));
-        if (change.isEmptied)
-            plan.harm = Harm::EmptiesService;
-        if (request.countsTraffic
-            && (change.before != change.after || (plan.steps.isEmpty() && change.affected > 0)))
-            plan.traffic += change;
-    }
-    std::ranges::stable_sort(plan.traffic, std::greater(), &TrafficChange::isEmptied);
-
-    const auto before = trafficPools(present), after = trafficPools(planned);
-    auto pools = before;
-    pools.insert(after.begin(), after.end());
-    QStringList warnings;
-    std::optional<ServiceId> reported; // as a whole, which covers its protocols
-    for (const auto &[pool, weight] : pools) {
-        const auto &[service, protocol] = pool;
-        const bool isEmpty = !after.contains(pool);
-        const bool hadNoWeight = before.contains(pool) && weight <= 0;
-        if (service == reported || (!isEmpty && (hadNoWeight || after.at(pool) > 0)))
-            continue;
-        if (protocol.isEmpty())
-            reported = service;
-        const QString title = serviceNameIn(request, service);
-        const QString name =
-            plainLine(protocol.isEmpty() ? title : u"%1 (%2)"_s.arg(title, protocol));
-        QString warning;
-        if (!isEmpty)
-            warning = StepPlanner::tr("This leaves %1 without a positive total weight.").arg(name);
-        else if (!request.countsTraffic || !protocol.isEmpty())
-            warning =
-                StepPlanner::tr("This takes the last instance of %1 out of traffic.").arg(name);
-        if (const LayoutDescription *about = descriptionOf(service.registry))
-            warning +=
-                u' '
-                + LayoutDescription::translated(isEmpty ? about->ifEmpty : about->weight.ifAllZero);
-        warnings += warning.trimmed();
-        plan.harm = Harm::EmptiesService;
-    }
-    warnings.removeAll(QString());
-    warnings.removeDuplicates();
-    return warnings;
-}
-
 QStringList notesOf(const EditStep &step, const QSet<InstanceId> &ours)
 {
     const Edit &edit = step.edit;
@@ -504,7 +465,11 @@ QStringList notesOf(const EditStep &step, const QSet<InstanceId> &ours)
     const LayoutDescription *about = descriptionOf(edit.instance.registry);
     switch (edit.action) {
     case Edit::Action::Edit:
-        return {consequence};
+        return {step.arrival ? StepPlanner::tr(
+                    "The key is derived from the address, so the entry moves: the new key is "
+                    "written first, and then the old one is deleted.")
+                             : QString(),
+                consequence};
     case Edit::Action::Weight:
         return {LayoutDescription::translated(about->weight.note), consequence};
     case Edit::Action::Drain:
@@ -543,18 +508,18 @@ EditPlan planEdits(const EditRequest &request, const EditSurvey &survey)
         != request.instances.end();
     const SurveyIndex index(survey);
     EditPlan plan;
-    for (const Instance &instance : request.instances) {
+    for (const Instance &instance : request.instances)
         plan.steps.append(StepPlanner(request, survey, index, instance).plan());
-        if (plan.steps.constLast().status == EditStep::Status::Planned) {
-            for (const QStringList notes = notesOf(plan.steps.constLast(), request.ours);
-                 const QString &note : notes)
-                plan.notes +=
-                    isMixed && !note.isEmpty()
-                        ? RegistryTitles().registry(plan.steps.constLast().edit.instance.registry)
-                              + ": "_L1 + note
-                        : note;
-            plan.warnings += plan.steps.constLast().warnings;
-        }
+    refuseCollidingMoves(plan.steps);
+    for (const EditStep &step : std::as_const(plan.steps)) {
+        if (step.status != EditStep::Status::Planned)
+            continue;
+        for (const QStringList notes = notesOf(step, request.ours); const QString &note : notes)
+            plan.notes +=
+                isMixed && !note.isEmpty()
+                    ? RegistryTitles().registry(step.edit.instance.registry) + ": "_L1 + note
+                    : note;
+        plan.warnings += step.warnings;
     }
     plan.notes.removeAll(QString());
     plan.notes.removeDuplicates();
@@ -571,36 +536,6 @@ EditPlan planEdits(const EditRequest &request, const EditSurvey &survey)
         plan.warnings += noUndoWarning(survey.logError);
         plan.harm = Harm::Irreversible;
     }
-    return plan;
-}
-
-EditPlan planLeave(const EditRequest &request, const QHash<InstanceId, Instance> &registered)
-{
-    QHash<InstanceId, Instance> remaining = registered;
-    QMap<QString, QStringList> warnings, notes; // the services that each applies to
-    for (const Instance &instance : request.instances) {
-        remaining.remove(instance.id());
-        const QString name = serviceNameIn(request, ServiceId::of(instance));
-        if (request.ours.contains(instance.id()))
-            notes[StepPlanner::tr("This app will stop sending heartbeats.")] += name;
-        else if (!instance.hasTtl)
-            notes[StepPlanner::tr(
-                "An instance without a heartbeat will not join again by itself.")] += name;
-        else if (!isNative(instance.registry))
-            warnings[deleteConsequence(instance.registry)] += name;
-        else
-            notes[StepPlanner::tr(
-                "A process that still runs will join again at its next heartbeat.")] += name;
-    }
-    const auto texts = [&request](const QMap<QString, QStringList> &services) {
-        QStringList all;
-        for (auto each = services.cbegin(); each != services.cend(); ++each)
-            all += request.instances.size() == each->size() ? each.key()
-                                                            : aboutServices(*each, each.key());
-        return all;
-    };
-    EditPlan plan{.notes = texts(notes), .harm = Harm::Deletes};
-    plan.warnings = compareTraffic(plan, request, registered, remaining) + texts(warnings);
     return plan;
 }
 

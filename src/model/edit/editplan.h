@@ -3,6 +3,7 @@
 
 #include "etcd/swap.h"
 #include "model/edit/editsurvey.h"
+#include "model/edit/rebase.h"
 #include "model/edit/writeguard.h"
 #include "model/rows/registrytitles.h"
 #include "model/rows/row.h"
@@ -23,7 +24,7 @@ struct EditRequest
 
     Edit::Action action = Edit::Action::Edit; ///< not Delete
     QList<Instance> instances;
-    /// Edit: replaces the document of the instance, unless that has changed.
+    /// Edit: replaces the document of the instance, unless that has changed beyond `tolerance`.
     std::optional<QByteArray> value{};
     QList<Field> fields{}; ///< Edit without a value: set in whatever the document is now
     qint64 weight = 0;
@@ -32,11 +33,12 @@ struct EditRequest
     /// A deleted key is restored only after a heartbeat that is later than this.
     QDateTime time = QDateTime::currentDateTimeUtc();
     bool isPreview = false;     ///< plan as if that heartbeat had come; never apply such a step
-    QSet<InstanceId> ours{};    ///< Undo: this app keeps them alive, on whichever lease
+    QSet<InstanceId> ours{};    ///< this app keeps them alive, on whichever lease
     QSet<InstanceId> leaving{}; ///< about to be deleted, so they don't count as in traffic
     bool countsTraffic = false; ///< fill in EditPlan::traffic, and omit the warnings that it covers
     QHash<ServiceId, int> minimums{}; ///< with `countsTraffic`: see Expectation
     RegistryTitles titles{}; ///< with `countsTraffic`: they name services with their places
+    Tolerance tolerance = Tolerance::Noise;
 };
 
 /// What a request means for one instance, and later how that ended.
@@ -63,6 +65,13 @@ struct EditStep
     QStringList warnings{};                ///< Planned: about this instance alone
     bool awaitsOwner = false;              ///< Gone, but only until its owner renews the lease
     std::chrono::milliseconds leaseTtl{0}; ///< with awaitsOwner; 0: unknown
+    /// Conflict: the instance that has the key now, if it was read. Base a new attempt on it.
+    std::optional<Instance> found{};
+    /// A move: the creation of the new key, which is written before `edit` deletes the old one.
+    std::optional<Edit> arrival{};
+    Tolerance tolerance = Tolerance::Noise; ///< of its request
+
+    Edits records() const { return arrival ? Edits{edit, *arrival} : Edits{edit}; }
 };
 
 /// What a change means for one service: a row of the confirmation.

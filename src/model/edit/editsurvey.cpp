@@ -70,7 +70,7 @@ EditSurvey::Origin EditSurvey::originOf(const Edit &edit) const
     // The past is compacted, or this is v2. A key that is older than the edit must be a known one.
     Origin origin = leases.contains(stored.lease) ? Origin::ThisCluster : Origin::Unknown;
     for (const Entry &entry : edit.digests.isEmpty() ? QList<Entry>() : listing.entries) {
-        if (entry.modRevision > revision)
+        if (entry.modRevision > edit.revision) // that of the digests; a retry can be later
             continue;
         if (!edit.digests.contains(entryDigest(entry)))
             return Origin::OtherCluster;

@@ -49,9 +49,14 @@ Edit::State judged(const Edit &edit, bool isLatest, const EditSurvey &survey)
     if (edit.state != Edit::State::Done || !isLatest || !edit.after
         || (edit.action != Edit::Action::Edit && edit.action != Edit::Action::Weight))
         return edit.state;
+    if (edit.key != instance->key)
+        return survey.entries.value({edit.instance.registry, edit.key}).value == *edit.after
+                   ? edit.state
+                   : ended;
+    // Applying the edit again changes nothing as long as its fields stand.
     const bool isKept =
-        survey.entries.value({edit.instance.registry, edit.key}).value == *edit.after
-        || (edit.key == instance->key && isNoise(withValue(*instance, *edit.after), *instance));
+        rebasedValue(edit.instance, *edit.after, instance->document).value == instance->document
+        || isNoise(withValue(*instance, *edit.after), *instance);
     return isKept ? edit.state : ended;
 }
 

@@ -5,6 +5,7 @@
 #include "base/jsonpath.h"
 #include "model/edit/editlog.h"
 #include "model/edit/editsurvey.h"
+#include "model/edit/rebase.h"
 
 #include <QCoreApplication>
 
@@ -30,7 +31,7 @@ OwnChange ownChangeOf(const Edit &edit)
     using Action = Edit::Action;
     if (edit.isDrain)
         return OwnChange::Drained;
-    if (edit.deletesInstance())
+    if (edit.deletesInstance() && !edit.isDeparture())
         return OwnChange::Deregistered;
     return edit.action == Action::Undrain || edit.action == Action::Undo ? OwnChange::Restored
                                                                          : OwnChange::Edited;
@@ -46,6 +47,18 @@ std::optional<QByteArray> editedValueIn(const Instance *instance, const Edit &ed
     const QByteArrayView sibling =
         Json::valueAt(instance->siblings, edit.key.section(u'/', -1), Qt::CaseInsensitive);
     return sibling.isNull() ? std::nullopt : std::optional(Json::text(sibling).toUtf8());
+}
+
+/// Whether the event is a pending edit's write to a newer value. The log gets the values of such a
+/// retry only when the action has finished.
+bool isRetryOf(const Edit &edit, const Instance *from, const Instance *to)
+{
+    if (edit.state != Edit::State::Pending || !from || !edit.before || edit.key != from->key
+        || edit.after.has_value() != (to != nullptr) || (to && to->document == from->document))
+        return false;
+    const RebasedChange change =
+        rebasedChange(edit.instance, edit.after, *from, Tolerance::OtherFields);
+    return change.conflict.isEmpty() && (!to || change.value == to->document);
 }
 
 } // namespace
@@ -120,8 +133,9 @@ OwnChange OwnChanges::match(Change::Kind kind, const Instance &instance, const I
         // A later registration can have the same value. In v2, heartbeats change the revision too.
         const bool isNewer =
             !to && instance.api == Api::V3 && instance.modRevision > pastRevisionOf(edit);
-        if (!isNewer && editedValueIn(from, edit) == edit.before
-            && editedValueIn(to, edit) == edit.after && instance.lease == edit.instance.lease
+        const bool isExact = !isNewer && editedValueIn(from, edit) == edit.before
+                             && editedValueIn(to, edit) == edit.after;
+        if ((isExact || isRetryOf(edit, from, to)) && instance.lease == edit.instance.lease
             && (kind != Change::Kind::Expired || edit.state == Edit::State::Done)
             && edit.time.secsTo(earliest) <= maxDelaySeconds && !m_matched.contains(edit.id)) {
             m_matched.insert(edit.id);

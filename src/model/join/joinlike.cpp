@@ -1,18 +1,15 @@
 // SPDX-License-Identifier: MIT
 #include "model/join/joinlike.h"
 
-#include "base/json.h"
-#include "base/jsonedit.h"
-#include "base/jsonpath.h"
 #include "base/localaddress.h"
 #include "base/plaintext.h"
 #include "holding/registration.h"
 #include "layout/documentfields.h"
-#include "layout/editrules.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
 #include "model/base/documentdifference.h"
 #include "model/base/timetext.h"
+#include "model/edit/addresschange.h"
 #include "model/join/copyas.h"
 
 #include <QCoreApplication>
@@ -21,6 +18,7 @@
 #include <QJsonDocument>
 #include <QRegularExpression>
 #include <QSet>
+#include <QUrl>
 
 namespace EtcdRegistry {
 
@@ -32,41 +30,6 @@ struct JoinLikeText
 {
     Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::JoinLike)
 };
-
-/// A native document repeats its address in port, hostname, host and url. The fields that the user
-/// has not changed follow the one that was changed.
-QByteArray withConsistentAddress(const QByteArray &before, QByteArray edited)
-{
-    const auto field = [](const QByteArray &document, QStringView name) {
-        return Json::text(Json::valueAt(document, name));
-    };
-    const auto isChanged = [&](QStringView name) {
-        return field(before, name) != field(edited, name);
-    };
-    const auto set = [&edited](const QString &name, const QByteArray &json) {
-        if (const auto result = Json::withValueAt(edited, name, json))
-            edited = *result;
-    };
-    const bool isUrlChanged = isChanged(u"url");
-    if (!isUrlChanged && !isChanged(u"host") && !isChanged(u"hostname") && !isChanged(u"port"))
-        return edited;
-    AddressParts address{{}, field(edited, u"hostname"), field(edited, u"port")};
-    if (isUrlChanged || isChanged(u"host")) {
-        const QString typed = field(edited, isUrlChanged ? u"url" : u"host");
-        address = splitAddress(typed).value_or(AddressParts{{}, typed, {}});
-        set(u"hostname"_s, Json::quoted(address.hostname));
-        if (!address.port.isEmpty() && address.port != field(edited, u"port"))
-            set(u"port"_s, QByteArray::number(address.port.toInt()));
-    }
-    const QString host = address.port.isEmpty() ? address.hostname
-                                                : Layout::addressOf(address.hostname, address.port);
-    set(u"host"_s, Json::quoted(host));
-    if (!isUrlChanged)
-        set(u"url"_s,
-            Json::quoted(
-                field(before, u"url").replace("://"_L1 + field(before, u"host"), "://"_L1 + host)));
-    return edited;
-}
 
 } // namespace
 
@@ -91,31 +54,29 @@ std::optional<AddressParts> splitAddress(const QString &text)
 std::optional<Service> movedService(const Registration &registration, const Instance &instance,
                                     const QByteArray &value)
 {
+    const ConsistentEdit edit = consistentEdit(instance, value, true);
+    const Instance &moved = edit.result;
+    if (edit.fault || moved.key == instance.key)
+        return {};
+    const Service like = serviceLike(moved, connectionFor(instance.registry, {}));
     Service service = registration.service;
     service.key.clear();
     service.whenThere = WhenThere::Refuse;
     service.restores = false;
     service.abandonedRevision = 0;
-    if (descriptionOf(instance.registry)) {
-        const Instance edited = withValue(instance, value);
-        if (edited.host.isEmpty() || edited.host == instance.host
-            || !instance.key.contains(instance.hostname))
-            return {};
-        const Service like = serviceLike(edited, connectionFor(instance.registry, {}));
-        service.document = like.document;
-        service.hostname = like.hostname;
-        service.port = like.port;
-        service.protocol = like.protocol;
-    } else {
-        if (Json::valueAt(value, u"name") != Json::valueAt(instance.document, u"name"))
-            return {};
-        service.document = withConsistentAddress(instance.document, value);
-        service.hostname.clear();
-        service.protocol.clear();
-        service.port = 0;
+    service.document = like.document;
+    service.hostname = like.hostname;
+    service.port = like.port;
+    service.protocol = like.protocol;
+    if (!descriptionOf(instance.registry)) {
+        if (moved.hostname.isEmpty()) // else it would become this machine's address
+            service.hostname = QUrl(moved.url).host();
+    } else if (const auto record = layoutOf(instance.registry).encode(service);
+               !record || *record != Layout::Record{moved.key, moved.document}) {
+        service.key = moved.key;
+        service.document = moved.document;
     }
-    const auto record = layoutOf(instance.registry).encode(service);
-    return record && record->key != instance.key ? std::optional(service) : std::nullopt;
+    return service;
 }
 
 Service serviceLike(const Instance &instance, const ConnectionString &connection)

@@ -30,7 +30,7 @@ struct AddressParts
 std::optional<AddressParts> splitAddress(const QString &text); ///< no value: it is neither
 
 /// What to register in place of our instance if the edited value has another address, which is
-/// part of its key. No value: the edit can be made in place.
+/// part of its key. No value: the edit can be made in place, or consistentEdit() refuses it.
 std::optional<Service> movedService(const Registration &registration, const Instance &instance,
                                     const QByteArray &value);
 

@@ -2,6 +2,7 @@
 #include "model/keys/clusterkeys.h"
 
 #include "layout/layouts.h"
+#include "model/edit/addresschange.h"
 #include "model/keys/keytext.h"
 #include "model/session/session.h"
 #include "model/session/sessionedits.h"
@@ -81,7 +82,7 @@ std::optional<ValueFault> ClusterKeys::checkValue(Api api, const Entry &seen,
     }
     const Entry entry = seen.modRevision == 0 ? entryWith(seen, value) : seen;
     const std::optional<Instance> instance = KeyOwners::instanceOf(entry, owners(api).of(entry));
-    return instance ? checkEditedValue(*instance, value) : std::nullopt;
+    return instance ? checkExactValue(*instance, value) : std::nullopt;
 }
 
 EditPlan ClusterKeys::preview(Api api, const Entry &seen, const QByteArray &value) const

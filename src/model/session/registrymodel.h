@@ -81,8 +81,8 @@ public:
     QString layoutRefusal(RegistryId registry = {}) const; ///< the same by its layout alone
     Batch *join(QList<Service> services, RegistryId registry = {},
                 Upkeep upkeep = Upkeep::Heartbeats, Consent consent = Consent::Ordinary);
-    /// Deregisters those instances that are our registrations, and deletes the others as they were
-    /// seen, after storing what is needed to undo that.
+    /// Deregisters those instances that are our registrations, and deletes the others by
+    /// deregister(), after storing what is needed to undo that.
     Batch *leave(const QList<Instance> &instances, Consent consent = Consent::Ordinary);
     /// Deregisters all our registrations, unless it is read-only. Emits leftAll(), or
     /// leavingFailed() at the latest when the cluster has confirmed nothing for three seconds.

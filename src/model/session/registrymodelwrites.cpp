@@ -3,6 +3,7 @@
 #include "base/continuation.h"
 #include "base/ready.h"
 #include "layout/editrules.h"
+#include "model/edit/deregistration.h"
 #include "model/join/joinlike.h"
 #include "model/session/batch.h"
 #include "model/session/registrylist.h"
@@ -34,6 +35,15 @@ void recordJoin(UserAction &action, const Registry::WrittenOnce &, const QList<R
 {
     action.obstacle = RegistryModel::tr(
         "The instance was registered without heartbeats. To remove it, select it and press Leave.");
+}
+
+/// The record of a deletion, for the value that a heartbeat may have written since it was made.
+Edit withDeleted(const Edit &planned, const Instance &deleted)
+{
+    Edit record = newEdit(planned.action, deleted);
+    record.id = planned.id;
+    record.time = planned.time;
+    return record;
 }
 
 /// Ends once the registry is listed or has failed, so that a join after it is seen as an event.
@@ -145,20 +155,23 @@ Batch *RegistryModel::leave(const QList<Instance> &instances, Consent consent)
             return ready(allowed);
         if (ours.contains(instance.id())) // its heartbeat stops even if the deletion fails
             action->left += ours.value(instance.id());
-        return m_client.remove(instance)
-               | then(this, [deletions, action, id = instance.id()](const Result<bool> &removed) {
+        return deregister(m_client, instance)
+               | then(this, [deletions, action,
+                             id = instance.id()](const Result<std::optional<Instance>> &removed) {
                      Edits &records = deletions->records;
                      if (records.value(deletions->done).instance.id()
                          != id) // one of our registrations
                          return withoutValue(removed);
-                     if (removed ? *removed : removed.error().retryable())
+                     if (removed ? removed->has_value() : removed.error().retryable())
                          action->edits += records.at(deletions->done).id;
-                     if (!removed)
+                     if (!removed) {
                          deletions->uncertain = removed.error().retryable() ? 1 : 0;
-                     else if (*removed)
-                         ++deletions->done;
-                     else // it had gone already
+                     } else if (*removed) {
+                         Edit &record = records[deletions->done++];
+                         record = withDeleted(record, **removed);
+                     } else { // it had gone already
                          records.move(deletions->done, records.size() - 1);
+                     }
                      return withoutValue(removed);
                  });
     };

@@ -3,8 +3,10 @@
 
 #include "layout/editrules.h"
 #include "layout/titledlayout.h"
+#include "model/edit/addresschange.h"
 #include "model/edit/edittexts.h"
 #include "model/health/review.h"
+#include "model/join/joinlike.h"
 #include "model/session/session.h"
 
 using namespace Qt::StringLiterals;
@@ -77,6 +79,7 @@ EditRequest SessionEdits::completed(EditRequest request) const
     request.ours = m_session.model().ourInstances();
     for (const auto pending = m_undoStack.pendingLeaves(); const Instance &each : pending)
         request.leaving.insert(each.id());
+    request.tolerance = Tolerance::OtherFields;
     request.countsTraffic = true;
     request.titles = titles();
     for (const ServiceCounts &each : m_session.services()) {
@@ -84,6 +87,38 @@ EditRequest SessionEdits::completed(EditRequest request) const
             request.minimums.insert(each.id(), each.expectation.minimum);
     }
     return request;
+}
+
+bool SessionEdits::isKeyTaken(const Instance &instance) const
+{
+    return m_session.model().row(instance)
+           || m_session.model().ourInstances().contains(instance.id());
+}
+
+EditPreview SessionEdits::preview(const Instance &seen, const QByteArray &value) const
+{
+    const ConsistentEdit edit =
+        consistentEdit(seen, value, m_session.model().ourInstances().contains(seen.id()));
+    if (edit.fault)
+        return {edit.fault};
+    const Instance &result = edit.result;
+    if (result.key == seen.key)
+        return {.followingFields = edit.followingFields,
+                .warnings = previewEdit(seen, result.document, m_session.rows()).warnings};
+    if (isKeyTaken(result))
+        return {ValueFault{takenKeyText(result)}};
+    return {.followingFields = edit.followingFields,
+            .movesTo = addressText(result),
+            .warnings = valueWarnings(result, &seen)};
+}
+
+std::optional<Service> SessionEdits::movedService(const Instance &seen,
+                                                  const QByteArray &value) const
+{
+    const QList<Registration> ours = m_session.model().registrations();
+    const auto own =
+        std::ranges::find(ours, seen.id(), [](const Registration &each) { return idOf(each); });
+    return own == ours.end() ? std::nullopt : EtcdRegistry::movedService(*own, seen, value);
 }
 
 EditPlan SessionEdits::leavePlan(const QList<Instance> &instances) const
@@ -121,7 +156,9 @@ EditRequest SessionEdits::undoRequest(const Edit &edit) const
     EditRequest request{.action = Edit::Action::Undo, .editId = edit.id};
     QSet<InstanceId> listed;
     for (const Edit &each : m_editor.edits()) {
-        if (each.actionId() != edit.actionId() || listed.contains(each.instance.id()))
+        // A move is undone at its new key.
+        if (each.actionId() != edit.actionId() || each.isDeparture()
+            || listed.contains(each.instance.id()))
             continue;
         listed.insert(each.instance.id());
         // An instance that was drained before the change is stored without its address.

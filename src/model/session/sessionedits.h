@@ -3,6 +3,7 @@
 
 #include "cluster/node.h"
 #include "model/edit/editor.h"
+#include "model/edit/editpreview.h"
 #include "model/edit/editwatch.h"
 #include "model/edit/probe.h"
 #include "model/session/undostack.h"
@@ -34,8 +35,17 @@ public:
     /// Why the action is not available for any of the rows, for the user; empty: it is.
     QString refusal(Edit::Action action, const Rows &rows) const;
     RegistryTitles titles() const; ///< for the registries that are shown
-    /// Adds what only the session knows: its registrations, pending leaves and titles().
+    /// Adds what only the session knows: its registrations, pending leaves and titles(). It also
+    /// gives the request the window's tolerance for heartbeats.
     EditRequest completed(EditRequest request) const;
+    /// What saving this value would do, as far as the rows show. It sends no request, and takes any
+    /// text, also invalid JSON.
+    EditPreview preview(const Instance &seen, const QByteArray &value) const;
+    /// Set only if the value moves a registration of ours: pass it to UndoStack::move(). Any other
+    /// value is saved through the editor().
+    std::optional<Service> movedService(const Instance &seen, const QByteArray &value) const;
+    /// Whether a row or a registration of ours has the instance's key.
+    bool isKeyTaken(const Instance &instance) const;
     EditPlan
     leavePlan(const QList<Instance> &instances) const; ///< planLeave() for the current rows
     std::optional<Edit> lastEdit() const; ///< that could be undone, and is not itself an undo

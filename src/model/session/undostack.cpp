@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include "model/session/undostack.h"
 
+#include "base/ready.h"
 #include "layout/layouts.h"
+#include "model/edit/addresschange.h"
 #include "model/edit/edittexts.h"
+#include "model/join/joinlike.h"
 #include "model/rows/instancestate.h"
 #include "model/session/session.h"
 #include "model/session/sessionedits.h"
@@ -42,6 +45,8 @@ void UndoStack::addStep(const EditStep &step)
     } else if (step.status == EditStep::Status::Done) {
         for (const UserActionPtr &action : std::as_const(m_actions))
             action->edits.removeOne(step.closes.value(0));
+        if (step.arrival)
+            Q_EMIT movedBack(step.arrival->instance);
     }
 }
 
@@ -118,6 +123,8 @@ QString UndoStack::editsTitle(const QStringList &ids) const
     const QString instances = ids.size() == 1
                                   ? instancesTitle({edit->instance}, m_session.edits().titles())
                                   : instancesText(int(ids.size()));
+    if (edit->isDeparture())
+        return tr("address change (%1)").arg(instances);
     switch (edit->action) {
     case Edit::Action::Delete:
         return actionText(edit->action, instances);
@@ -333,6 +340,13 @@ void UndoStack::holdCountdown(bool isHeld)
 
 Batch *UndoStack::move(const Instance &from, const Service &service, Consent consent)
 {
+    // Joining would adopt an existing key that has the same document.
+    if (const Instance to = plannedInstance(service, from.registry);
+        m_session.edits().isKeyTaken(to)) {
+        const Error taken{.code = Error::Code::InvalidArgument, .detail = takenKeyText(to)};
+        return new Batch(
+            1, [taken](int) { return ready(Result<void>(taken)); }, this);
+    }
     const UserActionPtr action = add({.movedFrom = from});
     const QScopedValueRollback inPlace(m_target, action);
     Batch *batch = m_session.model().join({service}, from.registry,

@@ -59,7 +59,8 @@ public:
     void undo(const UserActionPtr &action, Consent consent);
 
     /// Registers `service` and then deregisters our instance `from`, as one action. Returns the
-    /// batch of the first half; the second follows its success, with leaveStarted().
+    /// batch of the first half; the second follows its success, with leaveStarted(). The batch
+    /// fails if the new key is taken.
     Batch *move(const Instance &from, const Service &service, Consent consent);
 
     /// Leaves after five seconds, because clients react at once. It restarts the countdown.
@@ -75,7 +76,8 @@ Q_SIGNALS:
     void leaveStarted(EtcdRegistry::Batch *batch, const QList<EtcdRegistry::Instance> &instances,
                       EtcdRegistry::Consent consent);
     void undone(const QString &message);
-    void movedBack(const EtcdRegistry::Instance &instance); ///< follows undone() for a move()
+    /// Follows undone() for a move(), and the write that takes back a permanent entry's move.
+    void movedBack(const EtcdRegistry::Instance &instance);
     void refused(const EtcdRegistry::UserActionPtr &action, const QString &reason);
     /// Ask, and call undo() again with Consent::Production. Needed in production, and wherever the
     /// undo could silence an alarm or deregister an instance of another client.
