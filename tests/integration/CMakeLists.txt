@@ -13,8 +13,8 @@ etcd_registry_tests(integration
     PRECOMPILED tests
     LIBRARIES EtcdRegistry::Doctor EtcdRegistry::Model
     DEPENDS documentation etcd-registry exitingservice localetcdholder
-    SOURCES commandfixture.h doccommands.cpp doccommands.h docpage.cpp docpage.h holdingfixture.h
-        keysfixture.h
+    SOURCES commandfixture.h doccommands.cpp doccommands.h docpage.cpp docpage.h editsfixture.h
+        holdingfixture.h keysfixture.h
     LONG_SOURCES docpage.cpp
     CLASSES
         apply
@@ -97,6 +97,8 @@ etcd_registry_tests(integration
         scopes
         exits
         permanent
+        moves
+        rewrites
 )
 
 etcd_registry_label(peers gopeer) # it needs what tests/peers.sh installs
@@ -104,4 +106,4 @@ etcd_registry_label(debian installed)
 # tests/lateretcds.sh repeats these with each later etcd
 etcd_registry_label(etcds
     authchanges cli doctor drains goodguest history holding holdingfaults keyreads keywrites live liveproof members
-    registry replace replay restore secure sharedstore wires wrongnodes)
+    moves registry replace replay restore rewrites secure sharedstore wires wrongnodes)

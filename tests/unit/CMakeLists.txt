@@ -80,6 +80,8 @@ etcd_registry_tests(unit
         commandtable
         translations
         editplan
+        addresschange
+        rebase
         platform
         packedinstance
         paging

@@ -330,11 +330,12 @@ ConsistentEdit consistentEdit(const Instance &seen, const QByteArray &value, boo
     return edit;
 }
 
-std::optional<ValueFault> checkExactValue(const Instance &seen, const QByteArray &value)
+std::optional<ValueFault> checkExactValue(const Instance &seen, const QByteArray &value,
+                                          bool isOurs)
 {
     if (seen.document == value) // as for a new key
         return checkEditedValue(seen, value);
-    const ConsistentEdit edit = consistentEdit(seen, value, false);
+    const ConsistentEdit edit = consistentEdit(seen, value, isOurs);
     if (edit.fault || (edit.result.key == seen.key && edit.followingFields.isEmpty()))
         return edit.fault;
     return AddressFollower(seen, value)

@@ -25,7 +25,8 @@ struct ConsistentEdit
 ConsistentEdit consistentEdit(const Instance &seen, const QByteArray &value, bool isOurs);
 
 /// For a write of exactly this value to this key: nothing can follow, so needing it is a fault.
-std::optional<ValueFault> checkExactValue(const Instance &seen, const QByteArray &value);
+std::optional<ValueFault> checkExactValue(const Instance &seen, const QByteArray &value,
+                                          bool isOurs = false);
 
 QString takenKeyText(const Instance &moved); ///< why an instance can't move to an existing key
 

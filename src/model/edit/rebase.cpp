@@ -173,6 +173,8 @@ bool isSameRegistration(const Instance &seen, const Instance &current)
     if (seen.api == Api::V3
         && (seen.lease != current.lease || seen.createRevision != current.createRevision))
         return false;
+    if (seen.document == current.document)
+        return true;
     // Decoded again, because a drained instance is shown with the address that it had.
     const Instance before = withValue(seen, seen.document);
     const Instance after = withValue(seen, current.document);

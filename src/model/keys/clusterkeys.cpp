@@ -82,7 +82,10 @@ std::optional<ValueFault> ClusterKeys::checkValue(Api api, const Entry &seen,
     }
     const Entry entry = seen.modRevision == 0 ? entryWith(seen, value) : seen;
     const std::optional<Instance> instance = KeyOwners::instanceOf(entry, owners(api).of(entry));
-    return instance ? checkExactValue(*instance, value) : std::nullopt;
+    if (!instance)
+        return {};
+    return checkExactValue(*instance, value,
+                           m_session.model().ourInstances().contains(instance->id()));
 }
 
 EditPlan ClusterKeys::preview(Api api, const Entry &seen, const QByteArray &value) const
