@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+// clazy:excludeall=lambda-in-connect
 #pragma once
 
 #include "cli.h"

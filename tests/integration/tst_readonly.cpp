@@ -68,8 +68,8 @@ static bool isRefused(const Result<T> &result)
 /// Who adds an operation to the interface has to say here, and in ReadOnlyStore, whether it writes.
 void TestReadOnly::everyOperationIsKnown()
 {
-    const QSet<QString> reads{u"api"_s,         u"list"_s,  u"lost"_s, u"timeToLive"_s, u"watch"_s,
-                              u"fingerprint"_s, u"pulse"_s, u"peek"_s, u"readable"_s};
+    const QSet<QString> reads{u"api"_s,   u"list"_s,        u"find"_s,  u"lost"_s, u"timeToLive"_s,
+                              u"watch"_s, u"fingerprint"_s, u"pulse"_s, u"peek"_s, u"readable"_s};
     const QSet<QString> writes{u"grant"_s,    u"put"_s,       u"keepAlive"_s,
                                u"remove"_s,   u"removeOwn"_s, u"revoke"_s,
                                u"mayWrite"_s, u"swap"_s}; // all are in store()

@@ -145,6 +145,10 @@ void TestAddressChange::followsInNativeDocuments_data()
     row("default port", plain, "url=https://a", doc("443", "a", "a:443", "https://a"));
     row("protocol with a default port", doc("80", "a", "a:80", "http://a", ",'protocol':'http'"),
         "protocol=https", doc("80", "a", "a:80", "https://a:80", ",'protocol':'https'"));
+    row("not the scheme", doc("1", "a", "a:1", "http://a:1", ",'protocol':'HTTP/1'"),
+        "protocol=HTTP/2", doc("1", "a", "a:1", "http://a:1", ",'protocol':'HTTP/2'"), false);
+    row("not the port", doc("[1,3]", "a", "a:1", "http://a:1"), "url=http://a:2",
+        doc("[1,3]", "a", "a:2", "http://a:2"));
     const QByteArray portless = doc("", "a", "a", "http://a");
     row("no port", portless, "hostname=b", doc("", "b", "b", "http://b"));
     row("no port, https", portless, "url=https://a", doc("", "a", "a", "https://a"));

@@ -254,9 +254,17 @@ QList<AddressCopy> addressCopiesOf(const Instance &instance)
 {
     if (const LayoutDescription *about = descriptionOf(instance.registry))
         return AddressCopyFinder(*about, instance).find();
-    return {plainCopy(u"protocol"_s, u"protocol"_s), plainCopy(u"port"_s, u"port"_s),
-            plainCopy(u"host"_s, u"hostname"_s), plainCopy(u"address"_s, u"host"_s),
-            plainCopy(u"url"_s, u"url"_s)};
+    QList<AddressCopy> copies{plainCopy(u"protocol"_s, u"protocol"_s),
+                              plainCopy(u"port"_s, u"port"_s), plainCopy(u"host"_s, u"hostname"_s),
+                              plainCopy(u"address"_s, u"host"_s), plainCopy(u"url"_s, u"url"_s)};
+    // An owner that gives its own URL may use the other names for something else.
+    copies.removeIf([&instance](const AddressCopy &copy) {
+        const QByteArrayView value = Json::valueAt(instance.document, copy.path);
+        return value.startsWith('{') || value.startsWith('[')
+               || (copy.path == "protocol"_L1 && !isNull(value)
+                   && !instance.url.startsWith(Json::text(value) + u':', Qt::CaseInsensitive));
+    });
+    return copies;
 }
 
 QString withoutBrackets(const QString &host)
