@@ -263,10 +263,12 @@ void TestAddressChange::locatesAFaultAsTyped()
     const Instance seen = entry(u"dubbo-app"_s, u"/services/web/a:1"_s,
                                 "{'id':'a:1','serviceName':'web','host':'a','port':1,'weight':1}");
     QByteArray typed = Json::indented(edited(seen, u"host=longer weight:=true"_s));
-    QCOMPARE(consistentEdit(seen, typed, false).fault.value().offset, typed.indexOf("true"));
+    QCOMPARE(consistentEdit(seen, typed, false).fault.value_or(ValueFault()).offset,
+             typed.indexOf("true"));
     typed = Json::indented(edited(seen, u"port=70000"_s));
-    QCOMPARE(consistentEdit(seen, typed, false).fault.value().offset, typed.indexOf("70000"));
-    QCOMPARE(consistentEdit(seen, "{\"host\": ?"_ba, false).fault.value().offset, 9);
+    QCOMPARE(consistentEdit(seen, typed, false).fault.value_or(ValueFault()).offset,
+             typed.indexOf("70000"));
+    QCOMPARE(consistentEdit(seen, "{\"host\": ?"_ba, false).fault.value_or(ValueFault()).offset, 9);
 }
 
 QTEST_GUILESS_MAIN(TestAddressChange)
