@@ -146,8 +146,27 @@ void TableView::rememberChosen()
 void TableView::chooseAgain()
 {
     selectionModel()->setCurrentIndex(m_current, QItemSelectionModel::NoUpdate);
-    selectionModel()->select(std::exchange(m_chosen, {}),
-                             QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
+    QItemSelection rows;
+    for (const QItemSelection chosen = std::exchange(m_chosen, {});
+         const QItemSelectionRange &range : chosen)
+        rows.select(range.topLeft(), model()->index(range.bottom(), model()->columnCount() - 1));
+    clearQuietly();
+    selectionModel()->select(rows, QItemSelectionModel::Select);
+}
+
+/// For a new selection that follows at once: Qt would compare each of its ranges with each old one.
+void TableView::clearQuietly()
+{
+    const QSignalBlocker onlyTheResult(selectionModel());
+    selectionModel()->clearSelection();
+    viewport()->update();
+}
+
+void TableView::selectAll()
+{
+    if (selectionModel() && selectionModel()->selection().size() > 1)
+        clearQuietly();
+    QTreeView::selectAll();
 }
 
 std::pair<int, int> TableView::visibleRows() const
@@ -170,13 +189,37 @@ std::vector<int> TableView::visibleColumns() const
     return columns;
 }
 
+std::vector<int> TableView::selectedRows() const
+{
+    std::vector<int> rows;
+    for (const QItemSelection ranges = selectionModel()->selection();
+         const QItemSelectionRange &range : ranges) {
+        for (int row = range.top(); range.isValid() && range.left() == 0 && row <= range.bottom();
+             ++row)
+            rows.push_back(row);
+    }
+    std::ranges::sort(rows);
+    rows.erase(std::unique(rows.begin(), rows.end()), rows.end());
+    return rows;
+}
+
+void TableView::selectRanges(const QItemSelection &ranges)
+{
+    clearQuietly();
+    {
+        const QSignalBlocker notYet(selectionModel()); // nothing is selected at this moment
+        selectionModel()->setCurrentIndex(ranges.constFirst().topLeft(),
+                                          QItemSelectionModel::NoUpdate);
+    }
+    selectionModel()->select(ranges, QItemSelectionModel::Select);
+    scrollTo(currentIndex());
+}
+
 QString TableView::selectedText(const std::vector<int> &columns) const
 {
-    QModelIndexList rows = selectionModel()->selectedRows();
-    std::ranges::sort(rows, {}, &QModelIndex::row);
     QString text;
-    for (const QModelIndex &row : std::as_const(rows))
-        text += tsvLine(cellsOf(row.row(), columns));
+    for (const int row : selectedRows())
+        text += tsvLine(cellsOf(row, columns));
     return text.chopped(text.isEmpty() ? 0 : 1);
 }
 
@@ -193,13 +236,12 @@ QString TableView::selectedText() const
             titles += title;
         }
     }
-    QModelIndexList rows = selectionModel()->selectedRows();
-    std::ranges::sort(rows, {}, &QModelIndex::row);
+    const std::vector<int> rows = selectedRows();
     QString text = rows.size() > 1 ? tsvLine(titles) : QString();
-    for (const QModelIndex &row : std::as_const(rows)) {
-        QStringList cells = cellsOf(row.row(), columns);
+    for (const int row : rows) {
+        QStringList cells = cellsOf(row, columns);
         for (size_t i = 0; i < columns.size(); ++i) {
-            const QModelIndex cell = row.siblingAtColumn(columns[i]);
+            const QModelIndex cell = model()->index(row, columns[i]);
             if (const QString place = cell.data(TableModel::PlaceRole).toString();
                 !place.isEmpty() && cell.data(TableModel::NameRole).toBool())
                 cells[qsizetype(i)].prepend(place + placeSeparator);

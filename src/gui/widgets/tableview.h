@@ -38,12 +38,18 @@ public:
     /// Repaints the visible ones of these cells.
     void updateCells(const QModelIndex &topLeft, const QModelIndex &bottomRight);
 
+    // Qt's own functions take quadratic time in the number of ranges.
+    std::vector<int> selectedRows() const; ///< ascending
+    /// Selects only these ranges of whole rows, and makes the first row the current one.
+    void selectRanges(const QItemSelection &ranges);
+
     /// These cells of the selected rows, for a spreadsheet: with tabs between them.
     QString selectedText(const std::vector<int> &columns) const;
     /// The same for the columns that are shown, below their titles if there are several rows.
     QString selectedText() const;
 
     void doItemsLayout() override;
+    void selectAll() override;
 
 Q_SIGNALS:
     void hovered(bool inside); ///< the pointer has come over the rows, or left them
@@ -61,6 +67,7 @@ private:
     void rememberPlace();
     void rememberChosen();
     void chooseAgain();
+    void clearQuietly();
 
     ColumnFitter *m_fitter = nullptr;
     QList<int> m_excluded;
