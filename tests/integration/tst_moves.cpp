@@ -114,6 +114,7 @@ void TestMoves::movesAndUndoes()
     QTRY_VERIFY(!edits().isKeyTaken(at(2)));
     QCOMPARE(fewest, 1);
     QCOMPARE(run(u"status "_s + m_name), 0);
+    QVERIFY2(!m_output.contains("was 2"), m_output);
 }
 
 void TestMoves::commandMoves()
@@ -134,6 +135,7 @@ void TestMoves::commandMoves()
     QCOMPARE(run(u"edit %1 --field url=http://10.0.0.1:3 --yes"_s.arg(m_name)), 0);
     QCOMPARE(valueOf(at(3)), at(3).document);
     QCOMPARE(run(u"status "_s + m_name), 0);
+    QVERIFY2(!m_output.contains("was 2"), m_output);
     QCOMPARE(undoLast().status, Status::Done);
     QCOMPARE(undoLast().status, Status::Done);
     QCOMPARE(valueOf(old), old.document);

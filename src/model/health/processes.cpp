@@ -190,12 +190,23 @@ private:
                 || ((first < 0 || m_all[first].predecessor >= 0) && isDeployed(process, arrival)))
                 first = each->second;
         }
+        if (first < 0 && followsArrival && isOwnMove(process, m_all[m_lastArrival]))
+            first = m_lastArrival;
         process.isMoved = first < 0 && followsArrival && hasMoved(process, m_all[m_lastArrival]);
         if (process.isMoved) {
             first = m_lastArrival;
             process.isMoved = versionOf(*process.instance) == versionOf(*m_all[first].instance);
         }
         first >= 0 ? link(index, first) : closeGeneration(index);
+    }
+
+    /// Editing a permanent entry's address writes the new key, and deletes the old one at once.
+    bool isOwnMove(const Process &old, const Process &arrival) const
+    {
+        constexpr qint64 maxOverlapMs = 2000;
+        return old.isOurs && !old.instance->hasTtl && !arrival.instance->hasTtl
+               && m_spare.contains({arrival.began.revision, m_lastArrival})
+               && old.ended.earliest - arrival.began.latest <= maxOverlapMs;
     }
 
     /// Whether an extra process started on another host just before `old` went unobserved.
