@@ -34,6 +34,9 @@
 #   history-start  `start` with those events in the history, against an empty one
 #   history-backfill  45,000 missed events, 1 and 100 to a revision: against 20,000 a second
 #   filter-100k, expand-100k, select-100k, palette-100k    until the window has painted it
+#   large-document  showing such a document, and the slowest key of a search in it, against 100 ms
+#   highlight-10k  comparing 10,000 highlighted instances, and highlighting every other one: the
+#                  stall, against 100 ms, and the time, against 12 times that for 1,000
 #   compare-20k    two sets of 20,000 instances that all differ, without etcd, against 300 ms
 #   hold-10k-v3, hold-5k-v2    so many registrations held for half a minute: what that takes of one
 #                  core, against 1 %, and against the npm client
@@ -77,7 +80,7 @@ names=("$@")
     select-100k palette-100k hold-10k-v3 hold-5k-v2 failover-list failover-write leases-10k
     status-follower first-verdict no-quorum doctor-hung
     ten-clusters overview-5k idle-guest keys-1m history-1m history-start history-backfill list-1m
-    shared-store history-growth
+    shared-store history-growth large-document highlight-10k
 )
 
 build() { cmake --build --preset ci --target "$@" >/dev/null; }
@@ -166,6 +169,10 @@ for name in "${names[@]}"; do
     leases-100k)
         build bench_leases
         build/ci/bin/bench_leases --leases 100000 --ttl-scale 4
+        ;;
+    large-document | highlight-10k)
+        build bench_documents
+        build/ci/bin/bench_documents "$name"
         ;;
     filter-100k | expand-100k | select-100k | palette-100k)
         build bench_views

@@ -57,6 +57,7 @@ set(long_tst_comparewindow FIRST comparesNameSpacesAndFiles comparesAMomentWithN
 set(long_tst_deadservices FIRST recordsUntilItReturns answersPatterns historyJudgesAsStatusDoes
     failsIfTheHistoryIsOff)
 set(long_tst_demopanel FIRST presentsAnIncidentOnTheWall leavesNothingBehind asksForEtcd)
+set(long_tst_heartbeatwindow WHOLE)
 set(long_tst_editwindow FIRST editsThroughAConflict drainsAndReportsItsEnd readOnlyChangesNothing)
 set(long_tst_gate FIRST judgesRolloutsAsDocumented)
 set(long_tst_history FIRST marksGaps v2HasOnlyTheNetEffectOfAGap)
@@ -112,7 +113,7 @@ set(test_seconds
     tst_connections=70 tst_demobuttons=180 tst_demoeffects=110 tst_demonodes=90 tst_demooutages=70
     tst_demopanel_long=50 tst_doctor=100 tst_doctor_long=40 tst_drains=90 tst_editwindow=40
     tst_editwindow_long=80 tst_everywindow=320 tst_failover=70 tst_failover_long=40 tst_gate_long=50
-    tst_goodguest=120 tst_healthinvariants=70 tst_history_long=60 tst_holding=50
+    tst_goodguest=120 tst_healthinvariants=70 tst_heartbeatwindow=130 tst_history_long=60 tst_holding=50
     tst_holdingfaults=90 tst_homemade=40 tst_homemade_long=70 tst_hostile=80 tst_hostilemodels=300
     tst_hostileshells=40 tst_hostileshells_long=70 tst_hostiletexts=50 tst_hostiletexts_long=140
     tst_hostilewindow=80 tst_incident=110 tst_inference=40 tst_inference_long=80 tst_installed=110

@@ -26,9 +26,9 @@ extract() {
         resources/layouts/*.json
 } >"$scratch/resources.cpp"
 
-# After an enum class with an underlying type, Qt 6.8's lupdate loses track of the namespace.
+# After an enum with an underlying type, lupdate can lose track of the namespace.
 cp -r src "$scratch"
-find "$scratch/src" -type f -exec sed -i -E 's/(enum class \w+) : [[:alnum:]_:]+/\1/' {} +
+find "$scratch/src" -type f -exec sed -i -E 's/(enum (class )?\w+) : [[:alnum:]_:]+/\1/' {} +
 
 status=0
 for file in resources/translations/*.ts; do

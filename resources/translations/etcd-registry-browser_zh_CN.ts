@@ -277,6 +277,65 @@
     </message>
 </context>
 <context>
+    <name>EtcdRegistry::AddressChange</name>
+    <message>
+        <source>the value</source>
+        <translation>该值</translation>
+    </message>
+    <message>
+        <source>url must be a URL, such as http://10.0.0.1:8080.</source>
+        <translation>url 必须是 URL，例如 http://10.0.0.1:8080。</translation>
+    </message>
+    <message>
+        <source>%1 has an invalid protocol. Write one such as https.</source>
+        <translation>%1 的协议无效。请填写协议，例如 https。</translation>
+    </message>
+    <message>
+        <source>%1 has an invalid host. Write a host name, an IPv4 address, or an IPv6 address in brackets.</source>
+        <translation>%1 的主机无效。请填写主机名、IPv4 地址或带方括号的 IPv6 地址。</translation>
+    </message>
+    <message>
+        <source>%1 has no port, but the instance has one. Add the port.</source>
+        <translation>%1 没有端口，但该实例有端口。请加上端口。</translation>
+    </message>
+    <message>
+        <source>%1 and %2 would disagree about the address. Make them agree, or change only one of them.</source>
+        <translation>%1 和 %2 中的地址将不一致。请使两者一致，或只修改其中一个。</translation>
+    </message>
+    <message>
+        <source>The key is derived from the address, and another client keeps this instance alive. Change the address in that client&apos;s configuration, and restart it.</source>
+        <translation>键由地址生成，而此实例由另一个客户端保活。请在该客户端的配置中修改地址，然后重启它。</translation>
+    </message>
+    <message>
+        <source>The address would disagree with %1, and another client keeps this instance alive. Change the address in that client&apos;s configuration, and restart it.</source>
+        <translation>地址将与 %1 不一致，而此实例由另一个客户端保活。请在该客户端的配置中修改地址，然后重启它。</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>，</translation>
+    </message>
+    <message>
+        <source>The key can&apos;t follow this address. Register a new instance instead.</source>
+        <translation>键无法随此地址更改。请改为注册新实例。</translation>
+    </message>
+    <message>
+        <source>url would disagree with hostname, host or port. Change url, and the other fields follow it.</source>
+        <translation>url 将与 hostname、host 或 port 不一致。请修改 url，其他字段会随之更改。</translation>
+    </message>
+    <message>
+        <source>The address would disagree with the key or with another field. Edit the instance in the list of services, where they follow the address.</source>
+        <translation>地址将与键或其他字段不一致。请在服务列表中编辑该实例，在那里它们会随地址更改。</translation>
+    </message>
+    <message>
+        <source>Another instance already has the key for %1. Choose another address, or deregister that instance first.</source>
+        <translation>%1 对应的键已被另一个实例占用。请选择其他地址，或先注销该实例。</translation>
+    </message>
+    <message>
+        <source>Invalid port: %1 needs one from 1 to 65535.</source>
+        <translation>端口无效：%1 需要 1 到 65535 之间的端口。</translation>
+    </message>
+</context>
+<context>
     <name>EtcdRegistry::Answers</name>
     <message>
         <source>%L1 services</source>
@@ -1981,22 +2040,8 @@ Runs until SIGINT or SIGTERM, then deregisters the instances and prints a summar
         <translation>删除键以注销实例</translation>
     </message>
     <message>
-        <source>Select the instances with NAME, --url or both. Asks for confirmation unless --yes is given.
-Whether a running instance re-registers depends on its framework. Keys with a TTL are watched for up to 5 s, and those that reappear are reported on stderr.</source>
-        <translation>用 NAME、--url 或两者一起选择实例。除非给出 --yes，否则会请求确认。
-运行中的实例是否重新注册取决于其框架。带 TTL 的键会被监听最多 5 秒，重新出现的键会在 stderr 上报告。</translation>
-    </message>
-    <message>
         <source>change the document of a running instance</source>
         <translation>修改运行中实例的文档</translation>
-    </message>
-    <message>
-        <source>With --field, changes every instance of NAME, or the one that --url selects. Otherwise opens the document of one instance in VISUAL or EDITOR. The key keeps its lease, and a value that has changed meanwhile is not overwritten.
-Like weight, drain and undrain, it finds the service in any detected registry, shows the change and asks for confirmation. The exit status is 1 if an instance has gone, 2 if its framework does not support the change, and 3 on a conflict.
-JSON fields: layout, namespace, name, url, key, action, result, message, writtenKey, before and after.</source>
-        <translation>带 --field 时，修改 NAME 的所有实例或 --url 选中的实例；否则在 VISUAL 或 EDITOR 中打开一个实例的文档。键保留其租约，期间已被改动的值不会被覆盖。
-与 weight、drain 和 undrain 一样，它会在所有检测到的注册中心里查找服务，显示更改并请求确认。实例已消失时退出状态为 1，框架不支持该更改时为 2，发生冲突时为 3。
-JSON 字段：layout、namespace、name、url、key、action、result、message、writtenKey、before 和 after。</translation>
     </message>
     <message>
         <source>set the weight of a service&apos;s instances</source>
@@ -2562,6 +2607,24 @@ JSON 字段：layout、namespace、name、state、instances、late（含 expirin
         <source>Instead of its losses, accept the keys without a TTL that NAME has now. Other keys without a TTL are still reported.</source>
         <translation>不处理丢失记录，而是接受 NAME 当前没有 TTL 的键。其他没有 TTL 的键仍会被报告。</translation>
     </message>
+    <message>
+        <source>Select the instances with NAME, --url or both. Asks for confirmation unless --yes is given.
+A key that was registered again meanwhile, or has another address, is not deleted. In v2, neither is one that has changed in more than the noise fields of its layout.
+Whether a running instance re-registers depends on its framework. Keys with a TTL are watched for up to 5 s, and those that reappear are reported on stderr.</source>
+        <translation>用 NAME、--url 或两者选择实例。除非指定 --yes，否则会请求确认。
+期间被重新注册或地址已改变的键不会被删除。在 v2 中，除布局的噪声字段外还有其他变化的键也不会被删除。
+运行中的实例是否会重新注册取决于其框架。带 TTL 的键会被监视最多 5 秒，重新出现的键会在 stderr 上报告。</translation>
+    </message>
+    <message>
+        <source>With --field, changes every instance of NAME, or the one that --url selects. Otherwise opens the document of one instance in VISUAL or EDITOR. The key keeps its lease. If the value has changed meanwhile in more than the noise fields of its layout, that is a conflict.
+A changed address moves a permanent entry: its other address fields and its key follow, and writtenKey is the new key. For an instance with a TTL, the change is refused if the key or another field would disagree.
+Like weight, drain and undrain, it finds the service in any detected registry, shows the change and asks for confirmation. The exit status is 1 if an instance has gone, 2 if the change is refused, and 3 on a conflict.
+JSON fields: layout, namespace, name, url, key, action, result, message, writtenKey, before and after.</source>
+        <translation>使用 --field 时，修改 NAME 的每个实例，或 --url 选中的实例。否则在 VISUAL 或 EDITOR 中打开一个实例的文档。键保留其租约。如果值在此期间除布局的噪声字段外还有其他变化，则视为冲突。
+修改地址会移动永久条目：其他地址字段和键会随之更改，writtenKey 是新的键。对于带 TTL 的实例，如果键或其他字段会不一致，则拒绝修改。
+与 weight、drain 和 undrain 一样，它会在所有检测到的注册中心中查找服务，显示更改并请求确认。实例已消失时退出状态为 1，更改被拒绝时为 2，发生冲突时为 3。
+JSON 字段：layout、namespace、name、url、key、action、result、message、writtenKey、before 和 after。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Commands</name>
@@ -2576,14 +2639,6 @@ JSON 字段：layout、namespace、name、state、instances、late（含 expirin
     <message>
         <source>This user has no write permission for %1. Request access, or select another registry.</source>
         <translation>此用户没有 %1 的写权限。请申请权限，或选择其他注册中心。</translation>
-    </message>
-    <message>
-        <source>Inspect</source>
-        <translation>检视</translation>
-    </message>
-    <message>
-        <source>Open %1 windows, one for each row?</source>
-        <translation>要为每行打开一个窗口，共 %1 个吗？</translation>
     </message>
     <message>
         <source>Deleted %1 of %2 keys on %3.</source>
@@ -2674,10 +2729,6 @@ JSON 字段：layout、namespace、name、state、instances、late（含 expirin
         <translation>%1 将在 5 秒后从 %2 注销。</translation>
     </message>
     <message>
-        <source>Some instances could not leave. %1</source>
-        <translation>部分实例未能注销。%1</translation>
-    </message>
-    <message>
         <source>Undo</source>
         <translation>撤销</translation>
     </message>
@@ -2702,8 +2753,8 @@ JSON 字段：layout、namespace、name、state、instances、late（含 expirin
         <translation>要在 %2 上注册 %1 及其后续端口吗？</translation>
     </message>
     <message>
-        <source>Open a window for each of the first %1 of %L2 rows?</source>
-        <translation>共有 %L2 行。要为前 %1 行各打开一个窗口吗？</translation>
+        <source>%1 could not leave. %2</source>
+        <translation>%1无法注销。%2</translation>
     </message>
 </context>
 <context>
@@ -2973,6 +3024,49 @@ JSON 字段：layout、namespace、name、state、instances、late（含 expirin
     </message>
 </context>
 <context>
+    <name>EtcdRegistry::ComparisonView</name>
+    <message>
+        <source>The same in all</source>
+        <translation>所有实例相同的部分</translation>
+    </message>
+    <message>
+        <source>Only the first %L1 fields are listed.</source>
+        <translation>仅列出前 %L1 个字段。</translation>
+    </message>
+    <message>
+        <source>Addresses and IDs, which do not count: %1</source>
+        <translation>不计入差异的地址和 ID：%1</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>，</translation>
+    </message>
+    <message>
+        <source>Comparing...</source>
+        <translation>正在比较...</translation>
+    </message>
+    <message>
+        <source>No field differs, apart from the address.</source>
+        <translation>除地址外，没有字段不同。</translation>
+    </message>
+    <message>
+        <source>1 field differs, apart from the address.</source>
+        <translation>除地址外，有 1 个字段不同。</translation>
+    </message>
+    <message>
+        <source>%L1 fields differ, apart from the address.</source>
+        <translation>除地址外，有 %L1 个字段不同。</translation>
+    </message>
+    <message>
+        <source>%L1 no longer registered</source>
+        <translation>%L1 个已不在注册中心</translation>
+    </message>
+    <message>
+        <source>Their state is unknown since %1.</source>
+        <translation>自 %1 起，它们的状态未知。</translation>
+    </message>
+</context>
+<context>
     <name>EtcdRegistry::ConfirmDialog</name>
     <message>
         <source>&amp;Cancel</source>
@@ -3029,14 +3123,6 @@ JSON 字段：layout、namespace、name、state、instances、late（含 expirin
     <message>
         <source>%L1 other instances are not shown in this view, and stay as they are.</source>
         <translation>另有 %L1 个实例未在此视图中显示，将保持不变。</translation>
-    </message>
-    <message>
-        <source>You can undo this in the Edit menu.</source>
-        <translation>可在“编辑”菜单中撤销。</translation>
-    </message>
-    <message>
-        <source>You can undo this with %1.</source>
-        <translation>可按 %1 撤销。</translation>
     </message>
     <message>
         <source>Must run: %L1</source>
@@ -4019,10 +4105,6 @@ JSON 字段：layout、namespace、name、state、instances、late（含 expirin
         <translation>复制 URL</translation>
     </message>
     <message>
-        <source>Copied</source>
-        <translation>已复制</translation>
-    </message>
-    <message>
         <source>It is no longer registered.</source>
         <translation>该实例已不再注册。</translation>
     </message>
@@ -4033,6 +4115,23 @@ JSON 字段：layout、namespace、name、state、instances、late（含 expirin
     <message>
         <source>Paused, expired. Resume the heartbeat to register it again.</source>
         <translation>已暂停，已过期。恢复心跳即可重新注册。</translation>
+    </message>
+    <message>
+        <source>yours</source>
+        <translation>你的</translation>
+    </message>
+    <message>
+        <source>Find</source>
+        <translation>查找</translation>
+    </message>
+    <message>
+        <source>Search the document</source>
+        <translation>在文档中查找</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <comment>instances of a service</comment>
+        <translation>%2 的 %1</translation>
     </message>
 </context>
 <context>
@@ -4267,17 +4366,6 @@ JSON 字段：layout、namespace、name、state、instances、late（含 expirin
     </message>
 </context>
 <context>
-    <name>EtcdRegistry::DiffView</name>
-    <message>
-        <source>Changes</source>
-        <translation>更改</translation>
-    </message>
-    <message>
-        <source>The value is unchanged.</source>
-        <translation>值没有变化。</translation>
-    </message>
-</context>
-<context>
     <name>EtcdRegistry::Difference</name>
     <message>
         <source>no longer a JSON object: %1</source>
@@ -4322,6 +4410,13 @@ JSON 字段：layout、namespace、name、state、instances、late（含 expirin
     <message>
         <source>%1 changed (secret)</source>
         <translation>%1 已更改（敏感信息）</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::DifferenceList</name>
+    <message>
+        <source>Fields that differ</source>
+        <translation>不同的字段</translation>
     </message>
 </context>
 <context>
@@ -4379,11 +4474,37 @@ JSON 字段：layout、namespace、name、state、instances、late（含 expirin
     </message>
 </context>
 <context>
-    <name>EtcdRegistry::DocumentView</name>
+    <name>EtcdRegistry::DocumentEdit</name>
+    <message>
+        <source>1 field</source>
+        <translation>1 个字段</translation>
+    </message>
+    <message>
+        <source>%L1 fields</source>
+        <translation>%L1 个字段</translation>
+    </message>
+    <message>
+        <source>1 item</source>
+        <translation>1 个元素</translation>
+    </message>
+    <message>
+        <source>%L1 items</source>
+        <translation>%L1 个元素</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::DocumentSource</name>
     <message>
         <source>Truncated. Copy the document to get all %1 characters.</source>
         <translation>已截断。复制文档可获得全部 %1 个字符。</translation>
     </message>
+    <message>
+        <source>The value is unchanged.</source>
+        <translation>值没有变化。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::DocumentView</name>
     <message>
         <source>Show secrets</source>
         <translation>显示敏感信息</translation>
@@ -4391,6 +4512,50 @@ JSON 字段：layout、namespace、name、state、instances、late（含 expirin
     <message>
         <source>Hide secrets</source>
         <translation>隐藏敏感信息</translation>
+    </message>
+    <message>
+        <source>Copy value</source>
+        <translation>复制值</translation>
+    </message>
+    <message>
+        <source>Copy path</source>
+        <translation>复制路径</translation>
+    </message>
+    <message>
+        <source>Document</source>
+        <translation>文档</translation>
+    </message>
+    <message>
+        <source>Loading...</source>
+        <translation>正在加载...</translation>
+    </message>
+    <message>
+        <source>Copied, with *** in place of secrets</source>
+        <translation>已复制，敏感信息以 *** 代替</translation>
+    </message>
+    <message>
+        <source>Copied</source>
+        <translation>已复制</translation>
+    </message>
+    <message>
+        <source>Put the cursor in a field first.</source>
+        <translation>请先将光标置于某个字段中。</translation>
+    </message>
+    <message>
+        <source>The value is a secret. Show secrets first.</source>
+        <translation>该值是敏感信息。请先显示敏感信息。</translation>
+    </message>
+    <message>
+        <source>Find...</source>
+        <translation>查找...</translation>
+    </message>
+    <message>
+        <source>Fold all</source>
+        <translation>全部折叠</translation>
+    </message>
+    <message>
+        <source>Unfold all</source>
+        <translation>全部展开</translation>
     </message>
 </context>
 <context>
@@ -4566,10 +4731,6 @@ JSON 字段：layout、namespace、name、state、instances、late（含 expirin
         <translation>%1：%2。</translation>
     </message>
     <message>
-        <source>Edit on %1</source>
-        <translation>在 %1 上编辑</translation>
-    </message>
-    <message>
         <source>Undo...</source>
         <translation>撤销...</translation>
     </message>
@@ -4606,10 +4767,6 @@ JSON 字段：layout、namespace、name、state、instances、late（含 expirin
         <translation>已将 %1 迁移到 %2。</translation>
     </message>
     <message>
-        <source>This moves your registration to %1. Its key and its other address fields will follow.</source>
-        <translation>这会把你的注册移到 %1，其键和其他地址字段也会随之改变。</translation>
-    </message>
-    <message>
         <source>&amp;Undo last change</source>
         <translation>撤销上次更改(&amp;U)</translation>
     </message>
@@ -4617,72 +4774,13 @@ JSON 字段：layout、namespace、name、state、instances、late（含 expirin
         <source>&amp;Undo %1</source>
         <translation>撤销 %1(&amp;U)</translation>
     </message>
-</context>
-<context>
-    <name>EtcdRegistry::EditDialog</name>
     <message>
-        <source>Value</source>
-        <translation>值</translation>
+        <source>Move %1 to %2 on %3?</source>
+        <translation>要在 %3 上将 %1 移动到 %2 吗？</translation>
     </message>
     <message>
-        <source>Changes by another client</source>
-        <translation>其他客户端的更改</translation>
-    </message>
-    <message>
-        <source>Changed in etcd meanwhile</source>
-        <translation>期间在 etcd 中发生的更改</translation>
-    </message>
-    <message>
-        <source>&amp;Back</source>
-        <translation>返回(&amp;B)</translation>
-    </message>
-    <message>
-        <source>&amp;Cancel</source>
-        <translation>取消(&amp;C)</translation>
-    </message>
-    <message>
-        <source>Continue</source>
-        <translation>继续</translation>
-    </message>
-    <message>
-        <source>Enter pairs of hexadecimal digits.</source>
-        <translation>请输入成对的十六进制数字。</translation>
-    </message>
-    <message>
-        <source>The value is no longer valid JSON: %1.</source>
-        <translation>该值已不再是有效的 JSON：%1。</translation>
-    </message>
-    <message>
-        <source>Line %1, column %2: %3</source>
-        <translation>第 %1 行第 %2 列：%3</translation>
-    </message>
-    <message>
-        <source>Changes to be saved</source>
-        <translation>将要保存的更改</translation>
-    </message>
-    <message>
-        <source>Value, in hexadecimal</source>
-        <translation>值（十六进制）</translation>
-    </message>
-    <message>
-        <source>&amp;Review changes</source>
-        <translation>检查更改(&amp;R)</translation>
-    </message>
-    <message>
-        <source>Saving...</source>
-        <translation>正在保存...</translation>
-    </message>
-    <message>
-        <source>&amp;Save in production</source>
-        <translation>保存到生产环境(&amp;S)</translation>
-    </message>
-    <message>
-        <source>&amp;Save</source>
-        <translation>保存(&amp;S)</translation>
-    </message>
-    <message>
-        <source>Nothing was saved, because another client wrote this key meanwhile. Saving again replaces its version with yours: copy over what you want to keep.</source>
-        <translation>未保存，因为其他客户端在此期间写入了此键。再次保存会用你的版本替换它的版本：请先把想保留的内容复制过来。</translation>
+        <source>Save %1 on %2?</source>
+        <translation>要在 %2 上保存 %1 吗？</translation>
     </message>
 </context>
 <context>
@@ -4709,10 +4807,6 @@ JSON 字段：layout、namespace、name、state、instances、late（含 expirin
     <message>
         <source>Its key is deleted while it is drained. Undrain it first.</source>
         <translation>摘流期间其键处于删除状态。请先恢复流量。</translation>
-    </message>
-    <message>
-        <source>Another client has changed the document meanwhile.</source>
-        <translation>其他客户端在此期间更改了文档。</translation>
     </message>
     <message>
         <source>Setting %1 would not take this instance out of traffic.</source>
@@ -4810,6 +4904,18 @@ JSON 字段：layout、namespace、name、state、instances、late（含 expirin
         <source>A process that still runs will join again at its next heartbeat.</source>
         <translation>仍在运行的进程会在下一次心跳时重新注册。</translation>
     </message>
+    <message>
+        <source>This moves your registration. Use Edit on it alone.</source>
+        <translation>这会移动你的注册。请单独对它使用“编辑文档”。</translation>
+    </message>
+    <message>
+        <source>The key is derived from the address, so the entry moves: the new key is written first, and then the old one is deleted.</source>
+        <translation>键由地址生成，因此该条目会被移动：先写入新键，再删除旧键。</translation>
+    </message>
+    <message>
+        <source>Several instances would move to %1. Select one of them.</source>
+        <translation>多个实例将移动到 %1。请只选择其中一个。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::EditRules</name>
@@ -4882,10 +4988,6 @@ JSON 字段：layout、namespace、name、state、instances、late（含 expirin
         <translation>若其注册方正在运行，下一次心跳会覆盖此更改。</translation>
     </message>
     <message>
-        <source>The change stays until the owner restarts or loses its lease.</source>
-        <translation>更改会保留到注册方重启或丢失租约。</translation>
-    </message>
-    <message>
         <source>In %1, the field %2 is set automatically: remove it from the document, or make it match the key.</source>
         <translation>在 %1 中，字段 %2 会自动设置：请将其从文档中移除，或使其与键一致。</translation>
     </message>
@@ -4937,6 +5039,10 @@ JSON 字段：layout、namespace、name、state、instances、late（含 expirin
         <source>This is your registration: its heartbeats keep the change.</source>
         <translation>这是你的注册：心跳会保留此更改。</translation>
     </message>
+    <message>
+        <source>The change stays until the owner writes its document again, at the latest when it restarts.</source>
+        <translation>更改会保留到所有者再次写入其文档为止，最迟到它重启时。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Editor</name>
@@ -4971,6 +5077,14 @@ JSON 字段：layout、namespace、name、state、instances、late（含 expirin
     <message>
         <source>Nothing was drained, because %1 could not be restored afterwards. %2</source>
         <translation>未执行摘流，因为之后将无法恢复 %1。%2</translation>
+    </message>
+    <message>
+        <source>Another client changed the new key during the move.</source>
+        <translation>另一个客户端在移动期间修改了新键。</translation>
+    </message>
+    <message>
+        <source>%1 The move is incomplete: both the old key %2 and the new key %3 may exist. Check them, and delete the one that you don&apos;t need.</source>
+        <translation>%1移动未完成：旧键 %2 和新键 %3 可能同时存在。请检查它们，并删除不需要的那个。</translation>
     </message>
 </context>
 <context>
@@ -5189,10 +5303,6 @@ JSON 字段：layout、namespace、name、state、instances、late（含 expirin
     <message>
         <source>Document at that time</source>
         <translation>当时的文档</translation>
-    </message>
-    <message>
-        <source>Changes to the document</source>
-        <translation>文档的变更</translation>
     </message>
 </context>
 <context>
@@ -6041,6 +6151,102 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Inspect %1</source>
         <translation>检视 %1</translation>
     </message>
+    <message>
+        <source>Changes</source>
+        <translation>更改</translation>
+    </message>
+    <message>
+        <source>Changed in etcd meanwhile</source>
+        <translation>期间在 etcd 中发生的更改</translation>
+    </message>
+    <message>
+        <source>Changes by another client</source>
+        <translation>其他客户端的更改</translation>
+    </message>
+    <message>
+        <source>&amp;Edit</source>
+        <translation>编辑(&amp;E)</translation>
+    </message>
+    <message>
+        <source>not set</source>
+        <translation>未设置</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>撤销</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>保存</translation>
+    </message>
+    <message>
+        <source>Edit %1 on %2</source>
+        <translation>编辑 %2 上的 %1</translation>
+    </message>
+    <message>
+        <source>Saving...</source>
+        <translation>正在保存...</translation>
+    </message>
+    <message>
+        <source>&amp;Save in production...</source>
+        <translation>保存到生产环境(&amp;S)...</translation>
+    </message>
+    <message>
+        <source>&amp;Save</source>
+        <translation>保存(&amp;S)</translation>
+    </message>
+    <message>
+        <source>&amp;Cancel</source>
+        <translation>取消(&amp;C)</translation>
+    </message>
+    <message>
+        <source>The value is in hexadecimal.</source>
+        <translation>该值以十六进制显示。</translation>
+    </message>
+    <message>
+        <source>Enter pairs of hexadecimal digits.</source>
+        <translation>请输入成对的十六进制数字。</translation>
+    </message>
+    <message>
+        <source>The value is no longer valid JSON: %1.</source>
+        <translation>该值已不再是有效的 JSON：%1。</translation>
+    </message>
+    <message>
+        <source>Line %1, column %2: %3</source>
+        <translation>第 %1 行第 %2 列：%3</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>值</translation>
+    </message>
+    <message>
+        <source>%L1 bytes → %L2 bytes</source>
+        <translation>%L1 字节 → %L2 字节</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>，</translation>
+    </message>
+    <message>
+        <source>follow the address</source>
+        <translation>随地址更改</translation>
+    </message>
+    <message>
+        <source>The instance moves to %1, under a new key.</source>
+        <translation>实例将移动到 %1，并使用新的键。</translation>
+    </message>
+    <message>
+        <source>Saved. %1</source>
+        <translation>已保存。%1</translation>
+    </message>
+    <message>
+        <source>Nothing was saved, because another client wrote this key meanwhile. Saving again replaces its version with yours: copy over what you want to keep.</source>
+        <translation>未保存，因为其他客户端在此期间写入了此键。再次保存会用你的版本替换它的版本：请先把想保留的内容复制过来。</translation>
+    </message>
+    <message>
+        <source>Nothing was saved, because another client wrote this key meanwhile. The editor now has its version with your changes. Check them, and save again.</source>
+        <translation>未保存任何内容，因为另一个客户端在此期间写入了此键。编辑器现在显示的是它的版本加上你的更改。请检查后再次保存。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::InstanceColumns</name>
@@ -6056,6 +6262,17 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Columns from the document</source>
         <translation>来自文档的列</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::InstanceComparison</name>
+    <message>
+        <source>%L1 other values</source>
+        <translation>其他 %L1 个值</translation>
+    </message>
+    <message>
+        <source>not set</source>
+        <translation>未设置</translation>
     </message>
 </context>
 <context>
@@ -7702,6 +7919,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>&amp;Save</source>
         <translation>保存(&amp;S)</translation>
     </message>
+    <message>
+        <source>Save %1 on %2?</source>
+        <translation>要在 %2 上保存 %1 吗？</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::KeyDetails</name>
@@ -7718,10 +7939,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>显示租约</translation>
     </message>
     <message>
-        <source>Copy value</source>
-        <translation>复制值</translation>
-    </message>
-    <message>
         <source>A binary value is copied as hexadecimal digits</source>
         <translation>二进制值将以十六进制数字复制</translation>
     </message>
@@ -7732,6 +7949,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Status</source>
         <translation>状态</translation>
+    </message>
+    <message>
+        <source>Copy whole value</source>
+        <translation>复制整个值</translation>
     </message>
 </context>
 <context>
@@ -11374,6 +11595,25 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
 </context>
 <context>
+    <name>EtcdRegistry::Rebase</name>
+    <message>
+        <source>Another client has changed %1 meanwhile. Check it and try again.</source>
+        <translation>另一个客户端在此期间修改了 %1。请检查后重试。</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>，</translation>
+    </message>
+    <message>
+        <source>Another client has changed the document meanwhile. Check it and try again.</source>
+        <translation>另一个客户端在此期间修改了文档。请检查后重试。</translation>
+    </message>
+    <message>
+        <source>The instance was registered again meanwhile, or has another address. Check it and try again.</source>
+        <translation>该实例在此期间已重新注册，或地址已改变。请检查后重试。</translation>
+    </message>
+</context>
+<context>
     <name>EtcdRegistry::Recordings</name>
     <message>
         <source>Recording started. Save the recording to stop.</source>
@@ -12564,6 +12804,41 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
 </context>
 <context>
+    <name>EtcdRegistry::SearchBar</name>
+    <message>
+        <source>Find</source>
+        <translation>查找</translation>
+    </message>
+    <message>
+        <source>Previous match (Shift+Enter)</source>
+        <translation>上一个匹配项 (Shift+Enter)</translation>
+    </message>
+    <message>
+        <source>Next match (Enter)</source>
+        <translation>下一个匹配项 (Enter)</translation>
+    </message>
+    <message>
+        <source>Close the search (Escape)</source>
+        <translation>关闭查找 (Escape)</translation>
+    </message>
+    <message>
+        <source>%L1 of %L2</source>
+        <translation>%L1 / %L2</translation>
+    </message>
+    <message>
+        <source>No matches</source>
+        <translation>无匹配项</translation>
+    </message>
+    <message>
+        <source>1 match</source>
+        <translation>1 个匹配项</translation>
+    </message>
+    <message>
+        <source>%L1 matches</source>
+        <translation>%L1 个匹配项</translation>
+    </message>
+</context>
+<context>
     <name>EtcdRegistry::SecretDialog</name>
     <message>
         <source>Authentication failed. Try again.</source>
@@ -12987,6 +13262,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>The view is not current, so this may be the last instance.</source>
         <translation>视图不是最新的，因此这可能是最后一个实例。</translation>
+    </message>
+    <message>
+        <source>Its owner has just rewritten the document, and may overwrite your change with its next heartbeat.</source>
+        <translation>其所有者刚刚重写了文档，可能会在下一次心跳时覆盖你的更改。</translation>
     </message>
 </context>
 <context>
@@ -14593,10 +14872,6 @@ Production clusters always require confirmation.</source>
         <translation>值为空。</translation>
     </message>
     <message>
-        <source>Loading...</source>
-        <translation>正在加载...</translation>
-    </message>
-    <message>
         <source>Part %1 of %L2</source>
         <translation>第 %1 段，共 %L2 段</translation>
     </message>
@@ -14767,6 +15042,14 @@ Production clusters always require confirmation.</source>
         <source>&amp;Keep editing</source>
         <translation>继续编辑(&amp;K)</translation>
     </message>
+    <message>
+        <source>You can undo this in the Edit menu.</source>
+        <translation>可在“编辑”菜单中撤销。</translation>
+    </message>
+    <message>
+        <source>You can undo this with %1.</source>
+        <translation>可按 %1 撤销。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::WritesV2</name>
@@ -14803,6 +15086,10 @@ Production clusters always require confirmation.</source>
     <message>
         <source>Contents</source>
         <translation>目录</translation>
+    </message>
+    <message>
+        <source>Find</source>
+        <translation>查找</translation>
     </message>
 </context>
 <context>

@@ -27,7 +27,6 @@ etcd_registry_library(gui
         widgets/chip.cpp widgets/chip.h
         widgets/columnfitter.cpp widgets/columnfitter.h
         widgets/columnwidths.cpp widgets/columnwidths.h
-        widgets/documentview.cpp widgets/documentview.h
         widgets/elidedlabel.cpp widgets/elidedlabel.h
         widgets/emptystate.cpp widgets/emptystate.h
         widgets/exportdialog.cpp widgets/exportdialog.h
@@ -50,6 +49,16 @@ etcd_registry_library(gui
         widgets/tableview.cpp widgets/tableview.h
         widgets/viewswitch.cpp widgets/viewswitch.h
         widgets/writeguards.cpp widgets/writeguards.h
+        document/comparisonview.cpp document/comparisonview.h
+        document/detailspanel.cpp document/detailspanel.h
+        document/differencelist.cpp document/differencelist.h
+        document/documentedit.cpp document/documentedit.h
+        document/documentfolding.cpp
+        document/documentpainting.cpp
+        document/documentview.cpp document/documentview.h
+        document/hanginglayout.cpp document/hanginglayout.h
+        document/inspectdialog.cpp document/inspectdialog.h
+        document/searchbar.cpp document/searchbar.h
         compare/comparewindow.cpp compare/comparewindow.h
         compare/differencetables.cpp compare/differencetables.h
         compare/sourcepicker.cpp compare/sourcepicker.h
@@ -98,10 +107,8 @@ etcd_registry_library(gui
         browser/browser.cpp browser/browser.h
         browser/browserpages.cpp
         browser/commands.cpp browser/commands.h
-        browser/detailspanel.cpp browser/detailspanel.h
         browser/filterfield.cpp browser/filterfield.h
         browser/heldpanel.cpp browser/heldpanel.h
-        browser/inspectdialog.cpp browser/inspectdialog.h
         browser/instancecolumns.cpp browser/instancecolumns.h
         browser/instancedelegate.cpp browser/instancedelegate.h
         browser/instancepanel.cpp browser/instancepanel.h
@@ -144,9 +151,7 @@ etcd_registry_library(gui
         connections/testdialog.cpp connections/testdialog.h
         edit/confirmdialog.cpp edit/confirmdialog.h
         edit/dialogtable.cpp edit/dialogtable.h
-        edit/diffview.cpp edit/diffview.h
         edit/editcommands.cpp edit/editcommands.h
-        edit/editdialog.cpp edit/editdialog.h
         edit/instancelist.cpp edit/instancelist.h
         edit/plandialog.cpp edit/plandialog.h
         edit/probedialog.cpp edit/probedialog.h

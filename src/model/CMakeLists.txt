@@ -13,6 +13,7 @@ etcd_registry_library(model
         base/fuzzymatch.cpp base/fuzzymatch.h
         base/healthclock.h
         base/linediff.cpp base/linediff.h
+        base/linematch.cpp base/linematch.h
         base/markdown.cpp base/markdown.h
         base/mergesorted.h
         base/naturalorder.cpp base/naturalorder.h
@@ -26,10 +27,15 @@ etcd_registry_library(model
         compare/comparison.cpp compare/comparison.h
         compare/comparisontext.cpp compare/comparisontext.h
         compare/filesource.cpp
+        compare/instancecomparison.cpp compare/instancecomparison.h
         compare/servicecomparer.cpp compare/servicecomparer.h
         compare/sessionsource.cpp
         compare/side.cpp compare/side.h
         compare/sources.h
+        document/documentsource.cpp document/documentsource.h
+        document/documenttext.cpp document/documenttext.h
+        document/jsonoutline.cpp document/jsonoutline.h
+        document/textrange.h
         connections/etcdctlvariables.cpp connections/etcdctlvariables.h
         connections/keychain.h
         connections/profile.h
@@ -121,7 +127,6 @@ etcd_registry_library(model
         keys/leasemodel.cpp keys/leasemodel.h
         keys/leasereader.cpp keys/leasereader.h
         keys/removal.cpp keys/removal.h
-        keys/valuepages.cpp keys/valuepages.h
         rows/comparerows.cpp rows/comparerows.h
         rows/countdown.h
         rows/filteredrows.cpp rows/filteredrows.h

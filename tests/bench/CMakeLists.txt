@@ -70,6 +70,9 @@ if(ETCD_REGISTRY_GUI)
     target_link_libraries(bench_sharedstore PRIVATE EtcdRegistry::Gui measure testsupport)
     add_dependencies(bench_sharedstore etcd-registry)
 
-    add_executable(bench_views bench_views.cpp)
+    add_executable(bench_views bench_views.cpp benchwindow.h)
     target_link_libraries(bench_views PRIVATE EtcdRegistry::Gui measure)
+
+    add_executable(bench_documents bench_documents.cpp benchwindow.h)
+    target_link_libraries(bench_documents PRIVATE EtcdRegistry::Gui measure)
 endif()

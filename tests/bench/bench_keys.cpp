@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "fill.h"
+#include "gui/document/documentview.h"
 #include "gui/keys/keytree.h"
 #include "gui/style/theme.h"
 #include "gui/window/mainwindow.h"
@@ -15,7 +16,6 @@
 #include <QElapsedTimer>
 #include <QLabel>
 #include <QLineEdit>
-#include <QPlainTextEdit>
 #include <QProcess>
 #include <QTemporaryDir>
 
@@ -146,7 +146,7 @@ private:
 
     void showValues()
     {
-        const auto *value = part<QPlainTextEdit>("value");
+        const auto *value = part<DocumentView>("value");
         step(
             "1.5 MB of JSON", [&] { enter("keyPrefix", u"/large/json"_s); },
             [&] { return value->toPlainText().contains("1234567"_L1); });

@@ -20,6 +20,7 @@ etcd_registry_tests(gui
         demobuttons
         demopanel
         dialogs
+        documentreading
         documentview
         everywindow
         fitting
@@ -66,6 +67,8 @@ etcd_registry_tests(gui
         layoutdialog
         controls
         crowdedviews
+        inspect
+        heartbeatwindow
 )
 
 etcd_registry_label(debian start)

@@ -2,9 +2,9 @@
 #include "everywindow.h"
 
 #include "await.h"
+#include "base/jsonedit.h"
 #include "demo/demosession.h"
 #include "gui/browser/browser.h"
-#include "gui/browser/detailspanel.h"
 #include "gui/browser/filterfield.h"
 #include "gui/browser/instancepanel.h"
 #include "gui/browser/joindialog.h"
@@ -13,7 +13,8 @@
 #include "gui/compare/comparewindow.h"
 #include "gui/connections/testdialog.h"
 #include "gui/demo/missingetcd.h"
-#include "gui/edit/editdialog.h"
+#include "gui/document/detailspanel.h"
+#include "gui/document/inspectdialog.h"
 #include "gui/edit/plandialog.h"
 #include "gui/history/timelineview.h"
 #include "gui/keys/keytree.h"
@@ -312,8 +313,13 @@ const QList<Step> &laterSteps()
         {"edit-conflict",
          [](MainWindow &window) {
              child<QAction>(window, u"editAction"_s)->trigger();
-             window.findChild<EditDialog *>()->conflicted(R"({"version":"v2"})");
-             child<QPushButton>(window, u"nextButton"_s)->click();
+             auto *dialog = window.findChild<InspectDialog *>();
+             const auto withVersion = [dialog](const QByteArray &version) {
+                 return Json::withValueAt(dialog->details()->row()->instance->document(),
+                                          u"version"_s, version)
+                     .value();
+             };
+             dialog->conflicted(withVersion("\"2\""), withVersion("\"3\""));
          }},
         plan("weight", "weightAction"),
         plan("drain", "drainAction"),

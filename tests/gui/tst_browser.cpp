@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: MIT
 #include "gui/browser/browser.h"
-#include "gui/browser/detailspanel.h"
 #include "gui/browser/heldpanel.h"
 #include "gui/browser/instancecolumns.h"
 #include "gui/browser/instancepanel.h"
@@ -8,6 +7,7 @@
 #include "gui/browser/panels.h"
 #include "gui/browser/servicetree.h"
 #include "gui/browser/statechips.h"
+#include "gui/document/detailspanel.h"
 #include "gui/journal/journalpanel.h"
 #include "gui/settings/appearance.h"
 #include "gui/style/colors.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 // What the window paints on the crowded cluster.
 #include "crowdedwindow.h"
-#include "gui/browser/detailspanel.h"
 #include "gui/browser/panels.h"
+#include "gui/document/detailspanel.h"
 #include "gui/style/measures.h"
 #include "model/rows/servicestate.h"
 #include "testmain.h"

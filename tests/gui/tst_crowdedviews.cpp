@@ -2,8 +2,8 @@
 #include "await.h"
 #include "crowdedcluster.h"
 #include "gui/browser/browser.h"
-#include "gui/browser/detailspanel.h"
-#include "gui/browser/inspectdialog.h"
+#include "gui/document/detailspanel.h"
+#include "gui/document/inspectdialog.h"
 #include "gui/history/historyview.h"
 #include "gui/history/servicelabels.h"
 #include "gui/history/timelineview.h"
@@ -126,7 +126,7 @@ private Q_SLOTS:
         details.resize(Measures::units(340), Measures::units(700));
         details.setRow(rowOf(u"gateway"_s, u"platform"_s));
         details.show();
-        const auto *document = child<QPlainTextEdit>(details, u"document"_s);
+        const auto *document = child<QPlainTextEdit>(details, u"documentText"_s);
         QTRY_VERIFY(document->document()->lineCount() > document->blockCount()); // lines wrap
         QTRY_COMPARE(document->verticalScrollBar()->maximum(), 0);
         QVERIFY(child<QPushButton>(details, u"keyLink"_s)->width() > details.width() * 2 / 3);

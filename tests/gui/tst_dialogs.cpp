@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include "etcdcluster.h"
-#include "gui/browser/detailspanel.h"
-#include "gui/browser/inspectdialog.h"
 #include "gui/browser/leavedialog.h"
+#include "gui/document/detailspanel.h"
+#include "gui/document/documentview.h"
+#include "gui/document/inspectdialog.h"
 #include "gui/edit/instancelist.h"
 #include "gui/page/closedialog.h"
 #include "gui/style/theme.h"
-#include "gui/widgets/documentview.h"
 #include "gui/widgets/factsview.h"
 #include "gui/widgets/fieldmessage.h"
 #include "layout/nativelayout.h"
@@ -172,7 +172,7 @@ private Q_SLOTS:
     {
         Instance instance = instanceOf(u"web"_s, 8081);
         Session unstarted(connectionTo(u"127.0.0.1:1"_s));
-        QPointer<InspectDialog> dialog = new InspectDialog(unstarted, rowOf(instance));
+        QPointer<InspectDialog> dialog = new InspectDialog(unstarted, {rowOf(instance)});
         dialog->show();
         child<QAbstractButton>(*dialog, u"more"_s)->click();
         const auto *facts = child<FactsView>(*dialog, u"facts"_s);
@@ -223,7 +223,7 @@ private Q_SLOTS:
         Session session(connectionTo(etcd.connectionString(u"?api=v3"_s)));
         session.start();
         QTRY_COMPARE(session.rows().size(), 1);
-        InspectDialog dialog(session, session.rows().at(0));
+        InspectDialog dialog(session, {session.rows().at(0)});
         dialog.setAttribute(Qt::WA_DeleteOnClose, false);
         dialog.show();
         child<QAbstractButton>(dialog, u"more"_s)->click();
@@ -272,7 +272,7 @@ private Q_SLOTS:
         QTest::keyClick(leave, Qt::Key_Return);
         QCOMPARE(requested.size(), 1);
 
-        InspectDialog inspector(unstarted, rowOf(instanceOf(u"web"_s, 8081)));
+        InspectDialog inspector(unstarted, {rowOf(instanceOf(u"web"_s, 8081))});
         inspector.setAttribute(Qt::WA_DeleteOnClose, false);
         inspector.show();
         child<QAbstractButton>(inspector, u"more"_s)->click();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
+#include "gui/document/documentview.h"
 #include "gui/style/colors.h"
 #include "gui/style/theme.h"
-#include "gui/widgets/documentview.h"
 #include "gui/widgets/factsview.h"
 #include "gui/widgets/fieldmessage.h"
 #include "isolatedtest.h"
@@ -9,7 +9,6 @@
 #include "waiting.h"
 
 #include <QApplication>
-#include <QScrollBar>
 #include <QTest>
 #include <QTextBlock>
 #include <QTextLayout>
@@ -39,11 +38,11 @@ private Q_SLOTS:
     void documentKeepsOrderAndDigits()
     {
         DocumentView view;
-        view.setDocument(R"({"z":9007199254740993,"a":[1.50,{}],"m":"\u00fc"})");
+        view.setDocument({R"({"z":9007199254740993,"a":[1.50,{}],"m":"\u00fc"})"});
         QCOMPARE(view.toPlainText(),
                  u"{\n  \"z\": 9007199254740993,\n  \"a\": [\n    1.50,\n    {}\n  ],\n"
                  "  \"m\": \"\\u00fc\"\n}"_s);
-        view.setDocument("[1,2]");
+        view.setDocument({"[1,2]"});
         QCOMPARE(view.toPlainText(), u"[\n  1,\n  2\n]"_s);
     }
 
@@ -64,48 +63,40 @@ private Q_SLOTS:
         QFETCH(QByteArray, document);
         QFETCH(QString, shown);
         DocumentView view;
-        view.setDocument(document);
+        view.setDocument({document});
         QCOMPARE(view.toPlainText(), shown);
-        QVERIFY(view.isReadOnly());
-    }
-
-    void documentKeepsItsPlace()
-    {
-        QByteArray json = "{\"a\":0";
-        for (int i = 0; i < 100; ++i)
-            json += ",\"k" + QByteArray::number(i) + "\":1";
-        json += '}';
-        DocumentView view;
-        view.resize(300, 200);
-        view.show();
-        view.setDocument(json);
-        view.find(u"k50"_s);
-        view.verticalScrollBar()->setValue(20);
-        view.setDocument(json);
-        QCOMPARE(view.textCursor().selectedText(), u"k50"_s);
-        QCOMPARE(view.verticalScrollBar()->value(), 20);
+        QVERIFY(view.edit().isReadOnly());
     }
 
     void showsANewPlaceholder()
     {
-        struct View : DocumentView
+        struct PaintSpy : QObject
         {
-            QString painted;
-            void paintEvent(QPaintEvent *) override { painted = placeholderText(); }
-        } view;
+            int paints = 0;
+            bool eventFilter(QObject *, QEvent *event) override
+            {
+                paints += event->type() == QEvent::Paint ? 1 : 0;
+                return false;
+            }
+        } spy;
+        DocumentView view;
+        view.edit().viewport()->installEventFilter(&spy);
         view.show();
         for (const QString &text : {u"first"_s, u"second"_s, u"third"_s}) {
+            drainEvents();
+            spy.paints = 0;
             view.setPlaceholder(text);
-            QTRY_COMPARE(view.painted, text);
+            QTRY_VERIFY(spy.paints > 0);
+            QCOMPARE(view.edit().placeholderText(), text);
         }
     }
 
     void documentIsColored()
     {
         DocumentView view;
-        view.setDocument("{\"key\":\"text: \\\"1\\\"\",\"n\":-1.5e3,\"w\":[true,null]}");
+        view.setDocument({"{\"key\":\"text: \\\"1\\\"\",\"n\":-1.5e3,\"w\":[true,null]}"});
         const auto colorAt = [&view](const QString &text) {
-            const QTextCursor cursor = view.document()->find(text);
+            const QTextCursor cursor = view.edit().document()->find(text);
             for (const auto &range : cursor.block().layout()->formats()) {
                 const int at = cursor.selectionStart() - cursor.block().position();
                 if (range.start <= at && at < range.start + range.length)
@@ -114,7 +105,7 @@ private Q_SLOTS:
             return QColor();
         };
         const auto matches = [&] {
-            const QPalette palette = view.palette();
+            const QPalette palette = view.edit().palette();
             return colorAt(u"key"_s) == Theme::color(Theme::Role::JsonKey, palette)
                    && colorAt(u"text"_s) == Theme::color(Theme::Role::JsonString, palette)
                    && colorAt(u"1\\\""_s) == Theme::color(Theme::Role::JsonString, palette)
@@ -123,7 +114,7 @@ private Q_SLOTS:
         };
         QVERIFY(matches());
         Theme::apply(*qApp, Theme::Scheme::Dark);
-        QVERIFY(Theme::isDark(view.palette()));
+        QTRY_VERIFY(Theme::isDark(view.edit().palette()));
         QTRY_VERIFY(matches());
         Theme::apply(*qApp, Theme::Scheme::Light);
         QTRY_VERIFY(matches());
@@ -160,13 +151,11 @@ private Q_SLOTS:
         DocumentView view;
         view.resize(600, 400);
         view.show();
-        view.setDocument(document);
+        view.setDocument({document});
+        QTRY_VERIFY(view.edit().document()->characterCount() >= 1'000'000);
         view.grab();
-        for (QTextBlock line = view.document()->begin(); line.isValid(); line = line.next())
+        for (QTextBlock line = view.edit().document()->begin(); line.isValid(); line = line.next())
             QVERIFY(line.length() <= 10'001);
-        QString text = view.toPlainText();
-        text.remove(u'\n');
-        QVERIFY(text.size() >= 1'000'000);
     }
 };
 

@@ -5,7 +5,8 @@
 #include "gui/browser/joindialog.h"
 #include "gui/browser/leavedialog.h"
 #include "gui/browser/panels.h"
-#include "gui/edit/editdialog.h"
+#include "gui/document/documentview.h"
+#include "gui/document/inspectdialog.h"
 #include "gui/edit/instancelist.h"
 #include "gui/edit/plandialog.h"
 #include "gui/edit/probedialog.h"
@@ -14,6 +15,7 @@
 #include "isolatedtest.h"
 #include "model/session/sessionedits.h"
 #include "process/freeport.h"
+#include "rawkeys.h"
 #include "referencecluster.h"
 #include "testmain.h"
 #include "testwindow.h"
@@ -123,9 +125,9 @@ void TestEditWindow::editsThroughAConflict()
     const auto target = kratos(0);
     QVERIFY(open() && select(target.key));
     m_window->trigger("edit");
-    const QPointer dialog = child<EditDialog>(window(), {});
-    auto *editor = child<QPlainTextEdit>(*dialog, u"editor"_s);
-    auto *next = child<QPushButton>(*dialog, u"nextButton"_s);
+    const QPointer dialog = child<InspectDialog>(window(), {});
+    auto *editor = child<QPlainTextEdit>(*dialog, u"documentText"_s);
+    auto *next = child<QPushButton>(*dialog, u"saveValue"_s);
     QVERIFY(shows(u"stays until the owner restarts"_s));
     const QString original = editor->toPlainText();
     editor->setPlainText(QString(original).replace("\"version\":"_L1, "\"version\""_L1));
@@ -136,27 +138,23 @@ void TestEditWindow::editsThroughAConflict()
 
     const QString typed = QString(original).replace("grpc://"_L1, "grpcs://"_L1);
     editor->setPlainText(typed);
+    QTRY_VERIFY(shows(u"endpoints."_s) && shows(u" → grpcs://"_s));
+    const QByteArray theirs =
+        QByteArray(target.value).replace("grpc://", "tcp://").insert(1, "\"beat\":1,");
+    QVERIFY(RawKeys::put(m_cluster.etcd(), target.key.toUtf8(), theirs, target.lease));
     next->click();
-    QVERIFY(child<QPlainTextEdit>(*dialog, u"changes"_s)
-                ->toPlainText()
-                .contains(u"+     \"grpcs://"_s));
-    QCOMPARE(Cli({u"-e"_s, m_cluster.connectionString(), u"weight"_s, target.service, u"3"_s,
-                  u"--url"_s, target.key, u"--yes"_s})
-                 .runAside()
-                 .status(),
-             0);
-    const QByteArray theirs = value(target.key);
-    next->click();
-    auto *conflict = child<QPlainTextEdit>(*dialog, u"conflict"_s);
+    auto *conflict = child<DocumentView>(*dialog, u"conflict"_s);
     QTRY_VERIFY(conflict->isVisible());
-    QVERIFY(conflict->toPlainText().contains(uR"("weight": "3")"_s));
-    QCOMPARE(editor->toPlainText(), typed);
+    QVERIFY(conflict->toPlainText().contains(u"+     \"tcp://"_s));
+    QCOMPARE(editor->toPlainText(), QString(typed).insert(2, "  \"beat\": 1,\n"_L1));
     QCOMPARE(value(target.key), theirs);
-    next->click();
+    // The next heartbeat is no conflict either.
+    QVERIFY(RawKeys::put(m_cluster.etcd(), target.key.toUtf8(),
+                         QByteArray(theirs).replace("\"beat\":1", "\"beat\":2"), target.lease));
     next->click();
     QTRY_VERIFY(!dialog);
     QTRY_COMPARE(row(target.key).instance->document(),
-                 QByteArray(target.value).replace("grpc://", "grpcs://"));
+                 QByteArray(target.value).replace("grpc://", "grpcs://").insert(1, "\"beat\":2,"));
     QCOMPARE(row(target.key).instance->lease, target.lease);
 }
 

@@ -3,6 +3,7 @@
 #include "files.h"
 #include "fill.h"
 #include "gui/browser/browser.h"
+#include "gui/document/documentview.h"
 #include "gui/history/historyview.h"
 #include "gui/history/momentpanel.h"
 #include "gui/history/timelineview.h"
@@ -110,7 +111,7 @@ private Q_SLOTS:
         QTRY_COMPARE(past->model()->rowCount(), 2);
         QVERIFY(past->isVisible());
         past->setCurrentIndex(past->model()->index(0, 0, past->model()->index(0, 0)));
-        QVERIFY(child<QPlainTextEdit>(view, u"pastDocument"_s)->toPlainText().contains(u"<b>mail"));
+        QVERIFY(child<DocumentView>(view, u"pastDocument"_s)->toPlainText().contains(u"<b>mail"));
         QVERIFY(!window.page().offers().testFlag(SessionPage::Offer::Registered));
 
         QTest::keyClick(timeline, Qt::Key_Right, Qt::ShiftModifier);
@@ -141,7 +142,7 @@ private Q_SLOTS:
         QCOMPARE(panel.findChild<QLabel *>()->text(),
                  u"Past state, read-only: 0 instances at rev:7. "
                  "State unknown for 2 of 3 registries."_s);
-        QCOMPARE(child<QPlainTextEdit>(panel, u"pastDocument"_s)->placeholderText(),
+        QCOMPARE(child<DocumentView>(panel, u"pastDocument"_s)->edit().placeholderText(),
                  u"Kratos: gap.\n\ngo-zero: gap."_s);
     }
 };

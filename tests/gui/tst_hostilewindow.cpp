@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: MIT
 #include "base/plaintext.h"
 #include "gui/browser/commands.h"
-#include "gui/browser/inspectdialog.h"
 #include "gui/browser/instancedelegate.h"
 #include "gui/browser/leavedialog.h"
+#include "gui/document/detailspanel.h"
+#include "gui/document/documentview.h"
+#include "gui/document/inspectdialog.h"
+#include "gui/edit/editcommands.h"
 #include "gui/edit/instancelist.h"
 #include "gui/style/theme.h"
-#include "gui/widgets/documentview.h"
 #include "gui/widgets/emptystate.h"
 #include "gui/widgets/factsview.h"
 #include "gui/widgets/fieldmessage.h"
@@ -22,6 +24,7 @@
 #include <QApplication>
 #include <QDesktopServices>
 #include <QLabel>
+#include <QListWidget>
 #include <QMessageBox>
 #include <QPainter>
 #include <QPushButton>
@@ -52,6 +55,7 @@ QString richLabelIn(const QWidget &widget)
     if (auto *label = qobject_cast<const QLabel *>(&widget))
         labels.append(const_cast<QLabel *>(label));
     for (const QLabel *label : std::as_const(labels)) {
+        label->ensurePolished(); // as before it is first shown
         if (label->textFormat() != Qt::PlainText)
             return label->objectName() + u": "_s + label->text().left(100);
     }
@@ -87,8 +91,7 @@ private Q_SLOTS:
     void documentIsBounded();
     void staysInItsCell_data() { texts(); }
     void staysInItsCell();
-    void asksBeforeManyWindows();
-    void limitsOpenedWindows();
+    void inspectsManyInOneWindow();
     void asksBeforeManyPages();
 
 public Q_SLOTS:
@@ -158,7 +161,7 @@ void TestHostileWindow::isShownInDialogs()
     QFETCH(QString, text);
     const Instance instance = hostileInstance(text);
     Session session(ConnectionString::parse(u"127.0.0.1:1"_s).value());
-    InspectDialog inspect(session, rowOf(instance));
+    InspectDialog inspect(session, {rowOf(instance)});
     inspect.setAttribute(Qt::WA_DeleteOnClose, false);
     inspect.show();
     QCOMPARE(richLabelIn(inspect), QString());
@@ -170,10 +173,22 @@ void TestHostileWindow::isShownInDialogs()
     QCOMPARE(harmIn(facts->toPlainText().remove(QChar(0xfdd0)).remove(QChar(0xfdd1)), true),
              QString());
     QVERIFY(facts->toPlainText().size() < 15 * longestLine);
-    const auto *document = inspect.findChild<DocumentView *>();
+    const DocumentView *document = &inspect.details()->document();
+    QTRY_VERIFY(!document->toPlainText().isEmpty());
     QCOMPARE(harmIn(document->toPlainText(), true), QString());
     QVERIFY(inspect.height() <= 700);
     QVERIFY(!document->visibleRegion().isEmpty()); // long facts scroll, and displace nothing
+
+    InspectDialog several(session, {rowOf(instance), rowOf(instanceWithFields(2))});
+    several.setAttribute(Qt::WA_DeleteOnClose, false);
+    several.show();
+    const auto *differences = child<QListWidget>(several, u"differences"_s);
+    QTRY_VERIFY(differences->count() > 0);
+    QCOMPARE(richLabelIn(several), QString());
+    for (int row = 0; row < differences->count(); ++row) {
+        QCOMPARE(harmIn(differences->item(row)->text()), QString());
+        QCOMPARE(harmIn(differences->item(row)->toolTip(), true), QString());
+    }
 
     Session unstarted(*ConnectionString::parse(u"127.0.0.1:1"_s));
     LeaveDialog leave(unstarted, {instance});
@@ -193,12 +208,13 @@ void TestHostileWindow::isShownInDialogs()
 void TestHostileWindow::documentIsBounded()
 {
     DocumentView view;
-    view.setDocument("{\"a\":\"" + QByteArray(5'000'000, 'x') + "\"}");
+    view.setDocument({"{\"a\":\"" + QByteArray(5'000'000, 'x') + "\"}"});
+    QTRY_VERIFY(!view.toPlainText().isEmpty());
     QVERIFY(view.toPlainText().size() < 2'100'000);
     QVERIFY(view.toPlainText().last(100).contains(QLocale().toString(5'000'000).chopped(2)));
-    view.setDocument(instanceWithFields(100'000).document);
-    QVERIFY(view.toPlainText().contains(u"field99999"_s));
-    QVERIFY(view.document()->blockCount() <= 100'010);
+    view.setDocument({instanceWithFields(100'000).document});
+    QTRY_VERIFY(view.toPlainText().contains(u"field99999"_s));
+    QVERIFY(view.edit().text().lineCount() <= 100'010);
 }
 
 /// Neither beside nor above it: what is painted for a cell stays within it.
@@ -255,28 +271,13 @@ struct Fixture
 
 } // namespace
 
-void TestHostileWindow::asksBeforeManyWindows()
+void TestHostileWindow::inspectsManyInOneWindow()
 {
     Fixture fixture;
-    const auto windows = [&] { return fixture.window.findChildren<InspectDialog *>().size(); };
-    fixture.commands.inspect(fixture.rows(10));
-    QCOMPARE(windows(), 10);
-    QVERIFY(!fixture.box());
-    fixture.commands.inspect(fixture.rows(11));
-    QVERIFY(fixture.box());
-    QCOMPARE(windows(), 10);
-    fixture.box()->button(QMessageBox::Open)->click();
-    QCOMPARE(windows(), 11);
-}
-
-void TestHostileWindow::limitsOpenedWindows()
-{
-    Fixture fixture;
-    fixture.commands.inspect(fixture.rows(25));
-    const QString question = fixture.box()->text();
-    fixture.box()->button(QMessageBox::Open)->click();
-    QCOMPARE(fixture.window.findChildren<InspectDialog *>().size(), 20);
-    QCOMPARE(question, u"Open a window for each of the first 20 of 25 rows?"_s);
+    for (int again = 0; again < 2; ++again) {
+        fixture.commands.edits()->inspect(fixture.rows(2000));
+        QCOMPARE(fixture.window.findChildren<InspectDialog *>().size(), 1);
+    }
 }
 
 void TestHostileWindow::asksBeforeManyPages()

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "base/json.h"
 #include "gui/browser/joindialog.h"
+#include "gui/document/documentview.h"
 #include "gui/style/theme.h"
-#include "gui/widgets/documentview.h"
 #include "gui/widgets/fieldmessage.h"
 #include "isolatedtest.h"
 #include "layout/nativelayout.h"

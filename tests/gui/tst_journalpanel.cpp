@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "gui/browser/browser.h"
-#include "gui/browser/detailspanel.h"
+#include "gui/document/detailspanel.h"
 #include "gui/journal/journalpanel.h"
 #include "gui/style/colors.h"
 #include "gui/style/measures.h"

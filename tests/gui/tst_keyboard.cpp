@@ -167,7 +167,7 @@ void TestKeyboard::walksTheWindow()
                            u"EtcdRegistry::ServiceTree"_s,
                            u"instancesMode"_s,
                            u"instances"_s,
-                           u"document"_s,
+                           u"documentText"_s,
                            u"qt_tabwidget_tabbar"_s};
     QStringList reached;
     press(Qt::Key_Down); // chooses a row, so that there are details

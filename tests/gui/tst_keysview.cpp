@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "fill.h"
 #include "gui/browser/browser.h"
-#include "gui/edit/diffview.h"
-#include "gui/edit/editdialog.h"
+#include "gui/document/documentview.h"
+#include "gui/document/inspectdialog.h"
 #include "gui/keys/keytree.h"
 #include "gui/keys/newkeydialog.h"
 #include "gui/keys/removaldialog.h"
@@ -56,14 +56,13 @@ static void click(const TestWindow &window, const char *button)
 
 static QString valueIn(const TestWindow &window)
 {
-    return part<QPlainTextEdit>(window, "value")->toPlainText();
+    return part<DocumentView>(window, "value")->toPlainText();
 }
 
 static void save(const TestWindow &window, const QString &value)
 {
-    child<QPlainTextEdit>(*part<EditDialog>(window), u"editor"_s)->setPlainText(value);
-    click(window, "nextButton");
-    click(window, "nextButton");
+    child<QPlainTextEdit>(*part<InspectDialog>(window), u"documentText"_s)->setPlainText(value);
+    click(window, "saveValue");
 }
 
 void TestKeysView::createsEditsAndDeletesAKey()
@@ -79,7 +78,7 @@ void TestKeysView::createsEditsAndDeletesAKey()
     part<QLineEdit>(window, "newKey")->setText(uR"(app/\xff)"_s);
     click(window, "nextButton");
     save(window, u"one"_s);
-    QTRY_VERIFY(!window->findChild<EditDialog *>());
+    QTRY_VERIFY(!window->findChild<InspectDialog *>());
     QCOMPARE(RawKeys::get(etcd, "app/\xff"), "one");
     const QAbstractItemModel *tree = part<KeyTree>(window)->model();
     QTRY_COMPARE(tree->index(0, 0).data(), u"app/"_s);
@@ -93,10 +92,10 @@ void TestKeysView::createsEditsAndDeletesAKey()
     QCOMPARE(RawKeys::get(etcd, "app/\xff"), "theirs");
     save(window, u"ours"_s);
     QTRY_COMPARE(valueIn(window), u"ours"_s);
-    QTRY_VERIFY(!window->findChild<EditDialog *>());
+    QTRY_VERIFY(!window->findChild<InspectDialog *>());
 
     click(window, "changesMode");
-    QTRY_VERIFY(part<DiffView>(window)->toPlainText().contains("theirs"_L1));
+    QTRY_VERIFY(valueIn(window).contains("- theirs"_L1));
     click(window, "hexMode");
     click(window, "earlierButton");
     QTRY_VERIFY(valueIn(window).contains("74 68 65 69 72 73"_L1));
@@ -115,25 +114,24 @@ void TestKeysView::appliesTheLayoutsRules()
     QVERIFY(etcd.start());
     const TestWindow window;
     QVERIFY(window.open(etcd.connectionString(u"?api=v3"_s)));
-    const auto review = [&](const QString &value) {
-        child<QPlainTextEdit>(*part<EditDialog>(window), u"editor"_s)->setPlainText(value);
-        click(window, "nextButton");
-        return part<QLabel>(window, "fault")->text();
+    const auto says = [&](const QString &value, const char *label, QLatin1StringView text) {
+        child<QPlainTextEdit>(*part<InspectDialog>(window), u"documentText"_s)->setPlainText(value);
+        return eventually([&] { return part<QLabel>(window, label)->text().contains(text); });
     };
     const QString key = u"/rpcx_test/web/tcp@127.0.0.1:9"_s;
     window.trigger("newKey");
     part<QLineEdit>(window, "newKey")->setText(key);
     click(window, "nextButton");
-    QVERIFY(review(u"weight=-5"_s).contains("must be an integer"_L1));
-    QVERIFY(review(u"weight=10001"_s).contains("exhaust the memory"_L1));
-    click(window, "nextButton");
-    QTRY_VERIFY(!window->findChild<EditDialog *>());
+    QVERIFY(says(u"weight=-5"_s, "fault", "must be an integer"_L1));
+    QVERIFY(says(u"weight=10001"_s, "consequences", "exhaust the memory"_L1));
+    click(window, "saveValue");
+    QTRY_VERIFY(!window->findChild<InspectDialog *>());
     enter(window, "keyPrefix", key);
     QTRY_COMPARE(valueIn(window), u"weight=10001"_s);
     window.trigger("editKey");
-    QVERIFY(review(u"weight=0"_s).contains("selector crash"_L1));
-    click(window, "nextButton");
-    QTRY_VERIFY(!window->findChild<EditDialog *>());
+    QVERIFY(says(u"weight=0"_s, "consequences", "selector crash"_L1));
+    click(window, "saveValue");
+    QTRY_VERIFY(!window->findChild<InspectDialog *>());
 }
 
 void TestKeysView::loadsMoreAsItScrolls()
@@ -263,7 +261,7 @@ void TestKeysView::tabsInReadingOrder()
         return reached;
     };
     for (const auto &[action, list, controls] :
-         {std::tuple("showKeys", "keyTree", u"keyPrefix keySearch keyTree value"_s),
+         {std::tuple("showKeys", "keyTree", u"keyPrefix keySearch keyTree documentText"_s),
           {"showLeases", "leases", u"leaseSearch leases leaseKeys"_s}}) {
         window.trigger(action);
         auto *view = part<QTreeView>(window, list);
@@ -272,7 +270,8 @@ void TestKeysView::tabsInReadingOrder()
         const QString last = controls.section(u' ', -1);
         QVERIFY(eventually([&] {
             view->setCurrentIndex(view->model()->index(0, 0));
-            return part(window, qPrintable(last))->isVisible();
+            return part(window, last == "documentText"_L1 ? "value" : qPrintable(last))
+                ->isVisible();
         }));
         QCOMPARE(round(names, Qt::Key_Tab), names);
         std::reverse(names.begin() + 1, names.end());

@@ -10,10 +10,8 @@
 #include "gui/app/leaveandexit.h"
 #include "gui/browser/browser.h"
 #include "gui/browser/commands.h"
-#include "gui/browser/detailspanel.h"
 #include "gui/browser/filterfield.h"
 #include "gui/browser/heldpanel.h"
-#include "gui/browser/inspectdialog.h"
 #include "gui/browser/instancecolumns.h"
 #include "gui/browser/instancepanel.h"
 #include "gui/browser/joindialog.h"
@@ -23,6 +21,9 @@
 #include "gui/browser/servicetree.h"
 #include "gui/browser/statechips.h"
 #include "gui/connections/startpage.h"
+#include "gui/document/detailspanel.h"
+#include "gui/document/documentview.h"
+#include "gui/document/inspectdialog.h"
 #include "gui/journal/journalpanel.h"
 #include "gui/overview/banner.h"
 #include "gui/page/closedialog.h"
@@ -31,7 +32,6 @@
 #include "gui/settings/settingsdialog.h"
 #include "gui/style/theme.h"
 #include "gui/widgets/chip.h"
-#include "gui/widgets/documentview.h"
 #include "gui/widgets/noticebar.h"
 #include "gui/widgets/tableview.h"
 #include "gui/window/clustertabbar.h"
@@ -325,7 +325,7 @@ void TestMainWindow::livesALife()
     QTest::keyClick(table(), Qt::Key_Return);
     const QPointer<InspectDialog> inspector = the<InspectDialog>();
     QVERIFY(inspector);
-    QCOMPARE(inspector->id().key, first);
+    QCOMPARE(inspector->details()->row()->instance->id().key, first);
     QVERIFY(inspector->findChild<QPlainTextEdit *>()->toPlainText().contains(u"\"port\": 8080"_s));
 
     // Pause its beat, and see it expire

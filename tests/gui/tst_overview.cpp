@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "gui/browser/browser.h"
-#include "gui/browser/detailspanel.h"
 #include "gui/browser/instancecolumns.h"
 #include "gui/browser/servicetree.h"
+#include "gui/document/detailspanel.h"
 #include "gui/overview/summaryview.h"
 #include "gui/problems/problemsview.h"
 #include "layout/nativelayout.h"

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: MIT
-#include "gui/browser/inspectdialog.h"
 #include "gui/browser/instancepanel.h"
 #include "gui/browser/joindialog.h"
 #include "gui/browser/leavedialog.h"
 #include "gui/connections/startpage.h"
+#include "gui/document/detailspanel.h"
+#include "gui/document/inspectdialog.h"
 #include "gui/style/theme.h"
 #include "gui/widgets/tableview.h"
 #include "gui/window/mainwindow.h"
@@ -108,7 +109,7 @@ void TestReferenceWindow::mainJob()
     QCOMPARE(selectPort(panel, other.port), other.key);
     press(Qt::Key_Return);
     auto *inspector = child<InspectDialog>(window, {});
-    QCOMPARE(inspector->id().key, other.key);
+    QCOMPARE(inspector->details()->row()->instance->id().key, other.key);
     QVERIFY(child<QPlainTextEdit>(*inspector, {})
                 ->toPlainText()
                 .contains(u"127.0.0.1:%1"_s.arg(other.port)));

@@ -3,12 +3,11 @@
 #include "gui/actions/palette.h"
 #include "gui/browser/browser.h"
 #include "gui/browser/commands.h"
-#include "gui/browser/detailspanel.h"
-#include "gui/browser/inspectdialog.h"
 #include "gui/browser/joindialog.h"
 #include "gui/browser/servicetree.h"
+#include "gui/document/detailspanel.h"
+#include "gui/document/inspectdialog.h"
 #include "gui/edit/confirmdialog.h"
-#include "gui/edit/editdialog.h"
 #include "gui/edit/instancelist.h"
 #include "gui/overview/summaryview.h"
 #include "gui/widgets/elidedlabel.h"
@@ -174,8 +173,6 @@ class TestSelection : public IsolatedTest
     Ports takeTargets() const
     {
         Ports ports;
-        if (auto *box = m_window->page().findChild<QMessageBox *>()) // many windows
-            box->button(QMessageBox::Open)->click();
         for (const auto dialogs = m_window->page().findChildren<QDialog *>();
              QDialog * dialog : dialogs) {
             if (dialog->isHidden())
@@ -183,9 +180,9 @@ class TestSelection : public IsolatedTest
             if (const auto *list = dialog->findChild<InstanceList *>()) {
                 for (int row = 0; row < list->topLevelItemCount(); ++row)
                     ports += list->topLevelItem(row)->text(1).section(u':', -1).toInt();
-            } else if (const auto *document = dialog->findChild<QPlainTextEdit *>()) {
-                static const QRegularExpression address(uR"(127\.0\.0\.\d:(\d+))"_s);
-                ports += address.match(document->toPlainText()).captured(1).toInt();
+            } else if (const auto *details = dialog->findChild<DetailsPanel *>()) {
+                for (const Rows rows = details->rows(); const Row &row : rows)
+                    ports += row.instance->port().toInt();
             }
             dialog->deleteLater();
         }
@@ -212,11 +209,10 @@ class TestSelection : public IsolatedTest
     void editOwn(const QString &before, const QString &after) const
     {
         action(u"edit"_s)->trigger();
-        const QPointer dialog = child<EditDialog>(m_window->page(), {});
-        auto *editor = child<QPlainTextEdit>(*dialog, u"editor"_s);
+        const QPointer dialog = child<InspectDialog>(m_window->page(), {});
+        auto *editor = child<QPlainTextEdit>(*dialog, u"documentText"_s);
         editor->setPlainText(editor->toPlainText().replace(before, after));
-        for (int step = 0; step < 2; ++step)
-            child<QPushButton>(*dialog, u"nextButton"_s)->click();
+        child<QPushButton>(*dialog, u"saveValue"_s)->click();
         QTRY_VERIFY(!dialog);
     }
 
@@ -342,8 +338,9 @@ private Q_SLOTS:
         open();
         openService(u"shop/eu"_s, u"web"_s); // one click, without expanding anything
         QCOMPARE(panel().model().rowCount(), 3);
-        QVERIFY(child<QPlainTextEdit>(*m_window->page().findChild<DetailsPanel *>(), u"document"_s)
-                    ->isVisible());
+        QVERIFY(
+            child<QPlainTextEdit>(*m_window->page().findChild<DetailsPanel *>(), u"documentText"_s)
+                ->isVisible());
 
         action(u"join"_s)->trigger();
         const QPointer dialog = child<JoinDialog>(m_window->page(), {});

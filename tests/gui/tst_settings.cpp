@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "gui/browser/joindialog.h"
 #include "gui/connections/startpage.h"
+#include "gui/document/documentview.h"
 #include "gui/settings/appearance.h"
 #include "gui/settings/settingsdialog.h"
 #include "gui/settings/windowplace.h"
@@ -9,7 +10,6 @@
 #include "gui/style/measures.h"
 #include "gui/style/motion.h"
 #include "gui/style/theme.h"
-#include "gui/widgets/documentview.h"
 #include "gui/widgets/tableview.h"
 #include "gui/window/mainwindow.h"
 #include "model/base/timetext.h"

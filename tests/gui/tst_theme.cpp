@@ -69,8 +69,14 @@ void TestTheme::canBeRead()
             QVERIFY2(contrast(role(words), role(ground)) >= 4.5,
                      qPrintable(role(words).name() + u" on "_s + role(ground).name()));
     }
-    for (const Role words : {Role::JsonKey, Role::JsonString, Role::JsonNumber, Role::JsonWord})
-        QVERIFY2(contrast(role(words), role(Role::Base)) >= 4.5, qPrintable(role(words).name()));
+    for (const Role ground : {Role::Base, Role::Window, Role::ChangedBase, Role::EditedBase,
+                              Role::AddedBase, Role::RemovedBase, Role::MatchBase}) {
+        for (const Role words : {Role::Text, Role::Dim, Role::JsonKey, Role::JsonString,
+                                 Role::JsonNumber, Role::JsonWord})
+            QVERIFY2(contrast(role(words), role(ground)) >= 4.5,
+                     qPrintable(role(words).name() + role(ground).name()));
+    }
+    QVERIFY(contrast(role(Role::Text), role(Role::TextSelection)) >= 4.5);
     QVERIFY(contrast(role(Role::Text), role(Role::Selection)) >= 4.5);
     QVERIFY(contrast(role(Role::Base), role(Role::Accent)) >= 4.5); // a primary button
     QVERIFY(contrast(role(Role::Base), role(Role::Error)) >= 4.5);  // badges, destructive buttons

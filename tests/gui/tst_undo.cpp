@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "await.h"
 #include "gui/browser/commands.h"
+#include "gui/document/inspectdialog.h"
 #include "gui/edit/confirmdialog.h"
 #include "gui/edit/editcommands.h"
-#include "gui/edit/editdialog.h"
 #include "gui/keys/keycommands.h"
 #include "isolatedtest.h"
 #include "layout/nativelayout.h"
@@ -162,15 +162,13 @@ void TestUndo::confirm(const QString &name)
     QTRY_VERIFY(!dialog());
 }
 
-/// By keyboard: Enter in the review must save, not go back.
+/// By keyboard.
 void TestUndo::save(const QByteArray &value)
 {
-    auto *editor = child<EditDialog>(m_window->page(), {});
-    QVERIFY(QTest::qWaitForWindowActive(editor, hangLimit));
-    child<QPlainTextEdit>(*editor, u"editor"_s)->setPlainText(QString::fromUtf8(value));
-    child<QPushButton>(*editor, u"nextButton"_s)->setFocus();
-    for (int press = 0; press < 2; ++press)
-        QTest::keyClick(editor->focusWidget(), Qt::Key_Return);
+    auto *editor = child<InspectDialog>(m_window->page(), {});
+    QTRY_COMPARE(QApplication::activeWindow(), editor);
+    child<QPlainTextEdit>(*editor, u"documentText"_s)->setPlainText(QString::fromUtf8(value));
+    QTest::keyClick(editor->focusWidget(), Qt::Key_Return, Qt::ControlModifier);
 }
 
 /// `serial` makes each written value a new one.
@@ -193,7 +191,7 @@ void TestUndo::perform(Kind kind, const QList<Instance> &targets, int serial)
     case Rewrite:
         commands().edits()->run(Edit::Action::Edit, {first});
         save(first.document.chopped(1) + ",\"n" + number.toLatin1() + "\":1}");
-        QTRY_VERIFY(!m_window->page().findChild<EditDialog *>());
+        QTRY_VERIFY(!m_window->page().findChild<InspectDialog *>());
         return;
     case Weight:
         commands().edits()->run(Edit::Action::Weight, targets);
@@ -306,7 +304,9 @@ void TestUndo::staysAtAnOverwrittenChange()
     const QList<Instance> all = instances();
     perform(Weight, {all.first()}, 7);
     perform(Weight, {all.last()}, 8);
-    QVERIFY(RawKeys::put(m_etcd, all.last().key.toUtf8(), all.last().document + ' '));
+    const QByteArray key = all.last().key.toUtf8();
+    QVERIFY(RawKeys::put(
+        m_etcd, key, RawKeys::get(m_etcd, key).value_or(QByteArray()).replace("\"8\"", "\"9\"")));
     QTRY_COMPARE(session().edits().editor().edits().constLast().state, Edit::State::Overwritten);
     m_window->trigger("undo");
     QTRY_VERIFY(shows(u"would overwrite a newer value"_s));
@@ -359,7 +359,7 @@ void TestUndo::anIrreversibleSaveNeedsTheName()
     save("off");
     QCOMPARE(RawKeys::get(m_etcd, "flag"), "on"_ba);
     confirm(u"prod"_s);
-    QTRY_VERIFY(!m_window->page().findChild<EditDialog *>());
+    QTRY_VERIFY(!m_window->page().findChild<InspectDialog *>());
     QCOMPARE(RawKeys::get(m_etcd, "flag"), "off"_ba);
 }
 

@@ -23,7 +23,6 @@ namespace {
 using Member = CrowdedCluster::Instance;
 
 constexpr auto crashingService = "shop/eu/orders"_L1;
-constexpr auto changingService = "platform/scheduler"_L1;
 constexpr int v2TtlSeconds = 300;
 
 enum class Hosts : quint8 { Ipv4, Ipv6, Dns };
@@ -129,6 +128,11 @@ QList<Member> crowdedInstances()
     return instances;
 }
 
+bool changesEverySecond(const Member &instance)
+{
+    return instance.path == "platform/scheduler"_L1 || instance.path == "platform/feature-flags"_L1;
+}
+
 QJsonObject nativeDocument(const Member &instance, const QString &name, const QString &address)
 {
     QJsonObject document{{u"name"_s, name},
@@ -140,14 +144,19 @@ QJsonObject nativeDocument(const Member &instance, const QString &name, const QS
         document.insert("version"_L1, instance.version);
     if (instance.path.startsWith("shop/"_L1))
         document.insert("zone"_L1, instance.host.endsWith(u'1') ? u"eu-1a"_s : u"eu-1b"_s);
-    if (instance.path == changingService)
+    if (changesEverySecond(instance))
         document.insert("last_heartbeat"_L1, QDateTime::currentSecsSinceEpoch());
     if (name == "feature-flags"_L1) {
         QJsonObject flags;
         for (int i = 0; i < 290; ++i)
             flags.insert(u"experiment-%1"_s.arg(i, 3, 10, QChar(u'0')), i % 3 == 0);
         document.insert("flags"_L1, flags);
+        document.insert("api_token"_L1, CrowdedCluster::secret);
     }
+    if (instance.path == "shop/orders"_L1)
+        document.insert("cache"_L1,
+                        QJsonObject{{u"entries"_s, instance.host.endsWith(u'2') ? 1000 : 250'000},
+                                    {u"policy"_s, u"lru"_s}});
     return document;
 }
 
@@ -251,7 +260,7 @@ void CrowdedCluster::sendHeartbeats()
                               u"application/x-www-form-urlencoded"_s);
             m_network.put(request, "prevExist=true&ttl=" + QByteArray::number(v2TtlSeconds)
                                        + "&value=" + instance.value.toPercentEncoding());
-        } else if (instance.path == changingService) {
+        } else if (changesEverySecond(instance)) {
             encodeCrowded(instance);
             QNetworkRequest request(node.resolved(QUrl(u"/v3/kv/put"_s)));
             request.setHeader(QNetworkRequest::ContentTypeHeader, u"application/json"_s);

@@ -15,8 +15,8 @@ class Session;
 
 /// A cluster with everything that makes a window hard to lay out: about 60 services in five
 /// registries (native v2 and v3, Kratos, go-zero and an inferred one), namespaces three deep,
-/// namesakes, long names and addresses, a long document and one that changes every second. Nothing
-/// listens at its addresses.
+/// namesakes, long names and addresses, a long and a short document that change every second, and
+/// one instance of shop/orders with another cache size. Nothing listens at its addresses.
 ///
 /// Leases stay alive while the test blocks; v2 entries and the changing document need its event
 /// loop. All calls block, and belong to the thread that created the object.
@@ -25,6 +25,8 @@ class CrowdedCluster
 public:
     /// The host of killHost(). It has the only instance of one service, and one of two others.
     static constexpr QLatin1StringView doomedHost{"10.4.9.9"};
+
+    static constexpr QLatin1StringView secret{"hunter2"}; ///< in the long document
 
     struct Instance
     {

@@ -33,6 +33,8 @@ etcd_registry_tests(unit
         journalentry
         journalmodel
         json
+        documenttext
+        instancecomparison
         keytexts
         layout
         layouts

@@ -169,7 +169,7 @@ void TestAddressChange::followsInNativeDocuments_data()
     row("disagreeing hosts", plain, "hostname=b host=c:1", "!hostname and host would disagree");
     for (const char *change : {"port=0", "port=65536", "port=-1", "port=1.5", "port:=\"x\"",
                                "host=a:", "url=http://a:99999"})
-        row(change, plain, change, "!invalid port");
+        row(change, plain, change, "!Invalid port");
     for (const char *change : {"hostname=", "hostname=a/b", "hostname=a:2", "hostname=10.0.0.300",
                                "host=::1:1", "url=http://:1"})
         row(change, plain, change, "!invalid host");

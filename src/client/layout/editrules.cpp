@@ -243,7 +243,8 @@ QString editConsequence(const Instance &instance, bool isOurs)
     return instance.api == Api::V2
                ? EditRulesText::tr(
                    "If its owner is running, the next heartbeat overwrites the change.")
-               : EditRulesText::tr("The change stays until the owner restarts or loses its lease.");
+               : EditRulesText::tr("The change stays until the owner writes its document again, at "
+                                   "the latest when it restarts.");
 }
 
 } // namespace EtcdRegistry

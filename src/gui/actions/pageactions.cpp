@@ -121,7 +121,7 @@ void PageActions::setUpInstanceActions()
         if (const QList<Row> rows = m_page->selection().rows; !rows.isEmpty())
             m_page->commands()->joinLike(*rows.first().instance);
     });
-    on("inspect"_L1, [this] { m_page->commands()->inspect(m_page->selection().rows); });
+    on("inspect"_L1, [this] { m_page->commands()->edits()->inspect(m_page->selection().rows); });
     on("beat"_L1, [this] { m_page->session()->model().toggleBeats(selectedIds()); });
     on("leave"_L1, [this] {
         const Selection selected = m_page->selection();

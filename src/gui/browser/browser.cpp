@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "gui/browser/browser.h"
 
-#include "gui/browser/detailspanel.h"
 #include "gui/browser/heldpanel.h"
 #include "gui/browser/instancecolumns.h"
 #include "gui/browser/instancepanel.h"
@@ -9,6 +8,7 @@
 #include "gui/browser/nodespanel.h"
 #include "gui/browser/panels.h"
 #include "gui/browser/servicetree.h"
+#include "gui/document/detailspanel.h"
 #include "gui/journal/journalpanel.h"
 #include "gui/journal/journalundo.h"
 #include "gui/journal/latestevent.h"
@@ -91,7 +91,12 @@ Browser::Browser(Session &session, Settings &settings, const QString &connection
     m_tree->populate();
     connect(m_tree, &ServiceTree::scopeChanged, this, &Browser::applyScope);
     connect(m_instances, &InstancePanel::selectionChanged, this, [this] {
-        if (const auto row = m_instances->currentRow()) {
+        const Rows rows = m_instances->selectedRows();
+        if (rows.size() > 1) {
+            m_joined.reset();
+            m_details->setRows(rows);
+        } else if (const auto row =
+                       rows.isEmpty() ? m_instances->currentRow() : rows.constFirst()) {
             // A row that arrives above the highlighted one is no choice by the user.
             if (!m_details->row() || m_details->row()->instance->id() != row->instance->id())
                 m_joined.reset();
@@ -367,7 +372,8 @@ void Browser::applyScope(const Scope &scope)
     m_instances->setScope(scope);
     m_journal->setScope(scope);
     placeTools();
-    m_details->setRow(m_instances->currentRow());
+    const Rows rows = m_instances->selectedRows();
+    rows.size() > 1 ? m_details->setRows(rows) : m_details->setRow(m_instances->currentRow());
     Q_EMIT selectionChanged();
 }
 

@@ -90,7 +90,7 @@ public:
     void showJournal();
     void showAsServices(); ///< for the selected keys, or else the registry in view
     void showNodes();
-    void followLinksOf(const DetailsPanel &details); ///< to Keys and Leases
+    void followLinksOf(const DetailsPanel &details); ///< to Keys, Leases and the table
     Service joinTemplate() const; ///< with the name and namespace of the chosen service
     /// That of the scope or the selected instance, if writable; else Session::mainRegistry().
     RegistryId joinRegistry() const;
@@ -115,6 +115,7 @@ private:
     void setUpTabs();
     void setUpRail();
     void showInstances(const QList<InstanceId> &ids);
+    void highlight(const Rows &rows);
     void placeTools();
     void showRefusals();
     void applyScope(const Scope &scope);

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
 // The members of Browser that switch between its pages.
 #include "gui/browser/browser.h"
-#include "gui/browser/detailspanel.h"
 #include "gui/browser/instancepanel.h"
 #include "gui/browser/nodespanel.h"
 #include "gui/browser/panels.h"
 #include "gui/browser/servicetree.h"
+#include "gui/document/detailspanel.h"
 #include "gui/history/historyview.h"
 #include "gui/keys/keypages.h"
 #include "gui/overview/summaryview.h"
@@ -91,6 +91,7 @@ void Browser::setUpRail()
     connect(m_keyPages.get(), &KeyPages::layoutSaved, this, [this] { setPage(Page::Services); });
     connect(m_keyPages.get(), &KeyPages::done, this, &Browser::done);
     connect(m_keyPages.get(), &KeyPages::selectionChanged, this, &Browser::selectionChanged);
+    connect(m_keyPages.get(), &KeyPages::editRequested, this, &Browser::editRequested);
     connect(m_keyPages.get(), &KeyPages::instanceRequested, this,
             [this](const InstanceId &id) { showInstances({id}); });
     connect(m_keyPages.get(), &KeyPages::pageRequested, this, [this](const QWidget *page) {
@@ -210,6 +211,21 @@ void Browser::followLinksOf(const DetailsPanel &details)
 {
     connect(&details, &DetailsPanel::keyRequested, m_keyPages.get(), &KeyPages::showKey);
     connect(&details, &DetailsPanel::leaseRequested, m_keyPages.get(), &KeyPages::showLease);
+    connect(&details, &DetailsPanel::highlightRequested, this, &Browser::highlight);
+}
+
+/// The place and the filter stay if they show all of them.
+void Browser::highlight(const Rows &rows)
+{
+    if (m_details->isAncestorOf(focusWidget())) // its list may be about to go
+        m_instances->content()->setFocus();
+    QSet<InstanceId> ids;
+    ids.reserve(rows.size());
+    for (const Row &row : rows)
+        ids.insert(row.instance->id());
+    if (page() != Page::Services || !m_instances->showsInstances()
+        || m_instances->selectAll(ids) < ids.size())
+        showInstances(ids.values());
 }
 
 void Browser::showInstances(const QList<InstanceId> &ids)

@@ -3,9 +3,6 @@
 
 #include "base/continuation.h"
 #include "base/plaintext.h"
-#include "gui/browser/browser.h"
-#include "gui/browser/detailspanel.h"
-#include "gui/browser/inspectdialog.h"
 #include "gui/browser/joindialog.h"
 #include "gui/browser/leavedialog.h"
 #include "gui/edit/editcommands.h"
@@ -201,56 +198,21 @@ void Commands::joinLike(const Instance &instance)
         dialog->open();
 }
 
-/// Opens a window for each row; asks the user first if those are more than a screen has room for.
-void Commands::inspect(const QList<Row> &rows)
-{
-    constexpr int mostUnasked = 10;
-    if (rows.size() <= mostUnasked)
-        return inspectAll(rows);
-    constexpr qsizetype maxWindows = 20; // thousands would block the window for minutes
-    const QList<Row> first = rows.first(std::min(rows.size(), maxWindows));
-    ask(tr("Inspect"),
-        rows.size() > first.size() ? tr("Open a window for each of the first %1 of %L2 rows?")
-                                         .arg(first.size())
-                                         .arg(rows.size())
-                                   : tr("Open %1 windows, one for each row?").arg(rows.size()),
-        {}, [this, first] { inspectAll(first); });
-}
-
-void Commands::inspectAll(const QList<Row> &rows)
-{
-    const auto open = m_window->findChildren<InspectDialog *>();
-    for (const Row &row : rows) {
-        const Instance &instance = *row.instance;
-        const auto same = std::find_if(open.begin(), open.end(), [&](const InspectDialog *dialog) {
-            return dialog->id() == instance.id();
-        });
-        if (same != open.end()) {
-            (*same)->raise();
-            (*same)->activateWindow();
-            continue;
-        }
-        auto *dialog = new InspectDialog(m_session, row, m_window);
-        connect(dialog->details(), &DetailsPanel::editRequested, this,
-                [this](const Instance &shown) { m_edits->run(Edit::Action::Edit, {shown}); });
-        if (auto *browser = m_window->findChild<Browser *>())
-            browser->followLinksOf(*dialog->details());
-        connect(this, &QObject::destroyed, dialog,
-                [dialog] { delete dialog; }); // before the session
-        dialog->show();
-    }
-}
-
 void Commands::leave(const QList<Instance> &instances, const QString &groupName,
                      int hiddenInstances)
 {
-    if (instances.isEmpty())
-        return;
+    if (!instances.isEmpty())
+        startLeave(instances, groupName, hiddenInstances, m_settings.confirmLeaving.value());
+}
+
+void Commands::startLeave(const QList<Instance> &instances, const QString &groupName,
+                          int hiddenInstances, bool asksAlways)
+{
     const bool isProduction = m_session.guards().isProduction;
     const Consent consent = m_session.writeGuard().requiredConsent();
     const QSet<InstanceId> ours = m_session.model().ourInstances();
     const auto isOurs = [&](const Instance &instance) { return ours.contains(instance.id()); };
-    const bool asks = isProduction || !groupName.isEmpty() || m_settings.confirmLeaving.value();
+    const bool asks = isProduction || !groupName.isEmpty() || asksAlways;
     const bool waits = (isProduction || !asks) && !std::ranges::all_of(instances, isOurs);
     const auto proceed = [=, this] {
         waits ? m_stack.leaveSoon(instances, consent)
@@ -310,14 +272,19 @@ void Commands::followLeave(Batch *batch, const QList<Instance> &instances, Conse
     connect(batch, &Batch::finished, this, [end] { end(true); });
     connect(batch, &Batch::failed, this, [=, this](const Error &error, int done) {
         // What was left already may have been registered again meanwhile, and is not touched.
-        m_notice->show(tr("Some instances could not leave. %1").arg(error.message()),
-                       tr("Try again"), [this, consent, rest = instances.mid(done)]() mutable {
+        const bool isConflict = error.code == Error::Code::Conflict;
+        m_notice->show(tr("%1 could not leave. %2")
+                           .arg(instancesTitle(instances.mid(done), m_session.edits().titles()),
+                                error.message()),
+                       tr("Try again"),
+                       [this, consent, isConflict, rest = instances.mid(done)]() mutable {
                            for (Instance &instance : rest) { // as they are shown now
                                if (const auto row = m_session.model().row(instance))
                                    instance = *row->instance;
                            }
-                           if (m_session.guards().isProduction) // the harm may differ by now
-                               return leave(rest);
+                           // The harm may differ by now, or the key may be a successor's.
+                           if (m_session.guards().isProduction || isConflict)
+                               return startLeave(rest, {}, 0, true);
                            followLeave(m_session.model().leave(rest, consent), rest, consent);
                        });
         end(false);

@@ -25,7 +25,7 @@ class Session;
 class Settings;
 class UndoStack;
 
-/// Joins, leaves, inspects and copies instances of a session. Opens the dialogs that this takes,
+/// Joins, leaves and copies instances of a session. Opens the dialogs that this takes,
 /// and shows its errors.
 class Commands : public QObject
 {
@@ -40,8 +40,7 @@ public:
     /// `place` has the name and namespace to start from. The host and fields are those of the
     /// user's last registration there.
     void join(const Service &place, RegistryId registry = {});
-    void joinLike(const Instance &instance); ///< on a free port
-    void inspect(const QList<Row> &rows);
+    void joinLike(const Instance &instance);                       ///< on a free port
     void copyAs(const CopyFormat &format, const QList<Row> &rows); ///< to the clipboard
     void openUrls(const QList<Row> &rows);                         ///< in a browser: see webUrls()
     /// Asks first, unless the settings say no. `groupName`, `hiddenInstances`: see Selection.
@@ -63,10 +62,11 @@ Q_SIGNALS:
 
 private:
     JoinDialog *makeJoinDialog(Service prefilled, RegistryId registry, int port);
-    void inspectAll(const QList<Row> &rows);
     void confirmJoin(JoinDialog *dialog, const QList<Service> &services, bool takeOver);
     void join(JoinDialog *dialog, const QList<Service> &services, bool takeOver);
     void taken(JoinDialog *dialog, RegistryId registry, const Service &service, const Error &error);
+    void startLeave(const QList<Instance> &instances, const QString &groupName, int hiddenInstances,
+                    bool asksAlways);
     void showCountdown();
     void followLeave(Batch *batch, const QList<Instance> &instances, Consent consent);
     void keepTheRest();

@@ -446,10 +446,9 @@ void InstancePanel::visibleRowsChanged()
 QList<Row> InstancePanel::selectedRows() const
 {
     QList<Row> rows;
-    const QModelIndexList selected = m_table->selectionModel()->selectedRows();
-    for (const QModelIndex &index : selected) {
-        if (!m_model.isGone(index.row()))
-            rows.append(m_model.row(index.row()));
+    for (const int row : m_table->selectedRows()) {
+        if (!m_model.isGone(row))
+            rows.append(m_model.row(row));
     }
     return rows;
 }
@@ -493,22 +492,22 @@ void InstancePanel::select(const InstanceId &id)
         m_awaited = id;
 }
 
-void InstancePanel::selectAll(const QSet<InstanceId> &ids)
+int InstancePanel::selectAll(const QSet<InstanceId> &ids)
 {
-    constexpr qsizetype maxRanges = 500; // a selection takes quadratic time in their number
     QItemSelection selection;
-    for (int row = 0; row < m_model.rowCount() && selection.size() < maxRanges; ++row) {
+    int count = 0;
+    for (int row = 0; row < m_model.rowCount(); ++row) {
         const int first = row;
         while (row < m_model.rowCount() && ids.contains(m_model.row(row).instance->id()))
             ++row;
         if (row > first)
             selection.select(m_model.index(first, 0),
                              m_model.index(row - 1, m_model.columnCount() - 1));
+        count += row - first;
     }
-    if (selection.isEmpty())
-        return;
-    m_table->setCurrentIndex(selection.constFirst().topLeft());
-    m_table->selectionModel()->select(selection, QItemSelectionModel::ClearAndSelect);
+    if (count > 0)
+        m_table->selectRanges(selection);
+    return count;
 }
 
 void InstancePanel::tellVisibleKeys()

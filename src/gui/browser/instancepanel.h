@@ -53,8 +53,8 @@ public:
     Banner *banner() const;          ///< for the browser to place above the table and the details
     SummaryView *hosts() const { return m_hosts; }
     std::optional<Row> currentRow() const;
-    void select(const InstanceId &id);           ///< now, or when the filter lets it through
-    void selectAll(const QSet<InstanceId> &ids); ///< those that are shown
+    void select(const InstanceId &id);          ///< now, or when the filter lets it through
+    int selectAll(const QSet<InstanceId> &ids); ///< those that are shown; returns how many
     void enter(); ///< gives the keyboard to the table, in which a row is then selected
 
     void setScope(const Scope &scope);

@@ -389,12 +389,13 @@ void JoinDialog::showPreview()
 {
     if (!m_plan.record) {
         m_ui->key->setText(tr("A preview of the key appears here."));
-        m_ui->documentView->setDocument({}, Secrets::Shown);
+        m_ui->documentView->setDocument({});
         m_ui->others->clear();
         return;
     }
     m_ui->key->setText(plainText(m_plan.record->key, longestTip, Secrets::Shown));
-    m_ui->documentView->setDocument(m_plan.record->value, Secrets::Shown);
+    m_ui->documentView->updateDocument({m_plan.record->value, Secrets::Shown},
+                                       DocumentEdit::Marks::None);
 
     const auto more = m_plan.services.size() - 1;
     const LayoutDescription *layout = descriptionOf(m_connection);

@@ -29,19 +29,11 @@ enum TrafficColumn : quint8 {
     TrafficSign
 };
 
-/// The user can change the shortcut, so it is read from the window's action.
-QString undoKeysOf(const QWidget *widget)
-{
-    const auto *undo = widget ? widget->window()->findChild<QAction *>(u"undoAction"_s) : nullptr;
-    return undo ? undo->shortcut().toString(QKeySequence::NativeText) : QString();
-}
-
 } // namespace
 
 ConfirmDialog::ConfirmDialog(const QString &title, const WriteGuard &guard, QWidget *parent)
     : QDialog(parent)
     , m_guard(guard)
-    , m_undoKeys(undoKeysOf(parent))
     , m_ui(std::make_unique<Ui::ConfirmDialog>())
     , m_confirm(new QPushButton)
 {
@@ -100,10 +92,7 @@ void ConfirmDialog::setCountTitle(const QString &title)
 
 QString ConfirmDialog::undoHint(const EditPlan &plan) const
 {
-    if (plan.harm == Harm::Irreversible)
-        return {};
-    return m_undoKeys.isEmpty() ? tr("You can undo this in the Edit menu.")
-                                : tr("You can undo this with %1.").arg(m_undoKeys);
+    return plan.harm == Harm::Irreversible ? QString() : undoHintFor(parentWidget());
 }
 
 QDialog *ConfirmDialog::ask(const WriteGuard &guard, const Content &content, QWidget *parent,

@@ -38,12 +38,12 @@ public:
     /// Calls `proceed` if the user confirms. The guard must outlive the returned dialog.
     static QDialog *ask(const WriteGuard &guard, const Content &content, QWidget *parent,
                         const std::function<void()> &proceed);
-    /// For a change that `dialog` has shown already: asks only if a name must be typed.
+    /// For a change that `dialog` has shown already: asks only in production.
     template <typename Dialog>
-    static void askIfHarmful(const WriteGuard &guard, const Content &content, Dialog *dialog,
-                             const std::function<void()> &proceed)
+    static void askInProduction(const WriteGuard &guard, const Content &content, Dialog *dialog,
+                                const std::function<void()> &proceed)
     {
-        if (guard.nameToType(content.plan.harm).isEmpty())
+        if (!guard.guards().isProduction)
             return proceed();
         connect(ask(guard, content, dialog, proceed), &QDialog::rejected, dialog,
                 [dialog] { dialog->failed(tr("Cancelled. Nothing was changed.")); });
@@ -87,7 +87,6 @@ private:
     QWidget *m_firstPart = nullptr;
     QString m_groupName;
     QString m_hiddenNote;
-    QString m_undoKeys; ///< the shortcut of Undo; empty: it has none
     std::unique_ptr<Ui::ConfirmDialog> m_ui;
     ScrollView *m_notes = nullptr;
     QPushButton *m_confirm;

@@ -3,12 +3,15 @@
 
 #include "base/continuation.h"
 #include "base/plaintext.h"
-#include "gui/edit/editdialog.h"
+#include "gui/document/detailspanel.h"
+#include "gui/document/inspectdialog.h"
 #include "gui/edit/plandialog.h"
 #include "gui/widgets/noticebar.h"
+#include "layout/editrules.h"
 #include "model/base/shortener.h"
 #include "model/base/timetext.h"
 #include "model/edit/edittexts.h"
+#include "model/edit/rebase.h"
 #include "model/join/joinlike.h"
 #include "model/rows/rowoverlay.h"
 #include "model/session/session.h"
@@ -41,6 +44,12 @@ EditCommands::EditCommands(Session &session, NoticeBar *notice, QWidget *window)
                 ConfirmDialog::ask(m_session.writeGuard(), {question, tr("&Undo"), plan}, m_window,
                                    [=] { stack->undo(action, Consent::Production); });
             });
+}
+
+EditCommands::~EditCommands()
+{
+    for (const QPointer<InspectDialog> &dialog : std::as_const(m_dialogs))
+        delete dialog;
 }
 
 void EditCommands::warn(const QString &message)
@@ -152,77 +161,138 @@ void EditCommands::report(Edit::Action action, const EditPlan &result)
     }
 }
 
+InspectDialog *EditCommands::dialogFor(const Rows &rows)
+{
+    const auto isSame = [](const Row &a, const Row &b) {
+        return a.instance->id() == b.instance->id();
+    };
+    m_dialogs.removeIf([](const QPointer<InspectDialog> &dialog) { return dialog.isNull(); });
+    for (const QPointer<InspectDialog> &dialog : std::as_const(m_dialogs)) {
+        if (!dialog->isHidden() && std::ranges::equal(dialog->details()->rows(), rows, isSame))
+            return dialog;
+    }
+    auto *dialog = new InspectDialog(m_session, rows, m_window);
+    m_dialogs += dialog;
+    DetailsPanel *details = dialog->details();
+    connect(details, &DetailsPanel::editRequested, this,
+            [this, dialog](const Instance &instance) { startEditing(dialog, instance); });
+    connect(dialog, &InspectDialog::undoRequested, this, &EditCommands::undoLast);
+    connect(this, &EditCommands::moved, details,
+            [details](const Instance &instance) { details->followMove(instance); });
+    Q_EMIT opened(dialog);
+    return dialog;
+}
+
+static void bringToFront(QWidget *window)
+{
+    window->show();
+    window->raise();
+    window->activateWindow();
+}
+
+void EditCommands::inspect(const Rows &rows)
+{
+    if (!rows.isEmpty())
+        bringToFront(dialogFor(rows));
+}
+
+InspectDialog *EditCommands::unsavedEdit() const
+{
+    const auto found = std::ranges::find_if(
+        m_dialogs, [](const InspectDialog *dialog) { return dialog && dialog->isUnsaved(); });
+    return found == m_dialogs.end() ? nullptr : found->data();
+}
+
 void EditCommands::edit(const Instance &instance)
 {
-    const WriteGuard &guard = m_session.writeGuard();
-    auto *dialog = new EditDialog(guard, tr("Edit on %1").arg(guard.title()), instance.key,
-                                  instance.document, m_window);
-    const auto moved = [this, instance](const QByteArray &value) -> std::optional<Service> {
-        const QList<Registration> ours = m_session.model().registrations();
-        const auto own = std::ranges::find(ours, instance.id(),
-                                           [](const Registration &each) { return idOf(each); });
-        return own == ours.end() ? std::nullopt : movedService(*own, instance, value);
-    };
-    dialog->setValidator([instance, moved](const QByteArray &value) {
-        return moved(value) ? std::nullopt : checkEditedValue(instance, value);
-    });
-    dialog->setNote(
-        editConsequence(instance, m_session.model().ourInstances().contains(instance.id())));
-    dialog->setAdviser([this, instance, moved](const QByteArray &value) {
-        if (const std::optional<Service> service = moved(value))
-            return tr("This moves your registration to %1. Its key and its other address fields "
-                      "will follow.")
-                .arg(addressText(plannedInstance(*service, instance.registry)));
-        return previewEdit(instance, value, m_session.rows()).warnings.join(u' ');
-    });
-    connect(dialog, &EditDialog::saveRequested, this,
-            [this, dialog, instance, moved](const QByteArray &seen, const QByteArray &value) {
-                if (const std::optional<Service> service = moved(value))
-                    return move(dialog, instance, *service);
-                Instance known = instance;
-                known.document = seen;
-                save(dialog, {.instances = {known}, .value = value});
-            });
-    dialog->open();
+    const Row unlisted{LiveInstance{std::make_shared<const Instance>(instance)}};
+    InspectDialog *dialog = dialogFor({m_session.model().row(instance).value_or(unlisted)});
+    if (!dialog->isEditing())
+        startEditing(dialog, instance);
+    bringToFront(dialog);
 }
 
-void EditCommands::move(EditDialog *dialog, const Instance &from, const Service &service)
+void EditCommands::startEditing(InspectDialog *dialog, const Instance &instance)
 {
-    const Batch *batch =
-        m_session.edits().undoStack().move(from, service, m_session.writeGuard().requiredConsent());
+    const auto seen = std::make_shared<Instance>(instance); // follows each conflict
+    disconnect(dialog, &InspectDialog::saveRequested, this, nullptr);
+    connect(dialog, &InspectDialog::saveRequested, this,
+            [this, dialog, seen](const QByteArray &value) { save(dialog, seen, value); });
+    dialog->startEditing(
+        instance.document,
+        {[this, seen](const QByteArray &value) { return m_session.edits().preview(*seen, value); },
+         editConsequence(instance, m_session.model().ourInstances().contains(instance.id()))});
+}
+
+void EditCommands::save(InspectDialog *dialog, const std::shared_ptr<Instance> &seen,
+                        const QByteArray &value)
+{
+    const WriteGuard &guard = m_session.writeGuard();
+    const Consent consent = guard.requiredConsent();
+    const QString title = instancesTitle({*seen}, m_session.edits().titles());
+    if (const std::optional<Service> service = m_session.edits().movedService(*seen, value)) {
+        const QString to = addressText(plannedInstance(*service, seen->registry));
+        return ConfirmDialog::askInProduction(
+            guard, {tr("Move %1 to %2 on %3?").arg(title, to, guard.title()), tr("&Save")}, dialog,
+            [=, this] { move(dialog, *seen, *service, consent); });
+    }
+    const auto confirm = [=, this, &guard](const Result<EditPlan> &plan) {
+        if (!plan)
+            return dialog->failed(plan.error().message());
+        if (plan->count(EditStep::Status::Planned) == 0)
+            return showResult(dialog, *plan, seen, value);
+        ConfirmDialog::Content content{tr("Save %1 on %2?").arg(title, guard.title()), tr("&Save"),
+                                       *plan};
+        content.plan.notes.prepend(plan->steps.constFirst().message);
+        content.showsNotes = true;
+        ConfirmDialog::askInProduction(guard, content, dialog, [=, this] {
+            m_session.edits().editor().apply(*plan, consent)
+                | then(dialog, [=, this](const EditPlan &result) {
+                      showResult(dialog, result, seen, value);
+                  });
+        });
+    };
+    m_session.edits().editor().plan(
+        m_session.edits().completed({.instances = {*seen}, .value = value}))
+        | then(dialog, confirm);
+}
+
+void EditCommands::showResult(InspectDialog *dialog, const EditPlan &result,
+                              const std::shared_ptr<Instance> &seen, const QByteArray &value)
+{
+    const EditStep &step = result.steps.constFirst();
+    report(Edit::Action::Edit, result);
+    if (step.status == EditStep::Status::Done && step.result && step.result->key != seen->key) {
+        finishMove(dialog, *step.result);
+    } else if (step.status == EditStep::Status::Done
+               || step.status == EditStep::Status::Unchanged) {
+        dialog->saved();
+    } else if (step.current) { // the next save is meant for whoever has the key now
+        const Rebased rebased = rebasedValue(*seen, value, *step.current);
+        *seen = step.found.value_or(withValue(*seen, *step.current));
+        dialog->conflicted(*step.current, rebased.value ? rebased.value : rebased.overriding);
+    } else {
+        dialog->failed(step.message);
+    }
+}
+
+void EditCommands::move(InspectDialog *dialog, const Instance &from, const Service &service,
+                        Consent consent)
+{
+    const Batch *batch = m_session.edits().undoStack().move(from, service, consent);
     connect(batch, &Batch::failed, dialog,
             [dialog](const Error &error) { dialog->failed(error.message()); });
-    connect(batch, &Batch::finished, dialog,
-            [this, dialog, to = plannedInstance(service, from.registry)] {
-                dialog->accept();
-                Q_EMIT done(tr("Moved %1 to %2.").arg(plainLine(to.service), addressText(to)));
-                Q_EMIT moved(to);
-            });
+    connect(
+        batch, &Batch::finished, dialog,
+        [this, dialog, to = plannedInstance(service, from.registry)] { finishMove(dialog, to); });
 }
 
-void EditCommands::save(EditDialog *dialog, const EditRequest &request)
+void EditCommands::finishMove(InspectDialog *dialog, const Instance &to)
 {
-    const Consent consent = m_session.writeGuard().requiredConsent();
-    const auto show = [this, dialog](const EditPlan &result) {
-        const EditStep &step = result.steps.constFirst();
-        if (step.status == EditStep::Status::Done || step.status == EditStep::Status::Unchanged)
-            dialog->accept();
-        else if (step.current)
-            dialog->conflicted(*step.current);
-        else
-            dialog->failed(step.message);
-        report(Edit::Action::Edit, result);
-    };
-    m_session.edits().editor().plan(m_session.edits().completed(request))
-        | then(dialog, [=, this](const Result<EditPlan> &plan) {
-              if (!plan)
-                  return dialog->failed(plan.error().message());
-              ConfirmDialog::askIfHarmful(
-                  m_session.writeGuard(), {dialog->windowTitle(), tr("&Save"), *plan}, dialog,
-                  [=, this] {
-                      m_session.edits().editor().apply(*plan, consent) | then(dialog, show);
-                  });
-          });
+    dialog->saved();
+    dialog->details()->followMove(to, true);
+    Q_EMIT done(tr("Moved %1 to %2.").arg(plainLine(to.service), addressText(to)));
+    Q_EMIT moved(to);
 }
 
 } // namespace EtcdRegistry

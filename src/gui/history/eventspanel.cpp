@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "gui/history/eventspanel.h"
 
-#include "gui/edit/diffview.h"
+#include "gui/document/documentview.h"
 #include "gui/style/measures.h"
-#include "gui/widgets/documentview.h"
 #include "gui/widgets/emptystate.h"
 #include "gui/widgets/pagelayout.h"
 #include "gui/widgets/tableview.h"
@@ -35,29 +34,24 @@ EventsPanel::EventsPanel(Content content, QWidget *parent)
     , m_table(new TableView)
     , m_empty(new EmptyState)
     , m_document(new DocumentView)
-    , m_diff(new DiffView)
 {
     const bool hasSummaries = content == Content::Summaries;
     m_table->setTable(m_model, hasSummaries ? u"historySummaries"_s : u"historyEvents"_s,
                       hasSummaries ? tr("Summary") : tr("Events"));
+    m_document->setObjectName(u"historyDocument"_s);
     m_document->setAccessibleName(tr("Document at that time"));
-    m_diff->setAccessibleName(tr("Changes to the document"));
 
     auto *lists = new QWidget;
     m_lists = new PageLayout(lists);
     m_lists->addWidget(m_empty);
     m_lists->addWidget(m_table);
-    auto *details = new QWidget;
-    m_details = new PageLayout(details);
-    m_details->addWidget(m_document);
-    m_details->addWidget(m_diff);
     m_splitter = new QSplitter;
     m_splitter->setHandleWidth(1);
     m_splitter->setChildrenCollapsible(false);
     m_splitter->addWidget(lists);
-    m_splitter->addWidget(details);
+    m_splitter->addWidget(m_document);
     m_splitter->setSizes({Measures::units(2100), Measures::units(900)}); // as proportions
-    details->hide();
+    m_document->hide();
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins({});
     layout->addWidget(m_splitter);
@@ -112,12 +106,11 @@ void EventsPanel::select(const HistoryEvent *event)
 void EventsPanel::showDetails()
 {
     const HistoryEvent *event = m_content == Content::Events ? selectedEvent() : nullptr;
-    m_splitter->widget(1)->setVisible(event != nullptr);
-    if (event && event->before)
-        m_diff->setValues(event->before->document, event->instance->document);
-    else if (event)
-        m_document->setDocument(event->instance->document);
-    m_details->setCurrentIndex(event && event->before ? 1 : 0);
+    m_document->setVisible(event != nullptr);
+    if (event)
+        m_document->setDocument(
+            {.value = event->instance->document,
+             .before = event->before ? std::optional(event->before->document) : std::nullopt});
     Q_EMIT selectionChanged();
 }
 

@@ -13,7 +13,6 @@ class QSplitter;
 
 namespace EtcdRegistry {
 
-class DiffView;
 class DocumentView;
 class EmptyState;
 class PageLayout;
@@ -48,9 +47,7 @@ private:
     TableView *m_table;
     EmptyState *m_empty;
     DocumentView *m_document;
-    DiffView *m_diff;
     PageLayout *m_lists = nullptr;
-    PageLayout *m_details = nullptr;
     QSplitter *m_splitter = nullptr;
 };
 

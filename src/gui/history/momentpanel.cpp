@@ -2,10 +2,10 @@
 #include "gui/history/momentpanel.h"
 
 #include "base/plaintext.h"
+#include "gui/document/documentview.h"
 #include "gui/history/servicelabels.h"
 #include "gui/style/fonts.h"
 #include "gui/style/measures.h"
-#include "gui/widgets/documentview.h"
 #include "gui/widgets/noticebar.h"
 #include "gui/widgets/rowdelegate.h"
 #include "layout/semantics.h"
@@ -211,7 +211,7 @@ void MomentPanel::setState(PastState state, const QString &moment, const Registr
 void MomentPanel::showDocument()
 {
     const Instance *instance = m_model->instanceAt(m_tree->currentIndex());
-    m_document->setDocument(instance ? instance->document : QByteArray());
+    m_document->setDocument({instance ? instance->document : QByteArray()});
 }
 
 } // namespace EtcdRegistry

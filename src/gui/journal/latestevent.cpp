@@ -27,7 +27,7 @@ bool LatestEvent::isRepeatedChange(const JournalEntry &entry)
 {
     constexpr qint64 pauseSeconds = 30;
     constexpr qsizetype maxKeys = 10'000;
-    if (entry.kind != JournalEntry::Kind::Changed)
+    if (entry.kind != JournalEntry::Kind::Changed || entry.ownChange != OwnChange::None)
         return false;
     if (m_changes.size() >= maxKeys)
         m_changes.clear();

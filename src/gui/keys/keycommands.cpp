@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "gui/keys/keycommands.h"
 
-#include "gui/edit/editdialog.h"
+#include "gui/document/inspectdialog.h"
 #include "gui/keys/newkeydialog.h"
 #include "gui/keys/removaldialog.h"
 #include "model/keys/keytext.h"
@@ -27,30 +27,29 @@ void KeyCommands::edit(Api api, const Entry &seen)
     const auto current = std::make_shared<Entry>(seen); // follows each conflict
     const bool isNew = seen.modRevision == 0;
     const WriteGuard &guard = m_keys.session().writeGuard();
-    auto *dialog = new EditDialog(
-        guard, (isNew ? tr("New key on %1") : tr("Edit key on %1")).arg(guard.title()),
-        keyLine(seen.key), seen.value, &m_page);
-    if (isNew)
-        dialog->allowUnchanged();
-    else if (const auto instance = KeyOwners::instanceOf(seen, m_keys.owners(api).of(seen)))
-        dialog->setNote(editConsequence(
-            *instance, m_keys.session().model().ourInstances().contains(instance->id())));
+    auto *dialog = new InspectDialog(
+        m_keys.session(), (isNew ? tr("New key on %1") : tr("Edit key on %1")).arg(guard.title()),
+        keyLine(seen.key), &m_page);
+    const auto preview = [this, api, current](const QByteArray &value) {
+        return EditPreview{.fault = m_keys.checkValue(api, *current, value),
+                           .warnings = m_keys.preview(api, *current, value).warnings};
+    };
+    const auto instance = KeyOwners::instanceOf(seen, m_keys.owners(api).of(seen));
+    QString note;
+    if (instance && !isNew)
+        note = editConsequence(*instance,
+                               m_keys.session().model().ourInstances().contains(instance->id()));
     else if (seen.hasTtl)
-        dialog->setNote(api == Api::V2 ? tr("The key keeps its remaining TTL.")
-                                       : tr("The key stays on its lease."));
-    dialog->setValidator([this, api, current](const QByteArray &value) {
-        return m_keys.checkValue(api, *current, value);
-    });
-    dialog->setAdviser([this, api, current](const QByteArray &value) {
-        return m_keys.preview(api, *current, value).warnings.join(u' ');
-    });
+        note = api == Api::V2 ? tr("The key keeps its remaining TTL.")
+                              : tr("The key stays on its lease.");
+    dialog->startEditing(seen.value, {preview, note, isNew, instance && !isNew});
 
     const auto answer = [this, dialog, current](const Result<Swapped> &result) {
         if (!result)
             return dialog->failed(result.error().message());
         if (result->outcome == Swapped::Outcome::Done) {
             Q_EMIT done(tr("Saved %1.").arg(keyLine(current->key)));
-            return dialog->accept();
+            return dialog->saved();
         }
         if (!result->current)
             return dialog->failed(tr("Nothing was saved, because the key has expired or was "
@@ -58,14 +57,15 @@ void KeyCommands::edit(Api api, const Entry &seen)
         *current = *result->current;
         dialog->conflicted(current->value);
     };
-    connect(dialog, &EditDialog::saveRequested, this,
-            [=, this, guard = &guard](const QByteArray &, const QByteArray &value) {
+    connect(dialog, &InspectDialog::saveRequested, this,
+            [=, this, guard = &guard](const QByteArray &value) {
                 const auto write = [=, this, consent = guard->requiredConsent()] {
                     m_keys.write(api, *current, value, consent) | then(dialog, answer);
                 };
-                ConfirmDialog::askIfHarmful(
+                ConfirmDialog::askInProduction(
                     *guard,
-                    {dialog->windowTitle(), tr("&Save"), m_keys.preview(api, *current, value)},
+                    {tr("Save %1 on %2?").arg(keyLine(current->key), guard->title()), tr("&Save"),
+                     m_keys.preview(api, *current, value)},
                     dialog, write);
             });
     dialog->open();

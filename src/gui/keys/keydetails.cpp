@@ -9,8 +9,6 @@
 #include "model/keys/keytext.h"
 
 #include <QBoxLayout>
-#include <QClipboard>
-#include <QGuiApplication>
 #include <QPushButton>
 
 namespace EtcdRegistry {
@@ -24,7 +22,7 @@ KeyDetails::KeyDetails(ClusterKeys &keys, KeyHistory &history, QWidget *parent)
     , m_facts(makeFittedFacts(tr("Key details")))
     , m_showInstance(makeSmallButton(u"showInstanceButton"_s, tr("Show instance")))
     , m_showLease(makeSmallButton(u"showLeaseButton"_s, tr("Show lease")))
-    , m_copy(makeSmallButton(u"copyValueButton"_s, tr("Copy value")))
+    , m_copy(makeSmallButton(u"copyValueButton"_s, tr("Copy whole value")))
 {
     m_facts->setObjectName(u"keyFacts"_s);
     m_copy->setToolTip(tr("A binary value is copied as hexadecimal digits"));
@@ -39,7 +37,8 @@ KeyDetails::KeyDetails(ClusterKeys &keys, KeyHistory &history, QWidget *parent)
     layout->setSpacing(0);
     layout->addLayout(facts);
     layout->addLayout(links);
-    layout->addWidget(new ValueView(history), 1);
+    auto *value = new ValueView(history);
+    layout->addWidget(value, 1);
     layout->addStretch();
     setFocusProxy(m_facts);
 
@@ -48,7 +47,7 @@ KeyDetails::KeyDetails(ClusterKeys &keys, KeyHistory &history, QWidget *parent)
             [this] { Q_EMIT instanceRequested(m_instance); });
     connect(m_showLease, &QPushButton::clicked, this,
             [this] { Q_EMIT leaseRequested(m_history.current()->lease); });
-    connect(m_copy, &QPushButton::clicked, this, &KeyDetails::copyValue);
+    connect(m_copy, &QPushButton::clicked, value, [this, value] { value->copyValue(*m_copy); });
 }
 
 void KeyDetails::follow()
@@ -65,13 +64,6 @@ void KeyDetails::follow()
     m_showInstance->setVisible(instance.has_value());
     m_showLease->setVisible(current && current->lease != 0);
     m_copy->setVisible(current != nullptr);
-}
-
-void KeyDetails::copyValue()
-{
-    const QByteArray &value = m_history.shown()->value;
-    const bool isBinary = ValuePages::bestFormat(value) == ValuePages::Format::Hex;
-    QGuiApplication::clipboard()->setText(QString::fromUtf8(isBinary ? value.toHex() : value));
 }
 
 } // namespace EtcdRegistry

@@ -27,7 +27,6 @@ Q_SIGNALS:
 
 private:
     void follow();
-    void copyValue();
 
     ClusterKeys &m_keys;
     KeyHistory &m_history;

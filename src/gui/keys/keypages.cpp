@@ -69,6 +69,7 @@ KeysView &KeyPages::keys()
     KeyCommands &keyCommands = commands();
     m_keys = new KeysView(*m_clusterKeys, keyCommands, m_keysPage.get());
     connect(m_keys, &KeysView::selectionChanged, this, &KeyPages::selectionChanged);
+    connect(m_keys, &KeysView::editRequested, this, &KeyPages::editRequested);
     connect(m_keys, &KeysView::instanceRequested, this, &KeyPages::instanceRequested);
     connect(m_keys, &KeysView::leaseRequested, this, &KeyPages::showLease);
     connect(m_keys, &KeysView::layoutRequested, this, [this] { showAsServices(); });

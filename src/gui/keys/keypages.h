@@ -46,6 +46,7 @@ Q_SIGNALS:
     void layoutSaved();
     void pageRequested(QWidget *page);
     void instanceRequested(const EtcdRegistry::InstanceId &id);
+    void editRequested(const EtcdRegistry::Instance &instance);
     void selectionChanged();
     void done(const QString &message);
 

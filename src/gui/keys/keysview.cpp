@@ -11,6 +11,7 @@
 #include "gui/widgets/pagelayout.h"
 #include "gui/widgets/tableview.h"
 #include "gui/widgets/viewswitch.h"
+#include "layout/editrules.h"
 #include "model/keys/keytext.h"
 #include "model/session/session.h"
 
@@ -265,7 +266,14 @@ void KeysView::create()
 
 void KeysView::edit()
 {
-    if (const Entry *entry = m_history.current())
+    const Entry *entry = m_history.current();
+    if (!entry)
+        return;
+    // An instance is edited as in the table, so that it can move, and survives its heartbeats.
+    const std::optional<Instance> instance = m_keys.shownInstance(api(), entry->key);
+    if (instance && m_history.owner().isInstance && editRefusal(instance->registry).isEmpty())
+        Q_EMIT editRequested(withValue(*instance, entry->value));
+    else
         m_commands.edit(api(), *entry);
 }
 

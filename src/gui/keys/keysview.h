@@ -39,6 +39,7 @@ public:
 Q_SIGNALS:
     void selectionChanged(); ///< or what is available for it
     void instanceRequested(const EtcdRegistry::InstanceId &id);
+    void editRequested(const EtcdRegistry::Instance &instance);
     void layoutRequested();
     void leaseRequested(qint64 id);
 

@@ -1,57 +1,42 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "base/workers.h"
-#include "model/keys/valuepages.h"
-
 #include <QWidget>
 
-class QLabel;
-class QPlainTextEdit;
 class QPushButton;
 class QSpinBox;
-class QStackedLayout;
 
 namespace EtcdRegistry {
 
-class DiffView;
-class JsonHighlighter;
+class DocumentView;
 class KeyHistory;
 class ViewSwitch;
 
-/// The shown revision of a key: its value as JSON, text or hex, or how it differs from the one
-/// before. Its buttons step through the revisions.
+/// Chooses what the document widget shows of a key: which revision, and whether as JSON, text, hex
+/// or its changes.
 class ValueView : public QWidget
 {
     Q_OBJECT
 public:
     explicit ValueView(KeyHistory &history, QWidget *parent = nullptr);
 
+    void copyValue(QWidget &button) const; ///< see DocumentView::copy()
+
 private:
-    static constexpr int changesMode = 3; ///< after those of ValuePages::Format
+    static constexpr int changesMode = 3; ///< after those of DocumentSource::Format
 
     void follow();
-    void showValue(bool choosesFormat = false);
-    void showPages(const ValuePages &pages);
-    void showPart();
+    void showValue();
+    void showParts(int count);
 
     KeyHistory &m_history;
     ViewSwitch *m_modes;
     QPushButton *m_earlier;
     QPushButton *m_later;
-    QPushButton *m_reveal;
-    QStackedLayout *m_pages;
-    QPlainTextEdit *m_text;
-    JsonHighlighter *m_highlighter;
-    DiffView *m_changes;
-    QLabel *m_note;
+    DocumentView *m_document;
     QSpinBox *m_part;
-    ValuePages m_value;
-    /// The key, the revision, the one that it is compared with, the mode, and whether it is
-    /// revealed.
-    std::tuple<QString, qint64, qint64, int, bool> m_shown;
-    std::unique_ptr<QObject> m_formatting; ///< the context of the worker's result
-    Workers m_workers{1};
+    QString m_key; ///< that is shown, like the next
+    int m_mode = 0;
 };
 
 } // namespace EtcdRegistry

@@ -9,6 +9,8 @@
 #include "gui/browser/instancepanel.h"
 #include "gui/browser/panels.h"
 #include "gui/demo/demopanel.h"
+#include "gui/document/detailspanel.h"
+#include "gui/document/inspectdialog.h"
 #include "gui/edit/editcommands.h"
 #include "gui/history/historyview.h"
 #include "gui/keys/keypages.h"
@@ -352,6 +354,20 @@ void SessionPage::makeBrowser()
             [this](const QList<Instance> &instances) { m_commands->leave(instances); });
     connect(m_browser, &Browser::editRequested, m_commands, [this](const Instance &instance) {
         m_commands->edits()->run(Edit::Action::Edit, {instance});
+    });
+    connect(
+        m_commands->edits(), &EditCommands::opened, m_browser, [this](const InspectDialog *dialog) {
+            const DetailsPanel *details = dialog->details();
+            connect(details, &DetailsPanel::keyRequested, this, &SessionPage::selectRequested);
+            connect(details, &DetailsPanel::leaseRequested, this, &SessionPage::selectRequested);
+            connect(details, &DetailsPanel::highlightRequested, this,
+                    &SessionPage::selectRequested);
+            connect(dialog, &InspectDialog::undoRequested, this, &SessionPage::selectRequested);
+            m_browser->followLinksOf(*details);
+        });
+    connect(m_commands->edits(), &EditCommands::done, m_browser, [this] {
+        if (window()->focusWidget() == m_filter) // there, Ctrl+Z would undo the typed text
+            m_browser->focusPage();
     });
     connect(m_browser, &Browser::undoRequested, m_commands->edits(), &EditCommands::undo);
     connect(&m_session->edits().undoStack(), &UndoStack::changed, m_browser,

@@ -159,6 +159,7 @@ Q_SIGNALS:
     void offersChanged(); ///< or refusals()
     void titleChanged();
     void becameCurrent();
+    void selectRequested();            ///< an Inspect window is about to show something in it
     void signInNeeded();               ///< while it is not current
     void done(const QString &message); ///< see Commands::done()
     void statusChanged();              ///< the session's status, which the status line shows

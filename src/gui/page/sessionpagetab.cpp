@@ -3,6 +3,8 @@
 #include "gui/browser/browser.h"
 #include "gui/browser/commands.h"
 #include "gui/browser/instancepanel.h"
+#include "gui/document/inspectdialog.h"
+#include "gui/edit/editcommands.h"
 #include "gui/keys/keypages.h"
 #include "gui/page/closedialog.h"
 #include "gui/page/loadingview.h"
@@ -118,7 +120,8 @@ qsizetype SessionPage::registrationsAtStake() const
 bool SessionPage::asksBeforeClosing() const
 {
     return m_state == State::Open
-           && (registrationsAtStake() > 0 || m_scenarios->isUnsaved() || m_commands->isLeaving());
+           && (registrationsAtStake() > 0 || m_scenarios->isUnsaved() || m_commands->isLeaving()
+               || m_commands->edits()->unsavedEdit());
 }
 
 void SessionPage::whenClosable(bool closing, const std::function<void()> &next)
@@ -136,6 +139,11 @@ void SessionPage::askToClose(bool closing, const std::function<void(bool)> &next
     const auto again = [this, closing, next] { askToClose(closing, next); };
     if (m_commands && m_commands->isLeaving())
         return m_commands->whenLeft(again);
+    if (InspectDialog *dialog = m_commands ? m_commands->edits()->unsavedEdit() : nullptr) {
+        dialog->raise();
+        dialog->activateWindow();
+        return dialog->discard(again);
+    }
     if (m_scenarios && m_scenarios->isUnsaved())
         return m_scenarios->whenSaved(again);
     const qsizetype held = registrationsAtStake();

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "gui/scenario/scenarioeditor.h"
 
-#include "gui/edit/diffview.h"
 #include "gui/style/colors.h"
 #include "gui/style/fonts.h"
 #include "gui/widgets/jsonhighlighter.h"
@@ -63,8 +62,12 @@ QTextCursor ScenarioEditor::faultCursor() const
 void ScenarioEditor::markFault()
 {
     QList<QTextEdit::ExtraSelection> marks;
-    if (m_fault)
-        marks.append(tintedLine(faultCursor(), Theme::color(Theme::Role::Error, palette())));
+    if (m_fault) {
+        QTextCharFormat tint;
+        tint.setBackground(Theme::color(Theme::Role::RemovedBase, palette()));
+        tint.setProperty(QTextFormat::FullWidthSelection, true);
+        marks.append({faultCursor(), tint});
+    }
     setExtraSelections(marks);
 }
 

@@ -52,7 +52,21 @@ constexpr Shade shadeOf(Role role)
     case Role::JsonNumber:
         return {0xff953800, 0xffe0823d};
     case Role::JsonWord:
-        return {0xff8250df, 0xffb083f0};
+        return {0xff6639ba, 0xffb083f0};
+    case Role::ChangedBase:
+        return {0xfffdf0cd, 0xff332b17};
+    case Role::EditedBase:
+        return {0xffe3effd, 0xff1c2c42};
+    case Role::TextSelection:
+        return {0xffb6d7fb, 0xff2f5a8a};
+    case Role::AddedBase:
+        return {0xffdaf3e0, 0xff19301f};
+    case Role::RemovedBase:
+        return {0xffffdfdc, 0xff452025};
+    case Role::MatchBase:
+        return {0xffffe680, 0xff332a0e};
+    case Role::MatchLine:
+        return {0xffe3c44f, 0xffd29922};
     }
     Q_UNREACHABLE();
 }

@@ -28,7 +28,14 @@ enum class Role {
     JsonKey,
     JsonString,
     JsonNumber,
-    JsonWord
+    JsonWord,
+    ChangedBase, ///< the ground of a line that has just changed
+    EditedBase,  ///< of a line that the user has changed
+    AddedBase,
+    RemovedBase, ///< also of a line with an error
+    MatchBase,   ///< the ground of what a search has found
+    MatchLine,
+    TextSelection, ///< in a document, where it must stand out from the marks
 };
 
 QPalette palette(bool dark); ///< of the whole application

@@ -54,7 +54,7 @@ QPushButton { background: $base; border: 1px solid $line; border-radius: 6u; pad
 QPushButton:hover { background: $selection; }
 QPushButton[focusMark="true"]:focus { border-color: $accent; }
 QPushButton:disabled { background: transparent; color: $faint; }
-QPushButton[primary="true"], QPushButton[destructive="true"], #documentCaption { font-weight: 600; }
+QPushButton[primary="true"], QPushButton[destructive="true"], QLabel[caption="true"] { font-weight: 600; }
 QLabel[headline="true"] { font-weight: 600; font-size: 15u; }
 QPushButton[primary="true"]:enabled, QPushButton:default:enabled { background: $accent; border-color: $accent; color: $base; }
 QDialog QPushButton[primary="true"]:!default:enabled { background: $base; border-color: $line; color: $text; }
@@ -67,6 +67,8 @@ QPushButton[link="true"] { background: transparent; border-color: transparent; p
 QPushButton[link="true"]:enabled { color: $accent; }
 QFrame[card="true"] { background: $base; border: 1px solid $line; border-radius: 6u; }
 QPlainTextEdit[card="true"] { background: $window; padding: 3u; }
+#documentText, #manual QTextEdit { selection-background-color: $marked; }
+#value #revealButton, #historyDocument #revealButton, #pastDocument #revealButton { margin: 4u 8u 0 8u; }
 #demoPanel { background: $window; border-bottom: 1px solid $line; }
 QToolButton { border: 1px solid transparent; border-radius: 6u; padding: 5u 8u; }
 QToolButton:hover, QToolButton:checked { background: $selection; }
@@ -107,6 +109,7 @@ QToolBar[production="true"] { background: $tint; border-bottom-color: $productio
 #rail QLabel { background: $warning; color: $base; border-radius: 6u; padding: 0 3u; font-weight: 600; }
 #rail QLabel[error="true"] { background: $error; }
 QLabel[badge="production"] { background: $production; color: $base; border-radius: 3u; padding: 1u 4u; font-weight: 600; }
+QLabel[badge="yours"] { background: $selection; color: $link; border-radius: 7u; padding: 1u 6u; font-size: 11u; }
 QLabel[badge="readOnly"] { background: $base; color: $text; border: 1px solid $dim; border-radius: 3u; padding: 0 3u; }
 QAbstractScrollArea::corner { background: $base; border: 0; }
 QScrollBar { background: transparent; border: 0; }
@@ -123,7 +126,9 @@ QScrollBar::add-page, QScrollBar::sub-page { background: transparent; }
         text.replace(match.capturedStart(), match.capturedLength(),
                      QString::number(pixels) + u"px"_s);
     }
-    const std::array<std::pair<QLatin1StringView, QColor>, 15> colors{{
+    const std::array<std::pair<QLatin1StringView, QColor>, 17> colors{{
+        {"$marked"_L1, color(Role::TextSelection, palette)},
+        {"$link"_L1, color(Role::Link, palette)},
         {"$production"_L1, color(Role::Production, palette)},
         {"$tint"_L1, color(Role::ProductionBase, palette)},
         {"$warning"_L1, color(InstanceState::Late, palette)},

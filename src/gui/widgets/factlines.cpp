@@ -36,6 +36,7 @@ const FactLines::Line &FactLines::lineAt(int row)
 {
     if (row == m_lines.size()) {
         const Line line{new QLabel(this), new ShortenedLabel(this)};
+        line.label->setTextFormat(Qt::PlainText);
         line.label->setForegroundRole(QPalette::PlaceholderText);
         const int above = Measures::smallGap() / 2; // as high as a link
         line.text->setContentsMargins(LinkButton::padding(), above, 0, above);

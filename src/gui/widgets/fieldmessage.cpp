@@ -15,6 +15,7 @@ FieldMessage::FieldMessage(QWidget *parent)
     : SignLabel(parent)
 {
     setFont(Theme::smallFont(font()));
+    setForegroundRole(QPalette::WindowText); // also on a ground of QPalette::Base
     clear();
 }
 

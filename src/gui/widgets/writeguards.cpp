@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "gui/widgets/writeguards.h"
 
+#include <QAction>
 #include <QCoreApplication>
 #include <QMessageBox>
 #include <QPushButton>
@@ -15,6 +16,23 @@ struct WriteGuardsText
 };
 
 } // namespace
+
+const QAction *undoActionOf(const QWidget *widget)
+{
+    while (widget && widget->parentWidget())
+        widget = widget->parentWidget();
+    return widget ? widget->findChild<QAction *>(QStringLiteral("undoAction")) : nullptr;
+}
+
+/// The user can change the shortcut, so it is read from the window's action.
+QString undoHintFor(const QWidget *widget)
+{
+    const QAction *undo = undoActionOf(widget);
+    return !undo || undo->shortcut().isEmpty()
+               ? WriteGuardsText::tr("You can undo this in the Edit menu.")
+               : WriteGuardsText::tr("You can undo this with %1.")
+                     .arg(undo->shortcut().toString(QKeySequence::NativeText));
+}
 
 void confirmDiscard(QWidget *dialog, const std::function<void()> &discard)
 {

@@ -5,6 +5,7 @@
 
 #include <functional>
 
+class QAction;
 class QWidget;
 
 namespace EtcdRegistry {
@@ -16,6 +17,9 @@ void showRefusal(Control *control, const QString &reason)
     control->setEnabled(reason.isEmpty());
     control->setToolTip(reason);
 }
+
+const QAction *undoActionOf(const QWidget *widget); ///< of its main window; null: there is none
+QString undoHintFor(const QWidget *widget);         ///< "You can undo this with Ctrl+Z."
 
 /// Asks before a dialog with typed input closes. Returns at once; calls `discard` if the user
 /// agrees.

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include "gui/window/manual.h"
 
+#include "gui/document/searchbar.h"
 #include "gui/style/colors.h"
 #include "gui/style/icons.h"
 #include "gui/style/measures.h"
 
+#include <QBoxLayout>
 #include <QCoreApplication>
 #include <QDesktopServices>
 #include <QDir>
@@ -111,6 +113,39 @@ private:
     }
 };
 
+SearchBar *makeManualSearch(ManualView *view)
+{
+    const auto cursorOver = [view](TextRange range) {
+        QTextCursor cursor(view->document());
+        cursor.setPosition(range.start);
+        cursor.setPosition(range.end, QTextCursor::KeepAnchor);
+        return cursor;
+    };
+    auto *search = new SearchBar(
+        {view, [view] { return view->toPlainText(); },
+         [view] {
+             return TextRange{view->textCursor().selectionStart(),
+                              view->textCursor().selectionEnd()};
+         },
+         [view, cursorOver](TextRange range) { view->setTextCursor(cursorOver(range)); }});
+    QObject::connect(search, &SearchBar::matchesChanged, view, [view, search, cursorOver] {
+        constexpr qsizetype maxMarks = 500; // Qt paints each of them for each paragraph
+        QTextCharFormat mark;
+        mark.setBackground(Theme::color(Theme::Role::MatchBase, view->palette()));
+        QList<QTextEdit::ExtraSelection> marks;
+        for (const TextRange match : search->matches()) {
+            if (marks.size() < maxMarks)
+                marks.append({cursorOver(match), mark});
+        }
+        view->setExtraSelections(marks);
+    });
+    QObject::connect(view, &QTextBrowser::sourceChanged, search, &SearchBar::refresh);
+    QObject::connect(view, &QTextEdit::selectionChanged, search, &SearchBar::showCount);
+    search->setContentsMargins(Measures::wideGap(), Measures::smallGap(), Measures::wideGap(),
+                               Measures::smallGap());
+    return search;
+}
+
 void showManual(const QString &index, QWidget *parent)
 {
     auto *window = new QMainWindow(parent);
@@ -119,7 +154,13 @@ void showManual(const QString &index, QWidget *parent)
     window->setWindowTitle(QCoreApplication::translate("Manual", "Manual"));
     window->setContextMenuPolicy(Qt::NoContextMenu);
     auto *view = new ManualView;
-    window->setCentralWidget(view);
+    SearchBar *search = makeManualSearch(view);
+    search->listenTo(window);
+    search->listenTo(view);
+    window->setCentralWidget(new QWidget);
+    QBoxLayout *column = Measures::withoutGaps(new QVBoxLayout(window->centralWidget()));
+    column->addWidget(search);
+    column->addWidget(view);
     QToolBar *bar = window->addToolBar(window->windowTitle());
     bar->setMovable(false);
     bar->setIconSize(Theme::iconSize());
@@ -129,6 +170,8 @@ void showManual(const QString &index, QWidget *parent)
                        QKeySequence::Back, view, &QTextBrowser::backward);
     bar->addAction(Theme::icon("help"_L1), QCoreApplication::translate("Manual", "Contents"), view,
                    &QTextBrowser::home);
+    bar->addAction(Theme::icon("search"_L1), QCoreApplication::translate("Manual", "Find"), search,
+                   &SearchBar::open);
     window->addAction(QString(), QKeySequence::Cancel, window, &QWidget::close);
     QObject::connect(view, &QTextBrowser::backwardAvailable, back, &QAction::setEnabled);
     QObject::connect(view, &QTextBrowser::sourceChanged, view, [view] { view->decorate(); });

@@ -93,6 +93,7 @@ void PageTabs::attach(ClusterTab *tab)
         showCurrent();
         tab->openDemo(demoOptions(m_settings));
     });
+    connect(page, &SessionPage::selectRequested, this, [this, page] { select(page); });
     connect(page, &SessionPage::registryRequested, this,
             [this, page](const ConnectionString &registry) {
                 open(registry.toString(), registry, page->profile());

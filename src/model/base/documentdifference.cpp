@@ -71,10 +71,13 @@ QByteArrayView hiddenPart(QByteArrayView exact, QByteArrayView masked)
                        .first.base()};
 }
 
+enum class Arrays : quint8 { Whole, ByElement };
+
 /// One comparison, with or without the secrets.
 struct DifferencePass : Difference
 {
     Secrets secrets = Secrets::Masked;
+    Arrays arrays = Arrays::Whole;
     bool hasMasked = false;
 
     QByteArray mask(const QByteArray &value, const QString &path = {})
@@ -139,6 +142,19 @@ bool read(QByteArrayView document, FieldViews &fields)
     }));
 }
 
+/// The elements of two arrays of one length as fields, whose names are in `indexes`.
+bool readElements(QByteArrayView before, QByteArrayView after, QByteArrayList &indexes,
+                  FieldViews &old, FieldViews &now)
+{
+    if (!before.startsWith('[') || !after.startsWith('['))
+        return false;
+    Json::forEachElement(before, [&](QByteArrayView value) { old.append({{}, value}); });
+    Json::forEachElement(after, [&](QByteArrayView value) { now.append({{}, value}); });
+    for (qsizetype i = 0; old.size() == now.size() && i < old.size(); ++i)
+        old[i].name = now[i].name = indexes.emplaceBack(QByteArray::number(i));
+    return old.size() == now.size();
+}
+
 /// Adds the fields that differ, nested ones by their dotted paths after `prefix`.
 void compareObjects(DifferencePass &difference, FieldViews &old, FieldViews &now,
                     const QString &prefix, int depth)
@@ -149,6 +165,7 @@ void compareObjects(DifferencePass &difference, FieldViews &old, FieldViews &now
     };
     const auto partnerOf = partners(old, now);
     for (qsizetype i = 0; i < old.size(); ++i) {
+        QByteArrayList indexes;
         const QByteArrayView before = old[i].value;
         const QByteArrayView after = partnerOf[i] < 0 ? QByteArrayView() : now[partnerOf[i]].value;
         if (before == after)
@@ -156,8 +173,10 @@ void compareObjects(DifferencePass &difference, FieldViews &old, FieldViews &now
         if (!isNested(before) || !isNested(after)) {
             add(difference, pathOf(old[i]), before, after);
         } else if (FieldViews was, is; depth < maxDepth && !isNamedSecret(before)
-                                       && !isNamedSecret(after) && read(before, was)
-                                       && read(after, is)) {
+                                       && !isNamedSecret(after)
+                                       && ((difference.arrays == Arrays::ByElement
+                                            && readElements(before, after, indexes, was, is))
+                                           || (read(before, was) && read(after, is)))) {
             compareObjects(difference, was, is, pathOf(old[i]).left(longestValue) + u'.',
                            depth + 1);
         } else if (const auto a = Json::compact(before), b = Json::compact(after); a != b) {
@@ -170,9 +189,10 @@ void compareObjects(DifferencePass &difference, FieldViews &old, FieldViews &now
     }
 }
 
-DifferencePass compareDocuments(const QByteArray &before, const QByteArray &after, Secrets secrets)
+DifferencePass compareDocuments(const QByteArray &before, const QByteArray &after, Secrets secrets,
+                                Arrays arrays = Arrays::Whole)
 {
-    DifferencePass difference{{}, secrets};
+    DifferencePass difference{{}, secrets, arrays};
     FieldViews old, now;
     const bool wasObject = read(before, old), isObject = read(after, now);
     if (!wasObject || !isObject) {
@@ -217,6 +237,12 @@ Difference documentDifference(const QByteArray &before, const QByteArray &after)
     return {masked.fields, masked.more,
             masked.hasMasked ? compareDocuments(before, after, Secrets::Shown).fields
                              : QList<FieldChange>()};
+}
+
+Difference editedFields(const QByteArray &before, const QByteArray &after)
+{
+    const DifferencePass exact = compareDocuments(before, after, Secrets::Shown, Arrays::ByElement);
+    return {exact.fields, exact.more};
 }
 
 Difference instanceDifference(const Instance &before, const Instance &after)

@@ -41,7 +41,10 @@ bool isNamedSecret(QByteArrayView json);
 /// space differ. If several fields have the same name, the first is compared with the first, and so
 /// on. Pure; any thread.
 Difference documentDifference(const QByteArray &before, const QByteArray &after);
-/// The same, or of their fieldsOf() where the documents alone do not show it.
+/// The same for an editor: secrets are shown, and an array that keeps its length is compared by
+/// element.
+Difference editedFields(const QByteArray &before, const QByteArray &after);
+/// documentDifference(), or that of their fieldsOf() where the documents alone do not show it.
 Difference instanceDifference(const Instance &before, const Instance &after);
 
 /// `weight 10 → 5, zone added "eu", tags removed`, in the user's language.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/base/linediff.h"
 
+#include "model/base/linematch.h"
 #include "model/base/valuetext.h"
 
 #include <QCoreApplication>
@@ -19,32 +20,24 @@ struct LineDiffText
     Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::LineDiff)
 };
 
-/// By the longest common subsequence; if that would take too long, all lines count as changed.
-void appendChanges(QList<DiffLine> &lines, const QStringList &before, const QStringList &after)
+QList<DiffLine> allLines(const QStringList &before, const QStringList &after)
 {
-    constexpr qsizetype maxCells = 1'000'000;
-    const qsizetype width = after.size() + 1;
-    const bool isSmall = (before.size() + 1) * width <= maxCells;
-    std::vector<int> common(isSmall ? (before.size() + 1) * width : 0);
-    for (qsizetype i = before.size() - 1; isSmall && i >= 0; --i) {
-        for (qsizetype j = after.size() - 1; j >= 0; --j) {
-            const qsizetype at = i * width + j;
-            common[at] = before[i] == after[j] ? common[at + width + 1] + 1
-                                               : std::max(common[at + width], common[at + 1]);
-        }
+    const std::vector<int> matches =
+        matchLines({before.begin(), before.end()}, {after.begin(), after.end()});
+    QList<DiffLine> lines;
+    qsizetype next = 0;
+    const auto addUpTo = [&](qsizetype end) {
+        for (; next < end; ++next)
+            lines.append({DiffLine::Kind::Added, after[next]});
+    };
+    for (qsizetype i = 0; i < before.size(); ++i) {
+        const int match = matches[size_t(i)];
+        addUpTo(match);
+        next += match >= 0;
+        lines.append({match < 0 ? DiffLine::Kind::Removed : DiffLine::Kind::Same, before[i]});
     }
-    for (qsizetype i = 0, j = 0; i < before.size() || j < after.size();) {
-        const bool hasBoth = i < before.size() && j < after.size();
-        const qsizetype at = i * width + j;
-        if (hasBoth && isSmall && before[i] == after[j]) {
-            lines.append({DiffLine::Kind::Same, before[i++]});
-            ++j;
-        } else if (hasBoth ? !isSmall || common[at + width] >= common[at + 1] : i < before.size()) {
-            lines.append({DiffLine::Kind::Removed, before[i++]});
-        } else {
-            lines.append({DiffLine::Kind::Added, after[j++]});
-        }
-    }
+    addUpTo(after.size());
+    return lines;
 }
 
 QList<DiffLine> shortened(const QList<DiffLine> &all)
@@ -94,18 +87,7 @@ QList<DiffLine> lineDiff(const QByteArray &before, const QByteArray &after, Secr
                    : ValueText::textOf(value, isHex ? Format::Hex : format).split(u'\n');
     };
     const QStringList old = linesOf(before, first), current = linesOf(after, second);
-    const qsizetype head = std::ranges::mismatch(old, current).in1 - old.begin();
-    const qsizetype tail =
-        std::mismatch(old.rbegin(), old.rend() - head, current.rbegin(), current.rend() - head)
-            .first
-        - old.rbegin();
-    QList<DiffLine> lines;
-    for (qsizetype i = 0; i < head; ++i)
-        lines.append({DiffLine::Kind::Same, old[i]});
-    appendChanges(lines, old.sliced(head, old.size() - head - tail),
-                  current.sliced(head, current.size() - head - tail));
-    for (qsizetype i = old.size() - tail; i < old.size(); ++i)
-        lines.append({DiffLine::Kind::Same, old[i]});
+    QList<DiffLine> lines = allLines(old, current);
     if (secrets == Secrets::Masked) { // only now, so that a changed secret shows as changed
         const auto masked = [](const QStringList &exact) {
             return QString::fromUtf8(maskValue(exact.join(u'\n').toUtf8())).split(u'\n');

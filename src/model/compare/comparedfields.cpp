@@ -115,6 +115,18 @@ bool ComparedFields::isVersion(int field) const
     return name(field).compare("version"_L1, m_sensitivity) == 0;
 }
 
+bool ComparedFields::isNestedAddress(int field) const
+{
+    const QString &path = name(field);
+    const auto declares = [&](const QString &address) {
+        return isPathAtOrBelow(path, address, m_sensitivity)
+               || isPathAtOrBelow(address, path, m_sensitivity);
+    };
+    return m_fields[size_t(field)].role == Role::Address && path.contains(u'.')
+           && !path.endsWith("id"_L1, Qt::CaseInsensitive)
+           && std::ranges::none_of(m_addresses, declares);
+}
+
 bool ComparedFields::hasSeen(const QString &path) const
 {
     return std::ranges::any_of(m_fields, [&](const Field &field) {

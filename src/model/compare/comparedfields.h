@@ -36,6 +36,8 @@ public:
     int count() const { return int(m_fields.size()); } ///< of the fields seen so far
     const QString &name(int field) const { return m_fields[size_t(field)].name; }
     bool isVersion(int field) const;
+    /// Whether only its name says that a nested field is an address. `db.host` may be a setting.
+    bool isNestedAddress(int field) const;
     bool hasSeen(const QString &path) const; ///< a field at or below it, even an ignored one
 
 private:

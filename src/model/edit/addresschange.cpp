@@ -161,8 +161,7 @@ private:
                                          "address, or an IPv6 address in brackets.")
                 .arg(name);
         if (isNew(u"port") && !isValidPortText(port))
-            return AddressChangeText::tr("%1 has an invalid port. Write a number from 1 to 65535.")
-                .arg(name);
+            return AddressChangeText::tr("Invalid port: %1 needs one from 1 to 65535.").arg(name);
         if (port.isEmpty() && !old.captured(u"port").isEmpty() && !statedPort().isEmpty())
             return AddressChangeText::tr("%1 has no port, but the instance has one. Add the port.")
                 .arg(name);

@@ -97,7 +97,7 @@ public:
             value = Json::merged(theirs, Json::object(mergeFields(*old, *ours, *other, {})));
         }
         m_conflicts.removeDuplicates();
-        return m_conflicts.isEmpty() ? Rebased{value} : Rebased{{}, m_conflicts};
+        return m_conflicts.isEmpty() ? Rebased{value} : Rebased{{}, m_conflicts, value};
     }
 
 private:
@@ -134,7 +134,7 @@ private:
         const bool wasBlank = base.isEmpty() || base == QByteArrayList{"null"_ba};
         if (!isObject(mine) || !isObject(theirs) || !(wasBlank || isObject(base))) {
             m_conflicts += path;
-            return theirs;
+            return mine;
         }
         const auto fields = [](const QByteArrayList &values) {
             return Json::fields(values.constFirst()).value();

@@ -25,6 +25,7 @@ struct Rebased
 {
     std::optional<QByteArray> value{}; ///< no value: there is a conflict
     QStringList conflicts{}; ///< dotted paths that both changed; empty if the value has no fields
+    std::optional<QByteArray> overriding{}; ///< with `conflicts`: the merge in which the edit wins
 };
 
 /// Applies the difference between `seen` and `edited` to `current`, field by field; the rest of

@@ -95,6 +95,18 @@ bool SessionEdits::isKeyTaken(const Instance &instance) const
            || m_session.model().ourInstances().contains(instance.id());
 }
 
+bool SessionEdits::isBeingRewritten(const Instance &instance) const
+{
+    const std::optional<Row> row = m_session.model().row(instance);
+    if (!row || row->ours || !instance.hasTtl || row->changed <= row->firstSeen
+        || Instance::Clock::now() - row->changed > std::chrono::minutes(1))
+        return false;
+    const QByteArray document = row->instance->document();
+    return std::ranges::none_of(m_editor.edits(), [&](const Edit &edit) {
+        return edit.key == instance.key && edit.after == document;
+    });
+}
+
 EditPreview SessionEdits::preview(const Instance &seen, const QByteArray &value) const
 {
     const ConsistentEdit edit =
@@ -102,9 +114,13 @@ EditPreview SessionEdits::preview(const Instance &seen, const QByteArray &value)
     if (edit.fault)
         return {edit.fault};
     const Instance &result = edit.result;
-    if (result.key == seen.key)
-        return {.followingFields = edit.followingFields,
-                .warnings = previewEdit(seen, result.document, m_session.rows()).warnings};
+    if (result.key == seen.key) {
+        QStringList warnings = previewEdit(seen, result.document, m_session.rows()).warnings;
+        if (isBeingRewritten(seen))
+            warnings += tr("Its owner has just rewritten the document, and may overwrite your "
+                           "change with its next heartbeat.");
+        return {.followingFields = edit.followingFields, .warnings = warnings};
+    }
     if (isKeyTaken(result))
         return {ValueFault{takenKeyText(result)}};
     return {.followingFields = edit.followingFields,

@@ -60,6 +60,7 @@ Q_SIGNALS:
     void overlayChanged(const EtcdRegistry::RowOverlay &overlay);
 
 private:
+    bool isBeingRewritten(const Instance &instance) const; ///< by another client, of late
     void publish();
 
     Session &m_session;

@@ -2,6 +2,7 @@
 #include "monkey.h"
 
 #include "allowlist.h"
+#include "gui/document/documentedit.h"
 #include "steplog.h"
 
 #include <QAbstractButton>
@@ -83,6 +84,8 @@ QStringList textsFor(const QWidget &field)
                 {}};
     if (field.inherits("QPlainTextEdit"))
         return {uR"({"version":"2"})"_s, u"zone=a"_s, u"{"_s, {}};
+    if (field.objectName() == "findField"_L1)
+        return {u"o"_s, u"port"_s, u"\""_s, u"nowhere"_s, {}};
     if (field.objectName() == "nameField"_L1) // the confirmation in production
         return {u"monkey"_s};
     if (field.objectName() == "name"_L1)
@@ -175,6 +178,8 @@ void Monkey::useDialog(QWidget &dialog)
         pressAnyKey(dialog);
     else if (dice < 50)
         useAnyView(dialog);
+    else if (dice < 70 && !usableIn<DocumentEdit>(dialog).isEmpty())
+        useAnyDocument(dialog);
     else
         useAnyControl(dialog);
 }
@@ -182,8 +187,10 @@ void Monkey::useDialog(QWidget &dialog)
 void Monkey::useMainWindow()
 {
     const int dice = m_random.bounded(100);
-    if (dice < 52) {
+    if (dice < 48) {
         useAnyView(m_mainWindow);
+    } else if (dice < 52) {
+        useAnyDocument(m_mainWindow);
     } else if (dice < 68) {
         useAnyControl(m_mainWindow);
     } else if (dice < 80) {
@@ -261,6 +268,26 @@ void Monkey::useHeader(QHeaderView &header)
     QTest::mouseMove(window, (from + to) / 2);
     QTest::mouseMove(window, to);
     QTest::mouseRelease(window, Qt::LeftButton, {}, to);
+}
+
+void Monkey::useAnyDocument(QWidget &window)
+{
+    const QList<DocumentEdit *> documents = usableIn<DocumentEdit>(window);
+    if (documents.isEmpty())
+        return;
+    DocumentEdit *document = pick(documents);
+    const int dice = m_random.bounded(100);
+    if (dice < 50) {
+        const QWidget *part =
+            dice < 20 ? document->findChild<QWidget *>(u"gutter"_s) : document->viewport();
+        return click(*part, anyPointIn(*part), nameOf(*part),
+                     dice < 44 ? Qt::LeftButton : Qt::RightButton);
+    }
+    static const QStringList keys =
+        u"Ctrl+F Ctrl+F F3 Shift+F3 Ctrl+[ Ctrl+] Ctrl+C Ctrl+S Ctrl+S 7 7 7 Backspace"_s.split(
+            u' ');
+    document->setFocus();
+    press(window, QKeySequence(pick(keys))[0]);
 }
 
 void Monkey::useAnyControl(const QWidget &window)

@@ -35,6 +35,7 @@ private:
     void useAnyView(const QWidget &window);
     void useView(QAbstractItemView &view);
     void useHeader(QHeaderView &header);
+    void useAnyDocument(QWidget &window);
     void useAnyControl(const QWidget &window);
     void typeInto(QWidget &field);
     void pressAnyKey(QWidget &window);

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: MIT
-#include "gui/browser/detailspanel.h"
+#include "gui/document/detailspanel.h"
 
 #include "base/plaintext.h"
+#include "gui/document/comparisonview.h"
+#include "gui/document/searchbar.h"
 #include "gui/style/icons.h"
 #include "gui/style/measures.h"
 #include "gui/widgets/linkbutton.h"
@@ -15,11 +17,7 @@
 #include "ui_detailspanel.h"
 
 #include <QAbstractTextDocumentLayout>
-#include <QClipboard>
 #include <QFocusEvent>
-#include <QGuiApplication>
-#include <QTextBlock>
-#include <QToolTip>
 
 namespace EtcdRegistry {
 
@@ -34,6 +32,7 @@ DetailsPanel::DetailsPanel(Session &session, QWidget *parent)
     : QWidget(parent)
     , m_session(session)
     , m_ui(std::make_unique<Ui::DetailsPanel>())
+    , m_comparison(new ComparisonView(session))
 {
     setFocusPolicy(Qt::ClickFocus); // see focusInEvent()
     setAccessibleName(tr("Details"));
@@ -49,14 +48,16 @@ DetailsPanel::DetailsPanel(Session &session, QWidget *parent)
 
     m_ui->closeDetails->setIcon(Theme::icon("close"_L1));
     m_ui->closeDetails->setShortcut(QKeySequence(u"Alt+Shift+D"_s));
-    m_ui->document->document()->setDocumentMargin(Measures::smallGap());
+    m_ui->document->fitToDocument();
+    m_ui->column->addWidget(m_comparison, 1);
+    m_ui->place->setForegroundRole(QPalette::PlaceholderText);
+    m_ui->place->setContentsMargins(Measures::narrowGap(), 0, 0, 0);
+    m_editButton = m_ui->editDocument;
+    listenForSearch(this);
     m_ui->facts->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     connect(m_ui->facts->document()->documentLayout(),
             &QAbstractTextDocumentLayout::documentSizeChanged, this,
             [this](QSizeF size) { m_ui->facts->setFixedHeight(m_ui->facts->heightFor(size)); });
-    connect(m_ui->document->document()->documentLayout(),
-            &QAbstractTextDocumentLayout::documentSizeChanged, this, &DetailsPanel::fitDocument,
-            Qt::QueuedConnection); // it lays out lines, which emits this signal
     m_ui->state->setForegroundRole(QPalette::PlaceholderText);
     setUpLinks();
 
@@ -64,10 +65,16 @@ DetailsPanel::DetailsPanel(Session &session, QWidget *parent)
          {std::pair(m_ui->copyDocument, &documentToCopy), std::pair(m_ui->copyKey, &keyToCopy),
           std::pair(m_ui->copyUrl, &urlToCopy)}) {
         connect(copy.first, &QPushButton::clicked, this, [this, copy] {
-            QGuiApplication::clipboard()->setText(copy.second(*m_row->instance));
-            QToolTip::showText(copy.first->mapToGlobal(QPoint()), tr("Copied"), copy.first);
+            const Instance instance = *m_row->instance;
+            Instance masked = instance;
+            masked.document = maskValue(instance.document);
+            document().copy(*copy.first, copy.second(instance), copy.second(masked));
         });
     }
+    connect(m_ui->findInDocument, &QPushButton::clicked, &document().searchBar(), &SearchBar::open);
+    connect(m_comparison, &ComparisonView::summaryChanged, this, &DetailsPanel::showComparison);
+    connect(m_comparison, &ComparisonView::summaryChanged, this, &DetailsPanel::subjectChanged);
+    connect(m_comparison, &ComparisonView::chosen, this, &DetailsPanel::highlightRequested);
     connect(m_ui->closeDetails, &QToolButton::clicked, this, &DetailsPanel::closeRequested);
     connect(m_ui->editDocument, &QPushButton::clicked, this,
             [this] { Q_EMIT editRequested(*m_row->instance); });
@@ -76,6 +83,7 @@ DetailsPanel::DetailsPanel(Session &session, QWidget *parent)
     connect(m_ui->more, &QToolButton::toggled, this, &DetailsPanel::showFacts);
     connect(&session.model(), &RegistryModel::updated, this, &DetailsPanel::refresh);
     connect(&session, &Session::ticked, this, &DetailsPanel::refresh);
+    showParts();
 }
 
 DetailsPanel::~DetailsPanel()
@@ -89,7 +97,7 @@ void DetailsPanel::setUpLinks()
     m_keyLink->setObjectName(u"keyLink"_s);
     m_leaseLink = m_ui->mainFacts->addLink(leaseFactLabel());
     m_leaseLink->setObjectName(u"leaseLink"_s);
-    setTabOrder(m_ui->document, m_keyLink);
+    setTabOrder(m_ui->document->findChild<QWidget *>(u"copyFieldPath"_s), m_keyLink);
     setTabOrder(m_keyLink, m_leaseLink);
     connect(m_keyLink, &QPushButton::clicked, this,
             [this] { Q_EMIT keyRequested(m_row->instance->api, m_row->instance->key()); });
@@ -97,37 +105,126 @@ void DetailsPanel::setUpLinks()
             [this] { Q_EMIT leaseRequested(m_row->instance->lease); });
 }
 
-void DetailsPanel::hideCloseButton()
+DocumentView &DetailsPanel::document() const
+{
+    return *m_ui->document;
+}
+
+void DetailsPanel::listenForSearch(QWidget *area)
+{
+    document().searchBar().listenTo(area);
+    m_comparison->document().searchBar().listenTo(area);
+}
+
+void DetailsPanel::useInWindow(QWidget &review, QPushButton &editButton)
 {
     m_ui->closeDetails->hide();
+    m_ui->editDocument->hide();
+    m_review = &review;
+    m_ui->oneColumn->insertWidget(m_ui->oneColumn->indexOf(m_ui->properties), m_review);
+    m_editButton = &editButton;
+    connect(m_editButton, &QPushButton::clicked, m_ui->editDocument, &QPushButton::click);
+    showParts();
 }
 
-/// The document gets the height of its wrapped lines, if there is room.
-void DetailsPanel::fitDocument()
+void DetailsPanel::setEditing(bool isEditing)
 {
-    constexpr int minLines = 6, maxLines = 200;
-    DocumentView &view = *m_ui->document;
-    const QTextDocument &text = *view.document();
-    const int line = view.fontMetrics().lineSpacing();
-    double height = 0;
-    for (QTextBlock block = text.begin(); block.isValid() && height < maxLines * line;
-         block = block.next())
-        height += text.documentLayout()->blockBoundingRect(block).height();
-    // Above the text are the frame, and perhaps "Show secrets". Qt wants a pixel to spare.
-    const int around = view.viewport()->y() + view.frameWidth() + qCeil(text.documentMargin()) + 2;
-    view.setMinimumHeight(around + std::min(qCeil(height), minLines * line));
-    view.setMaximumHeight(around + qCeil(height));
+    m_isEditing = isEditing;
+    showParts();
 }
 
-void DetailsPanel::assign(const std::optional<Row> &row)
+void DetailsPanel::showParts()
 {
-    if (row && (!m_row || m_row->instance->id() != row->instance->id()))
+    const bool isSeveral = !m_comparison->rows().isEmpty();
+    m_comparison->setVisible(isSeveral);
+    m_ui->one->setVisible(!isSeveral);
+    m_ui->top->setVisible(!m_isEditing);
+    m_ui->properties->setVisible(!m_isEditing);
+    m_ui->badge->setVisible(m_row && m_row->ours);
+    m_editButton->setVisible(m_row && !m_isEditing);
+    if (m_review)
+        m_review->setVisible(m_isEditing);
+    if (const bool isEmpty = !m_row && !isSeveral; std::exchange(m_isEmpty, isEmpty) != isEmpty)
+        Q_EMIT emptyChanged(isEmpty);
+}
+
+/// Returns whether that is another instance.
+bool DetailsPanel::assign(const std::optional<Row> &row)
+{
+    const bool isOther = row && (!m_row || m_row->instance->id() != row->instance->id());
+    if (isOther)
         findSimilarTexts(*row->instance);
     if (row)
         m_ui->title->setText(plainLine(row->instance->host().isEmpty() ? row->instance->service
                                                                        : row->instance->host()));
-    if (std::exchange(m_row, row).has_value() != row.has_value())
-        Q_EMIT emptyChanged(!row);
+    m_row = row;
+    m_ui->place->clear();
+    m_comparison->setRows({});
+    showParts();
+    if (isOther)
+        Q_EMIT subjectChanged();
+    return isOther;
+}
+
+Rows DetailsPanel::rows() const
+{
+    return m_row ? Rows{*m_row} : m_comparison->rows();
+}
+
+void DetailsPanel::setRows(const Rows &rows)
+{
+    if (rows.size() <= 1)
+        return setRow(rows.isEmpty() ? std::nullopt : std::optional(rows.constFirst()));
+    m_row.reset();
+    m_here = m_canResume = false;
+    document().setDocument({});
+    m_comparison->setRows(rows);
+    showComparison();
+    showParts();
+    Q_EMIT subjectChanged();
+}
+
+void DetailsPanel::showComparison()
+{
+    if (m_comparison->rows().isEmpty())
+        return;
+    const std::optional<ServiceId> service = m_comparison->service();
+    QStringList place = service
+                            ? service->nameSpace.split(u'/', Qt::SkipEmptyParts) << service->name
+                            : QStringList();
+    m_ui->title->setText(instancesText(int(m_comparison->rows().size())));
+    m_ui->place->setText(plainLine(place.join(placeSeparator)));
+    m_ui->state->setText(m_comparison->summary());
+    showSign(m_comparison->worstState());
+}
+
+QString DetailsPanel::subject() const
+{
+    if (m_row)
+        return QString(m_row->instance->service + u' ' + m_row->instance->host()).trimmed();
+    if (m_comparison->rows().isEmpty())
+        return {};
+    const QString count = instancesText(int(m_comparison->rows().size()));
+    const std::optional<ServiceId> service = m_comparison->service();
+    return service ? tr("%1 of %2", "instances of a service")
+                         .arg(count, m_session.edits().titles().placeAndName(*service))
+                   : count;
+}
+
+void DetailsPanel::setKey(const QString &key)
+{
+    m_ui->title->setText(key);
+    m_ui->state->hide();
+    showSign({});
+}
+
+void DetailsPanel::followMove(const Instance &instance, bool isNew)
+{
+    if (!m_row || m_isEditing || (!isNew && !m_movedFrom.contains(instance.id())))
+        return;
+    m_movedFrom.insert(m_row->instance->id());
+    m_movedTo = instance;
+    refresh();
 }
 
 /// Collects the names and addresses that a shortened title or fact could be mistaken for.
@@ -156,7 +253,7 @@ void DetailsPanel::setRow(const std::optional<Row> &row)
 {
     const bool sameTimes = row && m_row && m_row->instance->id() == row->instance->id()
                            && m_row->firstSeen == row->firstSeen && m_row->changed == row->changed;
-    assign(row);
+    const bool isOther = assign(row) && !m_movedTo;
     m_canResume = row && isOursAndPaused(*row) && !m_session.model().row(*row->instance);
     m_here = row && row->state != InstanceState::Down && !m_canResume;
     if (!row)
@@ -164,14 +261,17 @@ void DetailsPanel::setRow(const std::optional<Row> &row)
     if (!sameTimes) // else the texts would flicker, by the noise between the two clocks
         m_times = seenTimes(*row, Instance::Clock::now(), QDateTime::currentDateTime());
     m_ui->document->setPlaceholder(tr("No document."));
-    m_ui->document->setDocument(row->instance->document());
+    if (const DocumentSource source{row->instance->document()}; isOther)
+        document().setDocument(source);
+    else
+        document().updateDocument(source);
     showState();
     showFacts();
 }
 
 void DetailsPanel::drop()
 {
-    if (m_row && (m_canResume || m_session.model().row(*m_row->instance)))
+    if (!m_row || m_canResume || m_session.model().row(*m_row->instance))
         setRow({});
 }
 
@@ -190,28 +290,37 @@ void DetailsPanel::setGone(const Instance &instance)
     m_session.history().lastVersion(instance.id())
         | then(this, [this, shown = row.instance](const std::optional<Instance> &last) {
               if (last && m_row && m_row->instance == shown)
-                  m_ui->document->setDocument(last->document);
+                  m_ui->document->setDocument({last->document});
           });
 }
 
 /// Not a focus proxy, with which Tab would skip the buttons above the document.
 void DetailsPanel::focusInEvent(QFocusEvent *event)
 {
-    m_ui->document->setFocus(event->reason());
+    if (m_row || m_isEditing)
+        document().setFocus(event->reason());
+    else
+        m_comparison->takeFocus(event->reason());
 }
 
 void DetailsPanel::changeEvent(QEvent *event)
 {
     QWidget::changeEvent(event);
-    if (event->type() == QEvent::LocaleChange && m_here) // times are shown in another way
-        setRow(std::exchange(m_row, std::nullopt));
+    if (event->type() == QEvent::LocaleChange && m_here && m_row) { // times look different
+        m_times = seenTimes(*m_row, Instance::Clock::now(), QDateTime::currentDateTime());
+        showFacts();
+    }
 }
 
 /// Called five times a second: the widgets do not update what has not changed.
 void DetailsPanel::refresh()
 {
     if (!m_row)
-        return;
+        return showComparison();
+    if (const auto moved = m_movedTo ? m_session.model().row(*m_movedTo) : std::nullopt) {
+        setRow(moved);
+        return m_movedTo.reset();
+    }
     if (const std::optional<Row> row = m_session.model().row(*m_row->instance))
         return setRow(row);
     m_here = false;
@@ -238,16 +347,20 @@ void DetailsPanel::showFacts()
     m_ui->copyUrl->setVisible(showsMore && !m_row->instance->url().isEmpty());
 }
 
+void DetailsPanel::showSign(std::optional<InstanceState> sign)
+{
+    if (std::exchange(m_sign, sign) != sign && sign) {
+        m_ui->sign->setPixmap(
+            Theme::stateIcon(*sign).pixmap(Theme::iconSize(), devicePixelRatio()));
+        m_ui->sign->setAccessibleName(stateName(*sign));
+    }
+    m_ui->sign->setVisible(sign.has_value());
+}
+
 void DetailsPanel::showState()
 {
     const std::optional<QDateTime> silentSince = m_session.silentSince();
-    const auto sign =
-        (m_here || m_canResume) && !silentSince ? std::optional(m_row->state) : std::nullopt;
-    if (std::exchange(m_sign, sign) != sign && sign)
-        m_ui->sign->setPixmap(
-            Theme::stateIcon(*sign).pixmap(Theme::iconSize(), devicePixelRatio()));
-    m_ui->sign->setVisible(sign.has_value());
-    m_ui->sign->setAccessibleName(stateName(m_row->state));
+    showSign((m_here || m_canResume) && !silentSince ? std::optional(m_row->state) : std::nullopt);
     QString sentence = m_here ? stateSentence(*m_row, m_session.now(), silentSince)
                               : goneText(m_session.model().howItWent(*m_row->instance));
     if (m_canResume)
@@ -257,10 +370,10 @@ void DetailsPanel::showState()
     m_ui->state->setText(sentence);
     m_keyLink->setEnabled(m_here);
     m_leaseLink->setEnabled(m_here);
-    fitDocument();
-    m_ui->copyDocument->setEnabled(!m_row->instance->document().isEmpty());
-    showRefusal(m_ui->editDocument, m_here ? m_session.edits().refusal(Edit::Action::Edit, {*m_row})
-                                           : tr("It is no longer registered."));
+    for (QPushButton *button : {m_ui->findInDocument, m_ui->copyDocument})
+        button->setEnabled(!m_row->instance->documentView().isEmpty());
+    showRefusal(m_editButton, m_here ? m_session.edits().refusal(Edit::Action::Edit, {*m_row})
+                                     : tr("It is no longer registered."));
 
     QPushButton *button = m_ui->heartbeatButton;
     button->setVisible(m_row->ours
