@@ -12,6 +12,7 @@
 
 #include <QJsonDocument>
 #include <QNetworkProxy>
+#include <QPushButton>
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
