@@ -7,6 +7,7 @@
 #include "gui/document/inspectdialog.h"
 #include "gui/edit/confirmdialog.h"
 #include "isolatedtest.h"
+#include "model/history/history.h"
 #include "rawkeys.h"
 #include "testmain.h"
 
@@ -19,6 +20,7 @@
 #include <QScrollBar>
 #include <QTextBlock>
 #include <QTextBrowser>
+#include <QToolButton>
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
@@ -66,6 +68,50 @@ private Q_SLOTS:
         child<QPushButton>(view, u"revealButton"_s)->click();
         child<QPushButton>(pane(), u"copyDocument"_s)->click();
         QVERIFY(QGuiApplication::clipboard()->text().contains(CrowdedCluster::secret));
+    }
+
+    void copiesNoMaskedPassword()
+    {
+        const QString secret = CrowdedCluster::secret;
+        const QString key = u"/microservices/vault/token=%1"_s.arg(secret);
+        const QString value =
+            uR"({"id":"1","name":"vault","endpoints":["grpc:%1app:%2@10.9.0.7:1"]})"_s.arg(u"//"_s,
+                                                                                           secret);
+        QVERIFY(m_cluster.etcd().put(Api::V3, key, value.toUtf8()));
+        QTRY_VERIFY(!m_window->idOf(u"vault"_s).name.isEmpty());
+        openService(u"vault"_s);
+        child<QToolButton>(pane(), u"more"_s)->click();
+        const auto copies = [&] {
+            QStringList texts;
+            for (const QString &name : {u"copyDocument"_s, u"copyUrl"_s, u"copyKey"_s}) {
+                child<QPushButton>(pane(), name)->click();
+                texts += QGuiApplication::clipboard()->text();
+            }
+            return texts;
+        };
+        QCOMPARE(copies().filter(secret), QStringList());
+        QCOMPARE(copies().filter(u"***"_s).size(), 3);
+        child<QPushButton>(pane().document(), u"revealButton"_s)->click();
+        QCOMPARE(copies().filter(secret).size(), 3);
+        QVERIFY(m_cluster.etcd().remove(Api::V3, key));
+    }
+
+    void searchesAndCopiesARecordedDocument()
+    {
+        openService(u"shop/catalog"_s);
+        const Instance gone = *pane().row()->instance;
+        QVERIFY(m_cluster.etcd().remove(Api::V3, gone.key));
+        QTRY_VERIFY(!m_window->session().model().row(gone));
+        QTRY_VERIFY(await(m_window->session().history().lastVersion(gone.id())));
+        pane().setGone({.nameSpace = gone.nameSpace,
+                        .service = gone.service,
+                        .key = gone.key,
+                        .registry = gone.registry});
+        QTRY_VERIFY(pane().document().toPlainText().contains(gone.host));
+        QVERIFY(RawKeys::put(m_cluster.etcd(), gone.key.toUtf8(), gone.document, gone.lease));
+        QVERIFY(child<QPushButton>(pane(), u"findInDocument"_s)->isEnabled());
+        child<QPushButton>(pane(), u"copyDocument"_s)->click();
+        QCOMPARE(QGuiApplication::clipboard()->text().toUtf8(), gone.document);
     }
 
     void aShortDocumentNeedsNoScrollBar()

@@ -68,6 +68,8 @@ DetailsPanel::DetailsPanel(Session &session, QWidget *parent)
             const Instance instance = *m_row->instance;
             Instance masked = instance;
             masked.document = maskValue(instance.document);
+            masked.url = maskSecrets(instance.url);
+            masked.key = maskSecrets(instance.key);
             document().copy(*copy.first, copy.second(instance), copy.second(masked));
         });
     }
@@ -289,8 +291,11 @@ void DetailsPanel::setGone(const Instance &instance)
     showFacts();
     m_session.history().lastVersion(instance.id())
         | then(this, [this, shown = row.instance](const std::optional<Instance> &last) {
-              if (last && m_row && m_row->instance == shown)
-                  m_ui->document->setDocument({last->document});
+              if (!last || !m_row || m_row->instance != shown)
+                  return;
+              m_row->instance = PackedInstancePtr(*last);
+              document().setDocument({last->document});
+              showState();
           });
 }
 
