@@ -8,6 +8,7 @@
 #include "gui/edit/confirmdialog.h"
 #include "isolatedtest.h"
 #include "model/history/history.h"
+#include "model/session/sessionedits.h"
 #include "rawkeys.h"
 #include "testmain.h"
 
@@ -191,6 +192,24 @@ private Q_SLOTS:
         QTRY_VERIFY(shows(dialog, u"1 no longer registered"_s));
         QVERIFY(RawKeys::put(m_cluster.etcd(), lost->key.toUtf8(), lost->value, lost->lease));
         QTRY_VERIFY(!shows(dialog, u"no longer registered"_s));
+    }
+
+    void theComparisonReportsADrainedInstanceThatDies()
+    {
+        QVERIFY(m_window->highlight(u"account"_s));
+        m_window->trigger("inspect");
+        const InspectDialog &dialog = *dialogs().constFirst();
+        const Instance victim = *dialog.details()->rows().constFirst().instance;
+        SessionEdits &edits = m_window->session().edits();
+        const EditRequest drain{.action = Edit::Action::Drain, .instances = {victim}};
+        const EditPlan plan = await(edits.editor().plan(edits.completed(drain))).value();
+        QCOMPARE(await(edits.editor().apply(plan, Consent::Ordinary)).count(EditStep::Status::Done),
+                 1);
+        QTRY_VERIFY(shows(dialog, u"1 drained"_s));
+        m_cluster.etcd().remove(Api::V3, victim.key);
+        QTRY_VERIFY(shows(dialog, u"1 no longer registered"_s));
+        QVERIFY(!shows(dialog, u"drained"_s));
+        QVERIFY(RawKeys::put(m_cluster.etcd(), victim.key.toUtf8(), victim.document, victim.lease));
     }
 
     void aClickShowsTheDialogsOwnTab()

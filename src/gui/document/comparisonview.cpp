@@ -75,7 +75,8 @@ void ComparisonView::setRows(const Rows &rows)
     compare();
 }
 
-ComparisonView::Outcome ComparisonView::outcomeOf(Rows rows, const Rows &registered, bool isNew,
+ComparisonView::Outcome ComparisonView::outcomeOf(Rows rows, const Rows &registered,
+                                                  const QSet<InstanceId> &ours, bool isNew,
                                                   const std::atomic<bool> &isCancelled)
 {
     Outcome outcome{.service = ServiceId::of(*rows.constFirst().instance)};
@@ -90,8 +91,8 @@ ComparisonView::Outcome ComparisonView::outcomeOf(Rows rows, const Rows &registe
                      || now->instance->isDrained != row.instance->isDrained
                      || now->changed != row.changed;
             row = *now;
-        } else if (row.state != InstanceState::Paused && row.state != InstanceState::Drained) {
-            row.state = InstanceState::Down;
+        } else if (row.state != InstanceState::Paused || !ours.contains(row.instance->id())) {
+            row.state = InstanceState::Down; // only a paused registration can be resumed
         }
         outcome.counts.add(row.state);
         if (outcome.service && outcome.service != ServiceId::of(*row.instance))
@@ -115,18 +116,19 @@ void ComparisonView::compare()
         return m_refreshTimer.start();
     const auto isCancelled = m_isCancelled = std::make_shared<std::atomic<bool>>(false);
     m_workers.run([isCancelled, rows = m_rows, registered = m_session.update()->registered,
-                   isNew = !m_outcome] { return outcomeOf(rows, registered, isNew, *isCancelled); })
-        | then(this, [this, isCancelled](const Outcome &outcome) {
-              if (*isCancelled)
-                  return;
-              m_isCancelled.reset();
-              m_clearTimer.stop();
-              m_rows = outcome.rows;
-              if (outcome.comparison)
-                  display(*outcome.comparison);
-              m_outcome = outcome;
-              Q_EMIT summaryChanged();
-          });
+                   ours = m_session.model().ourInstances(), isNew = !m_outcome] {
+        return outcomeOf(rows, registered, ours, isNew, *isCancelled);
+    }) | then(this, [this, isCancelled](const Outcome &outcome) {
+        if (*isCancelled)
+            return;
+        m_isCancelled.reset();
+        m_clearTimer.stop();
+        m_rows = outcome.rows;
+        if (outcome.comparison)
+            display(*outcome.comparison);
+        m_outcome = outcome;
+        Q_EMIT summaryChanged();
+    });
 }
 
 void ComparisonView::display(const InstanceComparison &comparison)

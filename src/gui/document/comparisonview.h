@@ -47,8 +47,8 @@ private:
         std::optional<InstanceComparison> comparison{}; ///< no value: no document has changed
     };
 
-    static Outcome outcomeOf(Rows rows, const Rows &registered, bool isNew,
-                             const std::atomic<bool> &isCancelled);
+    static Outcome outcomeOf(Rows rows, const Rows &registered, const QSet<InstanceId> &ours,
+                             bool isNew, const std::atomic<bool> &isCancelled);
     void compare();
     void display(const InstanceComparison &comparison);
 
