@@ -27,6 +27,10 @@ private Q_SLOTS:
     void movesAndUndoes();
     void commandMoves_data() { stores(); }
     void commandMoves();
+    void repaysNoLoss_data() { stores(); }
+    void repaysNoLoss();
+    void aJoinAndALeaveAreNoMove_data() { stores(); }
+    void aJoinAndALeaveAreNoMove();
     void refusesALiveInstance_data() { stores(); }
     void refusesALiveInstance();
     void neverOverwrites_data() { stores(); }
@@ -136,10 +140,42 @@ void TestMoves::commandMoves()
     QCOMPARE(valueOf(at(3)), at(3).document);
     QCOMPARE(run(u"status "_s + m_name), 0);
     QVERIFY2(!m_output.contains("was 2"), m_output);
+    if (m_api == Api::V3) { // v2 has no past that a command could read
+        QCOMPARE(run(u"history "_s + m_name), 0);
+        const QString summary = u"1 instance of %1 edited by this app"_s.arg(m_name);
+        QVERIFY2(m_error.count(summary.toUtf8()) == 2, m_error);
+    }
     QCOMPARE(undoLast().status, Status::Done);
     QCOMPARE(undoLast().status, Status::Done);
     QCOMPARE(valueOf(old), old.document);
     QVERIFY(!current(at(2)) && !current(at(3)));
+}
+
+void TestMoves::repaysNoLoss()
+{
+    const Instance old = put(1);
+    const auto lostPorts = [&] {
+        QStringList ports;
+        for (const Lifetime &each : findService(m_session->services(), ServiceId::of(old))->missing)
+            ports += each.instance->port();
+        return ports;
+    };
+    QVERIFY(put(9, 3).hasTtl);
+    QTRY_COMPARE_WITH_TIMEOUT(lostPorts(), QStringList{u"9"_s}, hangLimit);
+    QCOMPARE(applied(planMove(old, 2)).status, Status::Done);
+    QTRY_VERIFY(!edits().isKeyTaken(old)
+                && m_session->update()->cluster.ownExits.contains(old.key));
+    QTRY_COMPARE(lostPorts(), QStringList{u"9"_s});
+}
+
+void TestMoves::aJoinAndALeaveAreNoMove()
+{
+    const Instance first = put(1);
+    QVERIFY(put(2).modRevision > 0);
+    QVERIFY(!errorOf(m_session->model().leave({first}, consent())));
+    QTRY_VERIFY(!edits().isKeyTaken(first)
+                && m_session->update()->cluster.ownExits.contains(first.key));
+    QTRY_COMPARE(findService(m_session->services(), ServiceId::of(first))->rule, Rule::Ours);
 }
 
 void TestMoves::refusesALiveInstance()

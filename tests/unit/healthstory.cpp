@@ -52,6 +52,10 @@ void HealthStory::play(const QString &words)
         case 'h':
             tracker.setHeard(n == 1, now.toMSecsSinceEpoch());
             break;
+        case 'a':
+            change('j', n + 5);
+            change('a', n);
+            break;
         case 'z':
             restart(n == 1);
             break;
@@ -113,9 +117,9 @@ void HealthStory::assess()
 void HealthStory::change(char letter, int n)
 {
     using enum Change::Kind;
-    const QMap<char, Change::Kind> kinds{{'l', Left},   {'e', Left},    {'x', Expired},
-                                         {'g', Gone},   {'d', Changed}, {'u', Changed},
-                                         {'n', Renewed}};
+    const QMap<char, Change::Kind> kinds{{'l', Left},    {'e', Left},    {'x', Expired},
+                                         {'g', Gone},    {'d', Changed}, {'u', Changed},
+                                         {'n', Renewed}, {'a', Left}};
     const EpochMs time = now.toMSecsSinceEpoch();
     Row &row = instances[n];
     ++revision;
@@ -146,9 +150,10 @@ void HealthStory::change(char letter, int n)
         row.ours = letter == 'o';
     }
     change.live.instance = row.instance;
-    if (letter == 'e') {
+    if (letter == 'e' || letter == 'a') {
+        const QString movedTo = letter == 'a' ? instances.at(n + 5).instance->key() : QString();
         file.ownExits = file.ownExits.value_or(OwnExits());
-        file.ownExits->insert(row.instance->key(), {row.instance->lease, time});
+        file.ownExits->insert(row.instance->key(), {row.instance->lease, time, false, movedTo});
         tracker.restore({.ownExits = file.ownExits});
     }
     const Stamp when{revision, isWatched ? time : lastWatched, time + (isWatched ? 0 : 1)};

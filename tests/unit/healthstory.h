@@ -8,8 +8,9 @@ namespace EtcdRegistry {
 /// Plays a story about a cluster. Each word is a letter and a number.
 ///
 /// Instance n joins (j), is joined by us (o), leaves (l), is ended by us (e), expires (x), is gone
-/// (g), moves to a new lease (n), is drained (d), undrained (u) or late (s). 1, 11 and 21 have one
-/// address. Those below 100 belong to service 0, "web"; those below 200 to service 1, and so on.
+/// (g), moves to a new lease (n), is drained (d), undrained (u), late (s) or moved by our edit to n
+/// + 5 (a). 1, 11 and 21 have one address. Those below 100 belong to service 0, "web"; those below
+/// 200 to service 1, and so on.
 ///
 /// n seconds pass (t); other programs write n times (r); new instances have version n (v); we watch
 /// or not (w); etcd responds or not (h); our program restarts, with its history or without

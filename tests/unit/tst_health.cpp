@@ -152,6 +152,13 @@ private Q_SLOTS:
             "down: Down for 1 min, was 2", 2);
         row("our leave", "j1 t700 e1 t60", "note: Gone, was 1");
         row("our unseen leave", "w0 j1 j2 j3 j4 e1 e2 w1", "healthy: 2 up, was 4");
+        row("our move", "j1 j2 a1", "healthy");
+        row("our unseen move", "w0 j1 j2 a1 w1", "healthy");
+        row("a move repays no loss", "j1 j2 j3 x2 a1", "degraded: 2 up, was 3", 1);
+        row("nor does an unseen move", "j1 j2 j3 x2 w0 t9 a1 w1", "degraded: 2 up, was 3", 1);
+        row("nor one before a restart", "j1 j2 j3 x2 a1 z1", "degraded: 2 up, was 3", 1);
+        row("a move is no growth", "w0 j1 j2 a1 g2 w1", "question: 1 up, was 2");
+        row("a loss after a move", "j1 j2 a1 x6", "degraded: 1 up, was 2", 1);
         row("our join hides no outage", "j1 x1 t60 j2 t9 e2 t60", "down: Down for 2 min, was 1", 1);
     }
 
@@ -372,6 +379,9 @@ private Q_SLOTS:
         const Instance instance{.key = u"k"_s, .lease = (1LL << 62) + 1};
         QCOMPARE(addOwnExits(folder.path(), {instance}, 5), QString());
         QCOMPARE(readOwnExits(folder.path())->value(u"k"_s), (OwnExit{instance.lease, 5}));
+        QCOMPARE(addOwnExits(folder.path(), {Instance{.key = u"a"_s}}, 5, false, {u"b"_s}),
+                 QString());
+        QCOMPARE(readOwnExits(folder.path())->value(u"a"_s).movedTo, u"b"_s);
         QCOMPARE(saveFile(folder.filePath(u"own-exits.json"_s), "{"), QString());
         QVERIFY(addOwnExits(folder.path(), {instance}, 6).contains("own-exits.json"_L1));
         QVERIFY(!readOwnExits(folder.path()));

@@ -149,11 +149,12 @@ void Command::finishEmpty(const QList<Instance> &others)
     QTimer::singleShot(maxHintTime, this, [report] { report({}); });
 }
 
-void Command::noteOwnExits(const QList<Instance> &instances, bool wereHeld)
+void Command::noteOwnExits(const QList<Instance> &instances, bool wereHeld,
+                           const QStringList &movedTo)
 {
     // Without a writable home folder they become questions, which is no reason to fail or warn.
     std::ignore = addOwnExits(ServiceFile::defaultFolder(), instances,
-                              QDateTime::currentMSecsSinceEpoch(), wereHeld);
+                              QDateTime::currentMSecsSinceEpoch(), wereHeld, movedTo);
 }
 
 void Command::noteOwnExits() const

@@ -51,7 +51,8 @@ protected:
     bool isEnding() const { return m_isEnding; }
 
     /// Call it before ending these instances, so that their departure raises no alarm here.
-    static void noteOwnExits(const QList<Instance> &instances, bool wereHeld = false);
+    static void noteOwnExits(const QList<Instance> &instances, bool wereHeld = false,
+                             const QStringList &movedTo = {});
     void noteOwnExits() const; ///< of the registrations that it holds
     static QSet<QString> keysOf(const QList<Instance> &instances);
     static ExitStatus statusOf(const Error &error);

@@ -73,7 +73,9 @@ EditCommand::EditCommand(const Options &options)
     m_session.storeServicesIn(ServiceFile::defaultFolder(), ServiceFile::Access::ReadOnly);
     m_session.setGuards({.isProduction = options.isProduction});
     connect(&m_session.edits().editor(), &Editor::aboutToMove, this,
-            [](const QList<Instance> &instances) { noteOwnExits(instances); });
+            [](const QList<Instance> &instances, const QStringList &newKeys) {
+                noteOwnExits(instances, false, newKeys);
+            });
 }
 
 void EditCommand::surveyed()

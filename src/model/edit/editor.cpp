@@ -352,25 +352,26 @@ QFuture<void> Editor::testRestoring(const std::shared_ptr<Run> &run, qsizetype i
 void Editor::recordAndApply(const std::shared_ptr<Run> &run)
 {
     Edits records;
+    QList<Instance> moving;
+    QStringList newKeys;
     for (EditStep &step : run->plan.steps) {
         step.edit.time = QDateTime::currentDateTimeUtc();
-        if (step.arrival)
+        if (step.status != EditStep::Status::Planned)
+            continue;
+        if (step.arrival) {
             step.arrival->time = step.edit.time;
-        if (step.status == EditStep::Status::Planned)
-            records += step.records();
+            moving += step.edit.instance;
+            newKeys += step.arrival->key;
+        }
+        records += step.records();
     }
     if (records.isEmpty()) {
         run->promise.addResult(run->plan);
         return run->promise.finish();
     }
     ++m_runs;
-    QList<Instance> moving;
-    for (const Edit &edit : std::as_const(records)) {
-        if (edit.isDeparture())
-            moving += edit.instance;
-    }
     if (!moving.isEmpty())
-        Q_EMIT aboutToMove(moving);
+        Q_EMIT aboutToMove(moving, newKeys);
     record(records) | then(this, [this, run, records](const Result<void> &stored) {
         if (!stored && std::ranges::any_of(records, &Edit::isDrain))
             failPlanned(run->plan, tr("Nothing was drained, because the previous value could "

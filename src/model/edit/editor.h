@@ -46,7 +46,7 @@ public:
 Q_SIGNALS:
     void logReplaced();
     void editsChanged();
-    void aboutToMove(const QList<EtcdRegistry::Instance> &instances); ///< their keys are deleted
+    void aboutToMove(const QList<EtcdRegistry::Instance> &instances, const QStringList &newKeys);
     void applied(const EtcdRegistry::EditStep &step); ///< or possibly applied, if it has Failed
     void overwritten(const EtcdRegistry::Edit &edit); ///< once for each; see EditWatch
 

@@ -8,14 +8,10 @@
 
 namespace EtcdRegistry {
 
-static Ownership ownershipOfExit(const Lifetime &departure, const OwnExits &exits)
+/// The record of this very lifetime's end; null: there is none.
+static const OwnExit *ownExitOf(const Lifetime &departure, const OwnExits &exits)
 {
     const PackedInstance &instance = *departure.instance;
-    if (departure.exit == Exit::Expired)
-        return Ownership::Other;
-    if (markOf(instance.lease).mode == WriteMode::Restore // a scenario, on any machine
-        && (departure.exit == Exit::Clean || !departure.ended.isExact()))
-        return Ownership::Held;
     const auto [first, last] = exits.equal_range(exits.isEmpty() ? QString() : instance.key());
     const auto found = std::find_if(first, last, [&](const OwnExit &exit) {
         const qint64 margin = inMs(HealthRules::shutdownWindow);
@@ -26,9 +22,18 @@ static Ownership ownershipOfExit(const Lifetime &departure, const OwnExits &exit
                && exit.time >= departure.ended.earliest - margin
                && exit.time <= departure.ended.latest;
     });
-    if (found == last)
+    return found == last ? nullptr : &*found;
+}
+
+static Ownership ownershipOfExit(const Lifetime &departure, const OwnExits &exits)
+{
+    if (departure.exit == Exit::Expired)
         return Ownership::Other;
-    return found->wasHeld ? Ownership::Held : Ownership::Ended;
+    if (markOf(departure.instance->lease).mode == WriteMode::Restore // a scenario, on any machine
+        && (departure.exit == Exit::Clean || !departure.ended.isExact()))
+        return Ownership::Held;
+    const OwnExit *exit = ownExitOf(departure, exits);
+    return !exit ? Ownership::Other : exit->wasHeld ? Ownership::Held : Ownership::Ended;
 }
 
 static bool isTestJoin(const Lifetime &departure, const TestJoins &joins)
@@ -51,6 +56,12 @@ Ownership ownershipOf(const Lifetime &departure, const ClusterPast &cluster)
     if (departure.isTest || isTestJoin(departure, cluster.testJoins))
         return Ownership::Test;
     return ownershipOfExit(departure, cluster.ownExits);
+}
+
+QString movedKeyOf(const Lifetime &departure, const ClusterPast &cluster)
+{
+    const OwnExit *exit = ownExitOf(departure, cluster.ownExits);
+    return exit ? exit->movedTo : QString();
 }
 
 } // namespace EtcdRegistry

@@ -14,5 +14,7 @@ enum class Ownership : quint8 {
 
 /// Only this lifetime is meant, never a later one of the same key. Pure; any thread.
 Ownership ownershipOf(const Lifetime &departure, const ClusterPast &cluster);
+/// For one that is Ended: see OwnExit::movedTo.
+QString movedKeyOf(const Lifetime &departure, const ClusterPast &cluster);
 
 } // namespace EtcdRegistry

@@ -48,6 +48,7 @@ public:
     ProcessTrace run(HealthClock *clock)
     {
         markTakeovers();
+        findOwnMoves();
         std::vector<std::tuple<qint64, bool, int>> events; // revision, arrives, index
         for (int i = 0; i < std::ssize(m_all); ++i) {
             const Process &each = m_all[i];
@@ -122,6 +123,23 @@ private:
         }
     }
 
+    /// A move's new key is the last of that name to be written before the old one was deleted.
+    void findOwnMoves()
+    {
+        const auto wasMoved = [](const Process &each) { return !each.movedTo.isEmpty(); };
+        if (std::ranges::none_of(m_all, wasMoved))
+            return;
+        QHash<QString, Ordered> startsByKey;
+        for (int i = 0; i < std::ssize(m_all); ++i)
+            startsByKey[m_all[i].instance->key()].emplace(m_all[i].began.revision, i);
+        for (int i = 0; i < std::ssize(m_all); ++i) {
+            const Ordered &starts = startsByKey[m_all[i].movedTo];
+            const auto later = starts.lower_bound({m_all[i].ended.revision + 1, 0});
+            if (later != starts.begin() && std::prev(later)->first > m_all[i].began.revision)
+                m_movedFrom.emplace(std::prev(later)->second, i);
+        }
+    }
+
     /// A process replaces only one, so whichever it replaced before is open again.
     void link(int former, int replacement)
     {
@@ -142,7 +160,9 @@ private:
         const qint64 revision = process.began.revision;
         const bool mayGrow = !std::exchange(m_isArriving, true)
                              || std::ranges::binary_search(m_cluster.samples, revision);
-        if (mayGrow && m_trace.running >= std::max(m_lastSampled, 1))
+        const auto move = m_movedFrom.find(index);
+        const bool isMove = move != m_movedFrom.end();
+        if (mayGrow && !isMove && m_trace.running >= std::max(m_lastSampled, 1))
             m_grownFrom = std::min(m_grownFrom, m_trace.running);
         m_lastArrival = index;
         m_alive.emplace(revision, index);
@@ -153,6 +173,8 @@ private:
             return link(previous, index);
         }
         ++m_trace.running;
+        if (isMove) // so it makes up for no other departure
+            return link(move->second, index);
         if (previous >= 0 && m_all[previous].isOpen()) {
             m_all[previous].isSuperseded = m_all[previous].isTakenOver;
             return link(previous, index);
@@ -190,23 +212,12 @@ private:
                 || ((first < 0 || m_all[first].predecessor >= 0) && isDeployed(process, arrival)))
                 first = each->second;
         }
-        if (first < 0 && followsArrival && isOwnMove(process, m_all[m_lastArrival]))
-            first = m_lastArrival;
         process.isMoved = first < 0 && followsArrival && hasMoved(process, m_all[m_lastArrival]);
         if (process.isMoved) {
             first = m_lastArrival;
             process.isMoved = versionOf(*process.instance) == versionOf(*m_all[first].instance);
         }
         first >= 0 ? link(index, first) : closeGeneration(index);
-    }
-
-    /// Editing a permanent entry's address writes the new key, and deletes the old one at once.
-    bool isOwnMove(const Process &old, const Process &arrival) const
-    {
-        constexpr qint64 maxOverlapMs = 2000;
-        return old.isOurs && !old.instance->hasTtl && !arrival.instance->hasTtl
-               && m_spare.contains({arrival.began.revision, m_lastArrival})
-               && old.ended.earliest - arrival.began.latest <= maxOverlapMs;
     }
 
     /// Whether an extra process started on another host just before `old` went unobserved.
@@ -480,9 +491,10 @@ private:
     const ClusterPast m_cluster;
     ProcessTrace m_trace;
     std::unordered_map<size_t, Address> m_addresses;
-    Ordered m_alive; ///< by their start
-    Ordered m_spare; ///< those of them that replaced none
-    Ordered m_open;  ///< departures that none has replaced, by their end
+    std::unordered_map<int, int> m_movedFrom; ///< by the index of the new key's process
+    Ordered m_alive;                          ///< by their start
+    Ordered m_spare;                          ///< those of them that replaced none
+    Ordered m_open;                           ///< departures that none has replaced, by their end
     std::vector<bool> m_emptiesService;
     bool m_wasSeen = false; ///< a departed process was observed while it ran
     qint64 m_revision = 0;

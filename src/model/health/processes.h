@@ -19,6 +19,7 @@ struct Process : Lifetime
     bool isOurs = false;     ///< we ended it
     bool wasHeld = false;    ///< and had registered it
     bool isStored = false;   ///< the services file has it as missing
+    QString movedTo{};       ///< see OwnExit
 
     // Set by traceProcesses():
     int predecessor = -1;      ///< the index of the one that it replaced

@@ -283,6 +283,8 @@ ServiceReview reviewService(const ServiceId &id, const Rows &rows, const Service
                                  && dismissal.fingerprints.contains(each.fingerprint());
         all.back().isOurs = ownership != Ownership::Other;
         all.back().wasHeld = ownership == Ownership::Held;
+        if (ownership == Ownership::Ended)
+            all.back().movedTo = movedKeyOf(each, cluster);
         all.back().isStored =
             std::ranges::count(stored.departures, each.instance, &Lifetime::instance) > 0;
     }

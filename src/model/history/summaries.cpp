@@ -264,6 +264,14 @@ private:
         return summaries;
     }
 
+    /// The deletion that completes a move. Any other deletion of ours is a drain or a leave.
+    bool endsMove(qsizetype index) const
+    {
+        const HistoryEvent &event = m_events[index];
+        return isGone(event.kind)
+               && (event.ownChange == OwnChange::Edited || event.ownChange == OwnChange::Restored);
+    }
+
     void findOwnActions()
     {
         QList<EventIndexes> groups;
@@ -272,15 +280,23 @@ private:
             const HistoryEvent &event = m_events[i];
             if (event.ownChange == OwnChange::None)
                 continue;
-            if (groups.isEmpty() || m_events[groups.last().last()].ownChange != event.ownChange
-                || !areClose(groups.last().last(), i, lossPause)
-                || changed.contains(event.instance->id())) {
+            m_explained.insert(i);
+            const bool follows = !groups.isEmpty()
+                                 && m_events[groups.last().last()].ownChange == event.ownChange
+                                 && areClose(groups.last().last(), i, lossPause);
+            const bool isRepeated = changed.contains(event.instance->id());
+            qsizetype counted = i;
+            if (follows && endsMove(i) && !m_outages.contains(i)) { // its new key stands for it
+                if (!isRepeated || groups.last().size() == 1)
+                    continue;
+                counted = groups.last().takeLast();
+            }
+            if (!follows || isRepeated) {
                 groups.emplaceBack();
                 changed.clear();
             }
-            groups.last().append(i);
-            changed.insert(event.instance->id());
-            m_explained.insert(i);
+            groups.last().append(counted);
+            changed.insert(m_events[counted].instance->id());
         }
         groups.remove(0, std::max<qsizetype>(groups.size() - maxSummaries, 0));
         for (const EventIndexes &group : std::as_const(groups)) {

@@ -130,6 +130,7 @@ struct OwnExit
     qint64 lease = 0;
     EpochMs time = 0;
     bool wasHeld = false; ///< that program had also registered it
+    QString movedTo{};    ///< the key that an edit wrote in its place; empty: none
 
     bool operator==(const OwnExit &) const = default;
 };

@@ -21,13 +21,13 @@ Result<OwnExits> readOwnExits(const QString &folder)
         return file.error();
     OwnExits exits;
     for (const QJsonArray all = file->value("exits"_L1).toArray(); const auto &each : all)
-        exits.insert(each[0].toString(),
-                     {each[1].toString().toLongLong(), each[2].toInteger(), each[3].toBool()});
+        exits.insert(each[0].toString(), {each[1].toString().toLongLong(), each[2].toInteger(),
+                                          each[3].toBool(), each[4].toString()});
     return exits;
 }
 
 QString addOwnExits(const QString &folder, const QList<Instance> &instances, EpochMs time,
-                    bool wereHeld)
+                    bool wereHeld, const QStringList &movedTo)
 {
     const QString path = folder + ownExitsFile;
     return instances.isEmpty() ? QString() : withFileLock(path, [&] {
@@ -35,8 +35,12 @@ QString addOwnExits(const QString &folder, const QList<Instance> &instances, Epo
         if (!file)
             return file.error().detail;
         QJsonArray exits; // the latest first
-        for (const Instance &each : instances.first(std::min(instances.size(), maxOwnExits)))
-            exits.append(QJsonArray{each.key, QString::number(each.lease), time, wereHeld});
+        for (qsizetype i = 0; i < std::min(instances.size(), maxOwnExits); ++i) {
+            QJsonArray exit{instances[i].key, QString::number(instances[i].lease), time, wereHeld};
+            if (i < movedTo.size())
+                exit.append(movedTo[i]);
+            exits.append(exit);
+        }
         const QJsonArray known = file->value("exits"_L1).toArray();
         for (qsizetype i = 0; i < known.size() && exits.size() < maxOwnExits; ++i)
             exits.append(known[i]);

@@ -10,9 +10,10 @@ namespace EtcdRegistry {
 // end in a file in the folder of the services files. These wait for the disk; any thread.
 
 Result<OwnExits> readOwnExits(const QString &folder);
-/// `time`: before the first was deleted. `wereHeld`: see OwnExit. Returns an error in sentences, or
-/// nothing.
+/// `time`: before the first was deleted. `wereHeld`, and `movedTo` for each: see OwnExit. Returns
+/// an error in sentences, or nothing.
 [[nodiscard]] QString addOwnExits(const QString &folder, const QList<Instance> &instances,
-                                  EpochMs time, bool wereHeld = false);
+                                  EpochMs time, bool wereHeld = false,
+                                  const QStringList &movedTo = {});
 
 } // namespace EtcdRegistry

@@ -205,13 +205,15 @@ void Session::storeServicesIn(const QString &folder, ServiceFile::Access access)
     m_serviceFile = new ServiceFile(folder, access);
     moveTo(m_journalThread, *m_serviceFile);
     connect(m_keeper, &RowKeeper::recordsChanged, m_serviceFile, &ServiceFile::store);
-    const auto noteExits = [this](const QList<Instance> &instances) {
-        QMetaObject::invokeMethod(m_serviceFile, [file = m_serviceFile, instances,
+    const auto noteExits = [this](const QList<Instance> &instances, const QStringList &movedTo) {
+        QMetaObject::invokeMethod(m_serviceFile, [file = m_serviceFile, instances, movedTo,
                                                   now = QDateTime::currentMSecsSinceEpoch()] {
-            std::ignore = addOwnExits(file->folder(), instances, now); // they become questions
+            // If that fails, they become questions.
+            std::ignore = addOwnExits(file->folder(), instances, now, false, movedTo);
         });
     };
-    connect(&m_model, &RegistryModel::aboutToLeave, this, noteExits);
+    connect(&m_model, &RegistryModel::aboutToLeave, this,
+            [noteExits](const QList<Instance> &instances) { noteExits(instances, {}); });
     if (access != ServiceFile::Access::ReadOnly) // a command notes them itself, before it can exit
         connect(&m_edits->editor(), &Editor::aboutToMove, this, noteExits);
     connect(m_serviceFile, &ServiceFile::loaded, this, &Session::restore);
