@@ -100,10 +100,11 @@ void ValueView::showValue()
     }
     m_document->setPlaceholder(mode == changesMode ? m_history.whyNoPrevious()
                                                    : tr("The value is empty."));
-    const bool isOtherMode = std::exchange(m_mode, mode) != mode;
+    const std::pair presentation(mode, m_part->value());
+    const bool isOtherPresentation = std::exchange(m_presentation, presentation) != presentation;
     if (std::exchange(m_key, shown->key) != shown->key)
         m_document->setDocument(source);
-    else if (isOtherMode || sender() == m_part || mode == changesMode)
+    else if (isOtherPresentation || mode == changesMode)
         m_document->setPresentation(source);
     else
         m_document->updateDocument(source);

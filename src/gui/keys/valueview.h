@@ -35,8 +35,8 @@ private:
     QPushButton *m_later;
     DocumentView *m_document;
     QSpinBox *m_part;
-    QString m_key; ///< that is shown, like the next
-    int m_mode = 0;
+    QString m_key;                            ///< that is shown, like the next
+    std::pair<int, int> m_presentation{0, 1}; ///< the mode and the part
 };
 
 } // namespace EtcdRegistry
