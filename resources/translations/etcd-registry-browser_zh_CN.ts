@@ -327,10 +327,6 @@
         <translation>地址将与键或其他字段不一致。请在服务列表中编辑该实例，在那里它们会随地址更改。</translation>
     </message>
     <message>
-        <source>Another instance already has the key for %1. Choose another address, or deregister that instance first.</source>
-        <translation>%1 对应的键已被另一个实例占用。请选择其他地址，或先注销该实例。</translation>
-    </message>
-    <message>
         <source>Invalid port: %1 needs one from 1 to 65535.</source>
         <translation>端口无效：%1 需要 1 到 65535 之间的端口。</translation>
     </message>
@@ -4722,6 +4718,10 @@ JSON 字段：layout、namespace、name、url、key、action、result、message�
     <message>
         <source>%L1 instances stay in traffic.</source>
         <translation>%L1 个实例仍在接收流量。</translation>
+    </message>
+    <message>
+        <source>Another instance already has the key for %1. Choose another address, or deregister that instance first.</source>
+        <translation>%1 对应的键已被另一个实例占用。请选择其他地址，或先注销该实例。</translation>
     </message>
 </context>
 <context>

@@ -104,6 +104,8 @@ etcd_registry_library(client
         etcd/writesv2.cpp etcd/writesv2.h
         etcd/writesv3.cpp etcd/writesv3.h
         layout/instance.h
+        layout/addresschange.cpp layout/addresschange.h
+        layout/addresscopies.cpp layout/addresscopies.h
         layout/addresssearch.cpp layout/addresssearch.h
         layout/claims.cpp layout/claims.h
         layout/contradiction.cpp layout/contradiction.h

@@ -41,8 +41,6 @@ etcd_registry_library(model
         connections/profile.h
         connections/profiles.cpp connections/profiles.h
         connections/sessionsecrets.cpp connections/sessionsecrets.h
-        edit/addresschange.cpp edit/addresschange.h
-        edit/addresscopies.cpp edit/addresscopies.h
         edit/deregistration.cpp edit/deregistration.h
         edit/edit.h
         edit/editlog.cpp edit/editlog.h

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "base/json.h"
 #include "isolatedtest.h"
+#include "layout/addresschange.h"
 #include "layout/editrules.h"
 #include "layout/layouts.h"
 #include "model/base/savefile.h"
-#include "model/edit/addresschange.h"
 #include "testmain.h"
 
 #include <QDir>

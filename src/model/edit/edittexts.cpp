@@ -140,6 +140,13 @@ QString productionJoinWarning()
                         "service is listening there.");
 }
 
+QString takenKeyText(const Instance &moved)
+{
+    return EditText::tr("Another instance already has the key for %1. Choose another "
+                        "address, or deregister that instance first.")
+        .arg(addressText(moved));
+}
+
 QString noUndoWarning(const QString &reason)
 {
     return EditText::tr("This change can't be undone. %1").arg(reason);

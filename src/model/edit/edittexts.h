@@ -28,6 +28,7 @@ QStringList obstacleTexts(const EditPlan &plan, const RegistryTitles &titles);
 QString nameToConfirm(const QList<Instance> &instances, const QString &fallback);
 
 QString productionJoinWarning();
+QString takenKeyText(const Instance &moved);  ///< why an instance can't move to an existing key
 QString noUndoWarning(const QString &reason); ///< `reason`: why the change is not stored
 
 /// That running a copied command would take one of these keys from its owner; empty: it would not.

@@ -2,7 +2,7 @@
 #include "model/edit/moveplan.h"
 
 #include "layout/editrules.h"
-#include "model/edit/addresschange.h"
+#include "model/edit/edittexts.h"
 #include "model/rows/rowoverlay.h"
 
 #include <QCoreApplication>

@@ -6,9 +6,10 @@
 #include "cluster/connection.h"
 #include "cluster/deniedkeys.h"
 #include "etcd/etcderror.h"
+#include "layout/addresschange.h"
 #include "layout/editrules.h"
-#include "model/edit/addresschange.h"
 #include "model/edit/deregistration.h"
+#include "model/edit/edittexts.h"
 #include "model/rows/rowoverlay.h"
 #include "registryaccess.h"
 

@@ -4,12 +4,12 @@
 #include "base/localaddress.h"
 #include "base/plaintext.h"
 #include "holding/registration.h"
+#include "layout/addresschange.h"
 #include "layout/documentfields.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
 #include "model/base/documentdifference.h"
 #include "model/base/timetext.h"
-#include "model/edit/addresschange.h"
 #include "model/join/copyas.h"
 
 #include <QCoreApplication>

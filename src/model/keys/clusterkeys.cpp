@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "model/keys/clusterkeys.h"
 
+#include "layout/addresschange.h"
 #include "layout/layouts.h"
-#include "model/edit/addresschange.h"
 #include "model/keys/keytext.h"
 #include "model/session/session.h"
 #include "model/session/sessionedits.h"

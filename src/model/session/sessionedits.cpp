@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "model/session/sessionedits.h"
 
+#include "layout/addresschange.h"
 #include "layout/editrules.h"
 #include "layout/titledlayout.h"
-#include "model/edit/addresschange.h"
 #include "model/edit/edittexts.h"
 #include "model/health/review.h"
 #include "model/join/joinlike.h"

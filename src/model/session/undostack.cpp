@@ -3,7 +3,6 @@
 
 #include "base/ready.h"
 #include "layout/layouts.h"
-#include "model/edit/addresschange.h"
 #include "model/edit/edittexts.h"
 #include "model/join/joinlike.h"
 #include "model/rows/instancestate.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/edit/addresscopies.h"
+#include "layout/addresscopies.h"
 
 #include "base/jsonedit.h"
 #include "base/jsonpath.h"

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: MIT
-#include "model/edit/addresschange.h"
+#include "layout/addresschange.h"
 
 #include "base/jsonpath.h"
+#include "layout/addresscopies.h"
 #include "layout/contradiction.h"
 #include "layout/editrules.h"
 #include "layout/layouts.h"
-#include "model/edit/addresscopies.h"
-#include "model/rows/rowoverlay.h"
 
 #include <QCoreApplication>
 #include <QHostAddress>
@@ -72,6 +71,8 @@ public:
     ConsistentEdit follow()
     {
         ConsistentEdit edit{.result = m_typed};
+        if (firstChanged() == m_copies.end()) // each look at a copy parses the document
+            return edit;
         for (const AddressCopy &copy : m_copies) {
             if (const QString problem = isChanged(copy) ? read(copy) : QString();
                 !problem.isEmpty())
@@ -91,8 +92,7 @@ public:
     /// At the first address field that the user changed.
     ValueFault faultAtChange(const QString &message) const
     {
-        const auto copy =
-            std::ranges::find_if(m_copies, [this](const auto &each) { return isChanged(each); });
+        const auto copy = firstChanged();
         return copy == m_copies.end() ? ValueFault{message} : faultAt(m_typed, copy->path, message);
     }
 
@@ -126,6 +126,11 @@ private:
     bool isChanged(const AddressCopy &copy) const
     {
         return copy.textIn(m_typed) != copy.textIn(m_seen);
+    }
+
+    QList<AddressCopy>::const_iterator firstChanged() const
+    {
+        return std::ranges::find_if(m_copies, [this](const auto &each) { return isChanged(each); });
     }
 
     QString statedPort() const ///< by any copy; empty: by none
@@ -341,13 +346,6 @@ std::optional<ValueFault> checkExactValue(const Instance &seen, const QByteArray
         .faultAtChange(AddressChangeText::tr(
             "The address would disagree with the key or with another field. Edit the instance in "
             "the list of services, where they follow the address."));
-}
-
-QString takenKeyText(const Instance &moved)
-{
-    return AddressChangeText::tr("Another instance already has the key for %1. Choose another "
-                                 "address, or deregister that instance first.")
-        .arg(addressText(moved));
 }
 
 } // namespace EtcdRegistry

@@ -28,6 +28,4 @@ ConsistentEdit consistentEdit(const Instance &seen, const QByteArray &value, boo
 std::optional<ValueFault> checkExactValue(const Instance &seen, const QByteArray &value,
                                           bool isOurs = false);
 
-QString takenKeyText(const Instance &moved); ///< why an instance can't move to an existing key
-
 } // namespace EtcdRegistry
