@@ -35,6 +35,7 @@
 #   history-backfill  45,000 missed events, 1 and 100 to a revision: against 20,000 a second
 #   filter-100k, expand-100k, select-100k, palette-100k    until the window has painted it
 #   large-document  showing such a document, and the slowest key of a search in it, against 100 ms
+#   changing-document  a new version of it, copying it, a key in its editor, and the next check
 #   highlight-10k  comparing 10,000 highlighted instances, and highlighting every other one: the
 #                  stall, against 100 ms, and the time, against 12 times that for 1,000
 #   compare-20k    two sets of 20,000 instances that all differ, without etcd, against 300 ms
@@ -80,7 +81,7 @@ names=("$@")
     select-100k palette-100k hold-10k-v3 hold-5k-v2 failover-list failover-write leases-10k
     status-follower first-verdict no-quorum doctor-hung
     ten-clusters overview-5k idle-guest keys-1m history-1m history-start history-backfill list-1m
-    shared-store history-growth large-document highlight-10k
+    shared-store history-growth large-document changing-document highlight-10k
 )
 
 build() { cmake --build --preset ci --target "$@" >/dev/null; }
@@ -170,7 +171,7 @@ for name in "${names[@]}"; do
         build bench_leases
         build/ci/bin/bench_leases --leases 100000 --ttl-scale 4
         ;;
-    large-document | highlight-10k)
+    large-document | changing-document | highlight-10k)
         build bench_documents
         build/ci/bin/bench_documents "$name"
         ;;

@@ -1,9 +1,13 @@
 // SPDX-License-Identifier: MIT
 #include "benchwindow.h"
+#include "gui/document/detailspanel.h"
+#include "gui/document/documentview.h"
+#include "gui/document/inspectdialog.h"
 #include "layout/nativelayout.h"
+#include "model/session/sessionedits.h"
 
 #include <QListWidget>
-#include <QPlainTextEdit>
+#include <QPushButton>
 
 using namespace EtcdRegistry;
 using namespace EtcdRegistry::ViewBench;
@@ -33,15 +37,21 @@ Rows rowsWith(const QByteArrayList &documents)
     return rows;
 }
 
-/// Until its last line can be scrolled to; then each key of a search.
-void showLargeDocument(Window &window)
+QByteArray largeDocument()
 {
     QByteArray routes;
     for (int i = 0; routes.size() < 1'500'000; ++i)
         routes += R"({"path":"/api/v2/orders/)" + QByteArray::number(i)
                   + R"(","timeoutMs":1500,"note":"Slow on the first day of each month"},)";
-    const Rows rows = rowsWith({R"({"routes":[)" + routes.chopped(1) + "]}", "{}"});
-    const auto lines = int(routes.count('{')) * 5;
+    return R"({"routes":[)" + routes.chopped(1) + "]}";
+}
+
+/// Until its last line can be scrolled to; then each key of a search.
+void showLargeDocument(Window &window)
+{
+    const QByteArray document = largeDocument();
+    const Rows rows = rowsWith({document, "{}"});
+    const auto lines = int(document.count('{') - 1) * 5;
     window.show(rows);
     window.settle();
     const auto choose = [&window](bool isLarge) {
@@ -79,6 +89,58 @@ void showLargeDocument(Window &window)
     }
 }
 
+/// A new version of it, a click on Copy, a key in the editor, and the check that follows a pause.
+void changeLargeDocument(Window &window)
+{
+    const QByteArray document = largeDocument();
+    const Rows rows = rowsWith({document});
+    window.show(rows);
+    window.settle();
+    const auto dialog = std::make_unique<InspectDialog>(window.session(), rows);
+    dialog->show();
+    DocumentEdit &text = dialog->details()->document().edit();
+    window.settle(2000);
+    const auto perform = [&](const auto &action) {
+        return window.measure(
+            [&] {
+                action();
+                text.viewport()->update();
+            },
+            [] { return true; });
+    };
+    int count = 0;
+    Bench("document-update", 1000).way(window, u"1.5 MB"_s, [&] {
+        const QByteArray stamp = "stamp-" + QByteArray::number(++count);
+        const Rows next = rowsWith({R"({"a":")" + stamp + "\"," + document.mid(1)});
+        return window.measure(
+            [&] { window.show(next); },
+            [&] { return text.text().text().left(100).contains(QString::fromLatin1(stamp)); });
+    });
+    auto *copy = dialog->findChild<QPushButton *>(u"copyDocument"_s);
+    Bench("document-copy", 100).way(window, u"1.5 MB"_s, [&] {
+        return perform([&] { copy->click(); });
+    });
+    const Instance seen = *dialog->details()->row()->instance;
+    bool isChecked = false;
+    const auto preview = [&](const QByteArray &value) {
+        isChecked = true;
+        return window.session().edits().preview(seen, value);
+    };
+    dialog->startEditing(seen.document, {preview});
+    text.find(u"stamp"_s);
+    window.settle(1000);
+    Bench("document-type", 100).way(window, u"1.5 MB"_s, [&] {
+        return perform([&] {
+            QKeyEvent key(QEvent::KeyPress, 0, {}, u"x"_s);
+            QCoreApplication::sendEvent(&text, &key);
+        });
+    });
+    Bench("document-check", 1000).way(window, u"1.5 MB"_s, [&] {
+        isChecked = false;
+        return window.measure([&] { type(&text, u"x"_s); }, [&] { return isChecked; });
+    });
+}
+
 /// Until the differences are painted: of all instances, and of every other one after a click.
 std::pair<double, double> compare(Window &window, const char *name, int count)
 {
@@ -111,7 +173,8 @@ std::pair<double, double> compare(Window &window, const char *name, int count)
 
 } // namespace
 
-/// bench_documents [large-document|highlight-10k]: from what the user does to the painted result.
+/// bench_documents [large-document|changing-document|highlight-10k]: from what the user does to the
+/// painted result.
 int main(int argc, char *argv[])
 {
     qputenv("QT_QPA_PLATFORM", "offscreen");
@@ -122,6 +185,8 @@ int main(int argc, char *argv[])
     window.settle();
     if (wanted.isEmpty() || wanted == "large-document"_L1)
         showLargeDocument(window);
+    if (wanted.isEmpty() || wanted == "changing-document"_L1)
+        changeLargeDocument(window);
     if (wanted.isEmpty() || wanted == "highlight-10k"_L1) {
         const auto small = compare(window, "highlight-1k", 1000);
         const auto large = compare(window, "highlight-10k", 10'000);

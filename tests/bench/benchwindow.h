@@ -49,6 +49,7 @@ public:
     }
     ~Window() override { delete m_browser; } // before what it shows
 
+    Session &session() { return m_session; }
     FilterField *filter() const { return m_filter; }
     ServiceTree *tree() const { return m_browser->findChild<ServiceTree *>(); }
     TableView *table() const { return m_browser->instances()->table(); }
