@@ -6247,6 +6247,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Nothing was saved, because another client wrote this key meanwhile. The editor now has its version with your changes. Check them, and save again.</source>
         <translation>未保存任何内容，因为另一个客户端在此期间写入了此键。编辑器现在显示的是它的版本加上你的更改。请检查后再次保存。</translation>
     </message>
+    <message>
+        <source>Not saved. %1</source>
+        <translation>未保存。%1</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::InstanceColumns</name>
@@ -6273,6 +6277,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>not set</source>
         <translation>未设置</translation>
+    </message>
+    <message>
+        <source>not drained or broken</source>
+        <translation>未摘流且未损坏</translation>
     </message>
 </context>
 <context>
@@ -7589,6 +7597,14 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>left or expired</source>
         <translation>已注销或过期</translation>
+    </message>
+    <message>
+        <source>%1 added as a new address by this app</source>
+        <translation>%1 已由本应用添加为新地址</translation>
+    </message>
+    <message>
+        <source>%1 moved to another address by this app</source>
+        <translation>%1 已由本应用移至其他地址</translation>
     </message>
 </context>
 <context>

@@ -117,6 +117,17 @@ void TestMoves::movesAndUndoes()
     QVERIFY(!edits().undoStack().last());
     QTRY_VERIFY(!edits().isKeyTaken(at(2)));
     QCOMPARE(fewest, 1);
+    QTRY_COMPARE(ownChangesOf(m_name), 4);
+    QStringList journal;
+    for (const JournalEntry &entry : m_session->journal().entries()) {
+        if (entry.service == m_name && entry.ownChange != OwnChange::None)
+            journal += entry.text();
+    }
+    journal.sort();
+    QCOMPARE(journal, (QStringList{u"10.0.0.1:1 moved to another address by this app"_s,
+                                   u"10.0.0.1:1 restored by this app"_s,
+                                   u"10.0.0.1:2 added as a new address by this app"_s,
+                                   u"10.0.0.1:2 moved to another address by this app"_s}));
     QCOMPARE(run(u"status "_s + m_name), 0);
     QVERIFY2(!m_output.contains("was 2"), m_output);
 }

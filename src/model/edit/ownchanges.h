@@ -18,6 +18,12 @@ QString ownChangeWord(OwnChange change); ///< for files and JSON: "drained"; Non
 OwnChange ownChangeFrom(const QString &word);
 QString ownChangeText(OwnChange change, const QString &subject); ///< "SUBJECT drained by this app"
 
+/// The instance is registered afterwards, so a key that went by this change has only moved.
+inline bool keepsInstance(OwnChange change)
+{
+    return change == OwnChange::Edited || change == OwnChange::Restored;
+}
+
 /// Recognises the events that the edits in an EditLog caused. etcd does not record who wrote a key,
 /// but each edit is stored before it is sent, with the revision that it replaces. Use one object
 /// for one sequence of events, in one thread.

@@ -264,14 +264,6 @@ private:
         return summaries;
     }
 
-    /// The deletion that completes a move. Any other deletion of ours is a drain or a leave.
-    bool endsMove(qsizetype index) const
-    {
-        const HistoryEvent &event = m_events[index];
-        return isGone(event.kind)
-               && (event.ownChange == OwnChange::Edited || event.ownChange == OwnChange::Restored);
-    }
-
     void findOwnActions()
     {
         QList<EventIndexes> groups;
@@ -286,7 +278,8 @@ private:
                                  && areClose(groups.last().last(), i, lossPause);
             const bool isRepeated = changed.contains(event.instance->id());
             qsizetype counted = i;
-            if (follows && endsMove(i) && !m_outages.contains(i)) { // its new key stands for it
+            const bool endsMove = isGone(event.kind) && keepsInstance(event.ownChange);
+            if (follows && endsMove && !m_outages.contains(i)) { // its new key stands for it
                 if (!isRepeated || groups.last().size() == 1)
                     continue;
                 counted = groups.last().takeLast();

@@ -290,6 +290,10 @@ QString JournalEntry::text() const
     if (what == What::LeftHere)
         return JournalEntryText::tr("%1: deregistered manually from this app")
             .arg(instanceText(*this));
+    if (kind == Kind::Joined && ownChange == OwnChange::Edited)
+        return JournalEntryText::tr("%1 added as a new address by this app").arg(instance);
+    if (kind != Kind::Joined && kind != Kind::Changed && keepsInstance(ownChange))
+        return JournalEntryText::tr("%1 moved to another address by this app").arg(instance);
     if (ownChange != OwnChange::None) {
         const QString done = ownChangeText(ownChange, instance);
         return kind == Kind::Changed
