@@ -64,6 +64,19 @@ private Q_SLOTS:
         QCOMPARE(comparison.addresses, (QStringList{u"hostname"_s, u"host"_s, u"url"_s}));
     }
 
+    void aStateIsNoField()
+    {
+        Rows rows = rowsWith({"{'zone':'a'}", "{'zone':'a'}", "{'zone':'b'}"});
+        Instance drained = *rows[1].instance;
+        drained.isDrained = true;
+        rows[1].instance = PackedInstancePtr(drained);
+        const InstanceComparison comparison = compareInstances(rows);
+        QCOMPARE(linesOf(comparison),
+                 (QStringList{u"(state): drained on 2; not drained or broken on 1 3"_s,
+                              u"zone: a on 1 2; b on 3"_s}));
+        QCOMPARE(comparison.differingCount, 1);
+    }
+
     void addressesAndIdsDoNotCount()
     {
         const Rows kratos = rowsWith({"{}", "{}", "{}"}, u"kratos"_s);

@@ -144,8 +144,8 @@ void ComparisonView::display(const InstanceComparison &comparison)
     else
         m_shared->setDocument(shared);
     QStringList notes;
-    if (comparison.differingCount > comparison.fields.size())
-        notes += tr("Only the first %L1 fields are listed.").arg(comparison.fields.size());
+    if (comparison.differingCount > InstanceComparison::maxFields)
+        notes += tr("Only the first %L1 fields are listed.").arg(InstanceComparison::maxFields);
     if (QStringList addresses = comparison.addresses.mid(0, maxAddresses); !addresses.isEmpty()) {
         if (addresses.size() < comparison.addresses.size())
             addresses += u"…"_s;

@@ -212,7 +212,7 @@ ComparedFields::Values ComparedFields::of(const Instance &instance)
     flatten(values, path, fieldsOf(instance).trimmed(), 0);
     const bool isBroken = instance.problem != Instance::Problem::None;
     if (isBroken || instance.isDrained)
-        add(values, "(state)"_ba, isBroken ? R"("broken")"_ba : R"("drained")"_ba);
+        add(values, stateField, isBroken ? R"("broken")"_ba : R"("drained")"_ba);
     if (isBroken && !instance.isObject())
         add(values, "(value)"_ba, Json::quoted(QString::fromUtf8(instance.document)));
     else if (m_about && m_about->value == LayoutDescription::Value::Text)

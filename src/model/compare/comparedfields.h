@@ -18,6 +18,8 @@ struct LayoutDescription;
 class ComparedFields
 {
 public:
+    static constexpr auto stateField = "(state)"; ///< only drained and broken instances have it
+
     struct Value
     {
         int field = 0;   ///< see name()

@@ -32,6 +32,8 @@ struct FieldTally
     bool isNestedAddress = false;
     int count = 0;
     QHash<QByteArray, ValueGroup> byJson{};
+
+    bool isState() const { return path == QLatin1StringView(ComparedFields::stateField); }
 };
 
 /// The part of a JSON value that is at these paths; null: none is.
@@ -102,9 +104,9 @@ public:
 
     InstanceComparison result()
     {
-        constexpr int maxFields = 200;
+        constexpr int maxFields = InstanceComparison::maxFields;
         InstanceComparison comparison{.rows = m_rows};
-        QList<Field> unique;
+        QList<Field> state, unique;
         QSet<QString> shared;
         for (const FieldTally &tally : m_tallies) {
             if (tally.count == m_rows.size() && tally.byJson.size() == 1) {
@@ -121,11 +123,15 @@ public:
                 comparison.addresses += plainLine(tally.path);
                 continue;
             }
+            if (tally.isState()) {
+                state += fieldOf(tally, groups);
+                continue;
+            }
             ++comparison.differingCount;
             if (auto &list = isUnique ? unique : comparison.fields; list.size() < maxFields)
                 list += fieldOf(tally, groups);
         }
-        comparison.fields = (comparison.fields + unique).mid(0, maxFields);
+        comparison.fields = state + (comparison.fields + unique).mid(0, maxFields);
         if (!m_rows.isEmpty())
             comparison.shared = pruned(
                 QByteArrayView(maskValue(fieldsOf(*m_rows[0].instance))).trimmed(), {}, shared, 0);
@@ -238,7 +244,9 @@ private:
             field.values += others;
         }
         if (tally.count < m_rows.size())
-            field.values += {Value::Kind::NotSet, InstanceComparisonText::tr("not set"),
+            field.values += {Value::Kind::NotSet,
+                             tally.isState() ? InstanceComparisonText::tr("not drained or broken")
+                                             : InstanceComparisonText::tr("not set"),
                              int(m_rows.size()) - tally.count};
         return field;
     }

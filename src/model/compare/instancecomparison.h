@@ -30,10 +30,13 @@ struct InstanceComparison
         bool operator==(const Field &) const = default;
     };
 
+    static constexpr int maxFields = 200;
+
     Rows rows;
-    /// In the order of the documents; those in which no two instances agree come last.
+    /// In the order of the documents; those in which no two instances agree come last. If only some
+    /// are drained or broken, ComparedFields::stateField comes first, and is not counted.
     QList<Field> fields;
-    int differingCount = 0; ///< `fields` has at most a few hundred of them
+    int differingCount = 0; ///< `fields` has at most maxFields of them
     QStringList addresses;  ///< paths that differ only in addresses and IDs
     QByteArray shared;      ///< a JSON object with what all have in common; empty: nothing
 
