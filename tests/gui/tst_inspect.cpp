@@ -250,7 +250,8 @@ private Q_SLOTS:
         InspectDialog &dialog = *dialogs().constFirst();
         type(dialog, u"\"port\": "_s, u"\"port\": 1"_s);
         child<QPushButton>(dialog, u"saveValue"_s)->click();
-        QVERIFY(child<QLabel>(dialog, u"fault"_s)->text().startsWith("Line "_L1));
+        QVERIFY(child<QLabel>(dialog, u"fault"_s)->text().startsWith("Not saved. Line "_L1));
+        QVERIFY(!shows(dialog, u"The change stays"_s));
         QVERIFY(dialog.details()->document().edit().isEnabled());
         QCOMPARE(stored(before.key), before.document);
     }

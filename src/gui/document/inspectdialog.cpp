@@ -160,7 +160,6 @@ void InspectDialog::startEditing(const QByteArray &value, EditRules rules)
     m_seen = value;
     m_details->setEditing(true);
     load(value, value);
-    m_ui->note->setHelp(m_rules.note);
     m_ui->outcome->clear();
     m_ui->conflictPart->hide();
     m_ui->undoHint->setText(m_rules.isUndoable ? undoHintFor(parentWidget()) : QString());
@@ -186,7 +185,7 @@ void InspectDialog::stopEditing()
 }
 
 /// Shows the changes and what is wrong with them, and returns the value if it can be saved.
-std::optional<QByteArray> InspectDialog::check(bool movesCursor)
+std::optional<QByteArray> InspectDialog::check(bool isSaving)
 {
     m_checkTimer.stop();
     if (!m_text)
@@ -196,10 +195,11 @@ std::optional<QByteArray> InspectDialog::check(bool movesCursor)
     m_isChanged = value != m_seen;
     showButtons();
     m_ui->fault->clear();
+    m_ui->note->setHelp(m_rules.note);
     document().edit().markFault({});
     if (!value) {
         showChanges({}, {});
-        showFault({tr("Enter pairs of hexadecimal digits.")}, true, false);
+        showFault({tr("Enter pairs of hexadecimal digits.")}, true, isSaving);
         return {};
     }
     // The typed text has the offsets of the screen.
@@ -209,7 +209,7 @@ std::optional<QByteArray> InspectDialog::check(bool movesCursor)
         m_text->format() == ValueText::Format::Json ? Json::fault(typed) : std::nullopt;
     showChanges(invalid ? std::nullopt : value, preview);
     if (preview.fault) {
-        showFault(*preview.fault, true, movesCursor);
+        showFault(*preview.fault, true, isSaving);
         return {};
     }
     if (invalid)
@@ -219,7 +219,7 @@ std::optional<QByteArray> InspectDialog::check(bool movesCursor)
     return value;
 }
 
-void InspectDialog::showFault(ValueFault fault, bool isError, bool movesCursor)
+void InspectDialog::showFault(ValueFault fault, bool isError, bool isSaving)
 {
     const QByteArray typed = document().toPlainText().toUtf8();
     if (fault.offset >= 0 && fault.offset <= typed.size() && m_text
@@ -230,11 +230,13 @@ void InspectDialog::showFault(ValueFault fault, bool isError, bool movesCursor)
                 .arg(QString::number(at.line), QString::number(at.column), fault.message);
         const int position = int(QString::fromUtf8(typed.first(fault.offset)).size());
         document().edit().markFault(position);
-        if (movesCursor)
+        if (isSaving)
             document().edit().select({position, position});
     }
     m_ui->fault->say(isError ? FieldMessage::Kind::Error : FieldMessage::Kind::Warning,
-                     fault.message);
+                     isSaving ? tr("Not saved. %1").arg(fault.message) : fault.message);
+    if (isError) // it is about a change that is saved
+        m_ui->note->setHelp({});
 }
 
 /// No value: the text can't be read as one.

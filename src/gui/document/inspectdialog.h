@@ -33,7 +33,7 @@ public:
     {
         /// Judges a value after each pause in typing.
         std::function<EditPreview(const QByteArray &value)> preview;
-        QString note{};         ///< shown throughout, such as what the owner will do
+        QString note{};         ///< about any saved change, such as what the owner will do
         bool isNew = false;     ///< the key does not exist yet, so even an empty value is a change
         bool isUndoable = true; ///< by the window's Undo
     };
@@ -74,8 +74,8 @@ private:
     void load(const QByteArray &original, const QByteArray &edited);
     void showTitle();
     void showButtons();
-    std::optional<QByteArray> check(bool movesCursor = false);
-    void showFault(ValueFault fault, bool isError, bool movesCursor);
+    std::optional<QByteArray> check(bool isSaving = false);
+    void showFault(ValueFault fault, bool isError, bool isSaving);
     void showChanges(const std::optional<QByteArray> &value, const EditPreview &preview);
     void save();
     void stopEditing();
