@@ -6,6 +6,7 @@
 #include "gui/browser/filterfield.h"
 #include "gui/browser/instancepanel.h"
 #include "gui/browser/joindialog.h"
+#include "gui/overview/summaryview.h"
 #include "gui/page/closedialog.h"
 #include "gui/page/sessionpage.h"
 #include "gui/style/theme.h"
@@ -18,6 +19,7 @@
 #include "waiting.h"
 
 #include <QApplication>
+#include <QObjectCleanupHandler>
 #include <QPointer>
 #include <QSignalSpy>
 #include <QTemporaryDir>
@@ -36,6 +38,7 @@ class TestSessionPage : public IsolatedTest
     QTemporaryDir m_folder;
     EtcdCluster m_clusters[2];
     std::unique_ptr<Settings> m_settings;
+    QObjectCleanupHandler m_pages; ///< a page that outlives the application can block its end
 
     QString connection(int cluster) const
     {
@@ -46,6 +49,7 @@ class TestSessionPage : public IsolatedTest
     SessionPage *openedPage(int cluster)
     {
         auto *page = new SessionPage(*m_settings);
+        m_pages.add(page);
         QSignalSpy listed(page, &SessionPage::listed);
         page->open(*ConnectionString::parse(connection(cluster)));
         if (!listed.wait(hangLimit))
@@ -95,6 +99,9 @@ private Q_SLOTS:
         a->tools()->findChild<FilterField *>()->setText(u"too"_s);
         QTRY_COMPARE(rowsIn(a), 1);
         QCOMPARE(rowsIn(b), 1);
+        const SummaryView *services = a->browser()->instances()->overview(); // it follows later
+        QTRY_VERIFY(services->summaries().rowCount() == 1
+                    && services->summaries().at(0).totals.service == "of-a-too"_L1);
         QVERIFY(b->tools()->findChild<FilterField *>()->text().isEmpty());
         a->session()->setPaused(true);
         QVERIFY(!b->session()->isPaused());
