@@ -114,7 +114,9 @@ void changeLargeDocument(Window &window)
         const Rows next = rowsWith({R"({"a":")" + stamp + "\"," + document.mid(1)});
         return window.measure(
             [&] { window.show(next); },
-            [&] { return text.text().text().left(100).contains(QString::fromLatin1(stamp)); });
+            [&] {
+                return QStringView(text.text().text()).left(100).contains(QLatin1StringView(stamp));
+            });
     });
     auto *copy = dialog->findChild<QPushButton *>(u"copyDocument"_s);
     Bench("document-copy", 100).way(window, u"1.5 MB"_s, [&] {
