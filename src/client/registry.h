@@ -147,7 +147,8 @@ public:
     };
     QFuture<Result<WrittenOnce>> write(const Service &service);
 
-    /// Stops or restarts the heartbeat of a registration that we hold.
+    /// Stops or restarts the heartbeat of a registration that we hold. A registration that is still
+    /// joining is paused as soon as its key is written, unless it is resumed before that.
     void pause(qint64 registration);
     void resume(qint64 registration);
 

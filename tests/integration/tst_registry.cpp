@@ -45,6 +45,8 @@ private Q_SLOTS:
     void rejoinsAfterADelete();
     void pauseAndResume_data() { stores(); }
     void pauseAndResume();
+    void pausesWhileJoining_data() { stores(); }
+    void pausesWhileJoining();
     void joinsTwice_data() { stores(); }
     void joinsTwice();
     void removesOthersInstances_data() { stores(); }
@@ -277,6 +279,35 @@ void TestRegistry::pauseAndResume()
     QVERIFY(m_etcd.get(api, other->key).has_value());
     QVERIFY(await(registry.leaveAll()));
     QVERIFY(!m_etcd.get(api, paused->key).has_value());
+}
+
+/// A watch can show the key, and so offer a pause, before the write's response has arrived.
+void TestRegistry::pausesWhileJoining()
+{
+    QFETCH(Api, api);
+    Registry registry(connection(api));
+    const auto pausedJoin = registry.join(service(u"paused-early"_s, 80, 2s));
+    const auto resumedJoin = registry.join(service(u"resumed-early"_s, 81, 2s));
+    const QList<Registration> joining = registry.registrations();
+    QCOMPARE(joining.size(), 2);
+    for (const Registration &each : joining) {
+        QCOMPARE(each.state, State::Joining);
+        registry.pause(each.id);
+    }
+    registry.resume(joining[1].id);
+
+    const auto paused = await(pausedJoin);
+    const auto resumed = await(resumedJoin);
+    QVERIFY(paused && resumed);
+    QCOMPARE(registry.registrations().at(0).state, State::Paused);
+    QCOMPARE_NE(registry.registrations().at(1).state, State::Paused);
+    QTRY_VERIFY(!m_etcd.get(api, paused->key).has_value());
+    QTRY_VERIFY(m_etcd.get(api, resumed->key).has_value());
+
+    registry.resume(paused->id);
+    QTRY_VERIFY(m_etcd.get(api, paused->key).has_value());
+    QTRY_COMPARE(registry.registrations().at(0).state, State::Alive);
+    QVERIFY(await(registry.leaveAll()));
 }
 
 void TestRegistry::joinsTwice()

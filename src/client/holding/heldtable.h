@@ -20,6 +20,8 @@ struct HeldRegistration
     /// Set while a paused key moves to a lease of its own: the heartbeat on whose lease it may
     /// still be.
     std::shared_ptr<Heartbeat> former;
+    /// A pause was requested in the state Joining, and begins when the key is written.
+    bool isPausePending = false;
 
     /// Moves the registration to the state that follows this event (see registrationstate.h).
     /// Returns false, and changes nothing, if the event has no meaning in the current state.

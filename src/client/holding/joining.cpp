@@ -168,6 +168,7 @@ Result<Registration> Joining::joined(qint64 id, const Result<void> &put)
     m_keepAlive.begin(*held->heartbeat);
     const Registration now = registration;
     Q_EMIT m_table.changed({now});
+    Q_EMIT registered(id);
     return now;
 }
 

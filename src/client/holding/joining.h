@@ -34,6 +34,10 @@ public:
     QFuture<Result<Registration>> join(const Service &service, WhenUnavailable whenUnavailable);
     void close(); ///< cancels joins that wait for their turn or for a retry
 
+Q_SIGNALS:
+    /// The key is written, and the table has reported that. The join's future finishes next.
+    void registered(qint64 id);
+
 private:
     struct Waiting
     {

@@ -23,10 +23,20 @@ Pausing::Pausing(Connection &connection, HeldTable &table, KeepAlive &keepAlive)
 void Pausing::pause(qint64 id)
 {
     HeldRegistration *held = m_table.find(id);
-    if (!held || !held->happen(RegistrationEvent::Pause, Cause::Asked))
+    if (!held)
+        return;
+    // A watch can show the key before the write's response arrives, so users do get here.
+    held->isPausePending = held->registration.state == Registration::State::Joining;
+    if (!held->happen(RegistrationEvent::Pause, Cause::Asked))
         return;
     stopBeats(*held);
     Q_EMIT m_table.changed({held->registration});
+}
+
+void Pausing::applyPendingPause(qint64 id)
+{
+    if (const HeldRegistration *held = m_table.find(id); held && held->isPausePending)
+        pause(id);
 }
 
 void Pausing::stopBeats(HeldRegistration &held)
@@ -90,7 +100,10 @@ void Pausing::moveAway(qint64 id, QFuture<Result<void>> put)
 void Pausing::resume(qint64 id)
 {
     HeldRegistration *held = m_table.find(id);
-    if (!held || !held->happen(RegistrationEvent::Resume, Cause::Asked))
+    if (!held)
+        return;
+    held->isPausePending = false;
+    if (!held->happen(RegistrationEvent::Resume, Cause::Asked))
         return;
     held->heartbeat->setPaused(false);
     Q_EMIT m_table.changed({held->registration});

@@ -15,6 +15,8 @@ public:
 
     void pause(qint64 id);
     void resume(qint64 id);
+    /// Carries out a pause that was requested before the join had finished, if there is one.
+    void applyPendingPause(qint64 id);
 
 private:
     void stopBeats(HeldRegistration &held);
