@@ -364,7 +364,8 @@ void TestLive::tellsThatTheMajorityIsAway()
     QVERIFY(m_etcd.waitForLeader() >= 0);
 }
 
-/// SIGTERM: later versions keep a watch open and silent for 7 s.
+/// SIGTERM. A 3.4 leader may go on serving for 7 s, and is rightly followed until then. Later
+/// versions keep a watch open but silent: see TestLiveRegistry::leavesANodeThatShutsDown().
 void TestLive::leavesANodeThatEnds()
 {
     QFETCH(Api, api);
@@ -372,8 +373,7 @@ void TestLive::leavesANodeThatEnds()
     QVERIFY(seen.start());
     const int node = int(m_etcd.endpoints().indexOf(QUrl(seen.status.endpoint)));
     m_etcd.member(node).terminate();
-    QTRY_VERIFY_WITH_TIMEOUT(seen.events.contains(LiveEvent::Kind::Moved),
-                             6000); // before those 7 s
+    QTRY_VERIFY(seen.events.contains(LiveEvent::Kind::Moved));
     QTRY_COMPARE(seen.status.freshness, Freshness::Live);
     QTRY_VERIFY(!m_etcd.member(node).isRunning());
     QVERIFY(m_etcd.restart(node));

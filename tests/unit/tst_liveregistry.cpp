@@ -4,6 +4,7 @@
 #include "testmain.h"
 #include "waiting.h"
 
+#include <QSignalSpy>
 #include <QTest>
 #include <QTimer>
 
@@ -32,6 +33,8 @@ private Q_SLOTS:
     void goesOnElsewhere();
     void leavesANodeThatHangs_data();
     void leavesANodeThatHangs();
+    void leavesANodeThatShutsDown_data();
+    void leavesANodeThatShutsDown();
     void listsAgainAfterCompaction();
     void repeatsAnOversizedListingOnlyOnRequest();
     void saysThatItIsRefused();
@@ -126,7 +129,9 @@ void TestLiveRegistry::followsV2()
     late.delay = 200ms;
     node.set(listV2, late);
     LiveListener listener({&node});
-    QTRY_COMPARE(node.requestsTo(listV2).size(), 1);
+    QSignalSpy requested(&node, &FakeServer::requested); // a poll could miss the delay
+    while (node.requestsTo(listV2).isEmpty())
+        QVERIFY(requested.wait(hangLimit));
     QCOMPARE(node.streams(watchV2), 1);
     node.push(watchV2, FakeEtcd::putV2("web/b", 12) + FakeEtcd::putV2("web/c", 13));
     QVERIFY(listener.has.isEmpty());
@@ -223,6 +228,33 @@ void TestLiveRegistry::leavesANodeThatHangs()
     QTRY_VERIFY(listener.isLiveOn(b));
     QCOMPARE(listener.status.error, std::nullopt);
     QVERIFY(!listener.events.contains(Kind::CutOff));
+}
+
+void TestLiveRegistry::leavesANodeThatShutsDown_data()
+{
+    QTest::addColumn<Api>("api");
+    QTest::addColumn<bool>("resets");
+    QTest::newRow("v3, reset") << Api::V3 << true;
+    QTest::newRow("v2, reset") << Api::V2 << true;
+    QTest::newRow("v3, unavailable") << Api::V3 << false;
+}
+
+/// The node takes no more requests, but its watch stays open and silent.
+void TestLiveRegistry::leavesANodeThatShutsDown()
+{
+    QFETCH(Api, api);
+    QFETCH(bool, resets);
+    FakeEtcd a(api), b(api);
+    for (FakeEtcd *node : {&a, &b})
+        has(*node, api, 10, one);
+    LiveListener listener({&a, &b}, 1h);
+    QTRY_VERIFY(listener.isLiveOn(a));
+    a.set(api == Api::V3 ? membersV3 : leaderV2,
+          resets ? FakeServer::reset()
+                 : FakeServer::reply(503, R"({"code":14,"message":"transport is closing"})"));
+    QTRY_VERIFY(listener.isLiveOn(b));
+    QCOMPARE(listener.events, (QList{Kind::Connected, Kind::Moved}));
+    QTRY_COMPARE(a.streams(watchOf(api)), 0);
 }
 
 void TestLiveRegistry::listsAgainAfterCompaction()
@@ -485,8 +517,10 @@ void TestLiveRegistry::beginsAnew()
     QTRY_VERIFY(listener.isLive() && node.streams(path) == 1);
     if (api == Api::V3)
         QCOMPARE(node.watchedFrom(), 6);
+    // Only the watch has this key, so the next check removes it again: `has` would not keep it.
+    listener.told.clear();
     node.push(path, api == Api::V3 ? FakeEtcd::putV3("web/b", 6) : FakeEtcd::putV2("web/b", 6));
-    QTRY_COMPARE(listener.has, (QStringList{u"web/a=[]"_s, u"web/b={}"_s, u"web/c={}"_s}));
+    QTRY_COMPARE(listener.told.value(0), u"web/b={}"_s);
 }
 
 /// The same while nobody answered, and long before it is time for a check.
@@ -568,6 +602,7 @@ void TestLiveRegistry::listsWhereThereIsTooMuch()
     // It is calm.
     QTRY_COMPARE(listener.status.means, Means::Stream);
     QTRY_VERIFY(listener.isLive() && node.streams(watchV2) == 1);
+    node.hasV2(103, {{"web/c", {102, "{}"}}, {"web/d", {103, "{}"}}}); // a check may be due
     node.push(watchV2, FakeEtcd::putV2("web/d", 103));
     QTRY_COMPARE(listener.has.size(), 2);
     QCOMPARE(listener.events,
