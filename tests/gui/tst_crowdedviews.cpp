@@ -87,7 +87,13 @@ private Q_SLOTS:
             QCOMPARE(title->font().pointSizeF(),
                      Theme::titleFont(QApplication::font()).pointSizeF());
             QTRY_COMPARE(title->x(), Measures::dialogMargin());
-            QTRY_VERIFY(!child<QLabel>(*lines.at(0), u"pageSummary"_s)->text().isEmpty());
+            const auto *summary = child<QLabel>(*lines.at(0), u"pageSummary"_s);
+            // Without any row, Problems says so in place of its table, and not twice.
+            const auto saysNoProblems = [&] {
+                return page == Problems
+                       && labelsIn(*lines.at(0)->parentWidget()).contains(u"No problems found"_s);
+            };
+            QTRY_VERIFY(!summary->text().isEmpty() || saysNoProblems());
         }
     }
 

@@ -227,8 +227,7 @@ void TestScenarios::leavesAllWhenItCloses()
     ]})"));
     QTRY_VERIFY(progress().contains(u"flaps: "_s));
     QTRY_VERIFY(!registry().registrations().isEmpty());
-    const QString key = registry().registrations().first().key;
-    QTRY_VERIFY(!m_window->close()); // at a moment at which some are held
+    QVERIFY(!m_window->close()); // at once: all instances may be away a moment later
     auto *question = m_window->findChild<CloseDialog *>();
     QVERIFY(question);
     Q_EMIT question->leaveChosen();
