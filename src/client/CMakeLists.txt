@@ -4,6 +4,7 @@ etcd_registry_library(client
     SPLIT_AT etcd layout
     LIBRARIES Qt6::Core Qt6::Network
     SOURCES
+        base/address.cpp base/address.h
         base/audience.cpp base/audience.h
         base/bootclock.h
         base/connectionoptions.cpp base/connectionoptions.h
@@ -128,6 +129,7 @@ etcd_registry_library(client
         layout/registryid.cpp layout/registryid.h
         layout/semantics.cpp layout/semantics.h
         layout/service.h
+        layout/serviceaddress.cpp layout/serviceaddress.h
         layout/servicenames.cpp layout/servicenames.h
         layout/siblingkeys.cpp layout/siblingkeys.h
         layout/snapshot.h

@@ -15,6 +15,7 @@
 #include "layout/decodedpages.h"
 #include "layout/editrules.h"
 #include "layout/layouts.h"
+#include "layout/serviceaddress.h"
 #include "layout/servicenames.h"
 #include "registryaccess.h"
 #include "registrywrite.h"
@@ -430,7 +431,10 @@ QFuture<Result<Registry::WrittenOnce>> Registry::write(const Service &service)
         return refusal<Registry::WrittenOnce>(*error);
     if (Registry *other = d->otherFor(service))
         return other->write(service);
-    return writeOnce(d->connection, service, this);
+    const Result<Service> checked = withCheckedAddress(service);
+    if (!checked)
+        return d->connection.transport().later(Result<WrittenOnce>(checked.error()));
+    return writeOnce(d->connection, *checked, this);
 }
 
 void Registry::pause(qint64 id)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "doctor/addressfaults.h"
 
+#include "base/address.h"
 #include "layout/contradiction.h"
 #include "layout/usability.h"
 
@@ -29,7 +30,7 @@ AddressFaults::Host kindOfHost(const QString &name)
     const QHostAddress address(name);
     if (name.isEmpty() || isWildcardHost(name))
         return None;
-    if (isLoopback(name))
+    if (isLoopbackHost(name))
         return Loopback;
     if (address.isLinkLocal())
         return LinkLocal;
@@ -52,12 +53,6 @@ QString hostOf(const Instance &instance)
 }
 
 } // namespace
-
-bool isLoopback(const QString &host)
-{
-    return host == "localhost"_L1 || host.endsWith(".localhost"_L1)
-           || QHostAddress(host).isLoopback();
-}
 
 AddressFaults AddressFaults::of(const Instance &instance, bool needsUrl)
 {

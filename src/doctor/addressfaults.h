@@ -29,6 +29,4 @@ struct AddressFaults
     static size_t cacheKey(const PackedInstance &instance);
 };
 
-bool isLoopback(const QString &host);
-
 } // namespace EtcdRegistry

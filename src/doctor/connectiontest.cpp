@@ -153,7 +153,7 @@ void ConnectionTest::lookUp()
         return pass(tr("not needed with kubectl"));
     if (isUnixSocket(m_endpoint))
         return pass(tr("not needed for a Unix socket"));
-    if (m_connection.transport().route().proxyTo(m_endpoint).type() != QNetworkProxy::DefaultProxy)
+    if (m_connection.transport().route().usesProxy(m_endpoint))
         return pass(tr("resolved by the proxy"));
     QHostInfo::lookupHost(host, this, [this, host](const QHostInfo &found) {
         if (found.error() != QHostInfo::NoError) {

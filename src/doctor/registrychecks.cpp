@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "doctor/registrychecks.h"
 
+#include "base/address.h"
 #include "base/audience.h"
 #include "layout/claims.h"
 #include "layout/layouts.h"
@@ -354,7 +355,7 @@ Findings AddressCheck::run(const PackedInstances &registry, const ConnectionStri
     const bool needsUrl = !layout;
     bool isOneMachine = !connection.usesKubernetes()
                         && std::ranges::all_of(connection.endpoints, [](const QUrl &node) {
-                               return isLoopback(originOf(node).host());
+                               return isLoopbackHost(originOf(node).host());
                            });
     QMap<Host, PackedInstances> hosts;
     std::vector<std::pair<size_t, const PackedInstancePtr *>> processes;

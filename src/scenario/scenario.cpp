@@ -3,6 +3,7 @@
 #include "base/json.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
+#include "layout/serviceaddress.h"
 #include "layout/valuerules.h"
 
 #include <QCoreApplication>
@@ -139,7 +140,8 @@ QByteArray Scenario::Behaviour::FieldChange::applied(const QByteArray &document,
 QList<Service> Scenario::Group::services(const ConnectionString &given) const
 {
     const ConnectionString connection = connectionFor(service, given);
-    Service each = service;
+    const Result<Service> checked = withCheckedAddress(service); // else the join reports it
+    Service each = checked ? *checked : service;
     if (!each.nameSpace.startsWith(u'/'))
         each.nameSpace.prepend(connection.nameSpace + u'/');
     each.nameSpace = path(each.nameSpace);
@@ -148,7 +150,7 @@ QList<Service> Scenario::Group::services(const ConnectionString &given) const
     if (each.ttl == milliseconds(0))
         each.ttl = connection.ttl;
     QList<Service> services(count, each);
-    for (int i = 1; i < count && service.port > 0; ++i)
+    for (int i = 1; i < count && each.port > 0; ++i)
         services[i].port += i;
     return services;
 }

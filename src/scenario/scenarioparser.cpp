@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "base/address.h"
 #include "base/duration.h"
 #include "base/jsonreader.h"
 #include "layout/layouts.h"
@@ -17,7 +18,6 @@ using std::chrono::milliseconds;
 namespace EtcdRegistry {
 namespace {
 
-constexpr int lastPort = 65535;
 constexpr int year = 365 * 24 * 3600; // the longest time, in seconds
 constexpr double blink = double(Scenario::shortestTime.count()) / 1000; // in seconds
 
@@ -84,8 +84,8 @@ private:
                 {"root", placed(this->text(service.root), root)},
                 {"api", api(service.api)},
                 {"namespace", this->text(service.nameSpace)},
-                {"count", number(group.count, 1, lastPort)},
-                {"port", number(service.port, 1, lastPort)},
+                {"count", number(group.count, 1, maxPort)},
+                {"port", number(service.port, 1, maxPort)},
                 {"hostname", this->text(service.hostname)},
                 {"protocol", this->text(service.protocol)},
                 {"document", document(service.document)},
@@ -95,7 +95,7 @@ private:
                 {"behaviour", [&](QByteArrayView value) { behaviour(value, group.behaviour); }}});
         if (service.ttl > milliseconds(0) && service.heartbeat > service.ttl / 2)
             fail(heartbeat, tr("the heartbeat must be at most half the ttl"));
-        if (service.port + group.count - 1 > lastPort) {
+        if (service.port + group.count - 1 > maxPort) {
             fail(text, tr("%1 consecutive ports starting at %2 would exceed port 65535")
                            .arg(group.count)
                            .arg(service.port));
@@ -198,7 +198,7 @@ private:
             qint64 count = 1, size = 0;
             std::ignore = Json::forEachField(group, [&](QByteArrayView name, QByteArrayView value) {
                 const QString field = Json::text(name);
-                if (field == "count"_L1 && value.toInt() > 0 && value.toInt() <= lastPort)
+                if (field == "count"_L1 && value.toInt() > 0 && value.toInt() <= maxPort)
                     count = value.toInt();
                 else if (field != "behaviour"_L1)
                     size += value.startsWith('{') ? Json::compact(value).size() : value.size();

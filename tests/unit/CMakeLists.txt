@@ -12,6 +12,8 @@ etcd_registry_tests(unit
     LONG_SOURCES healthstory.cpp hostile.h hostileanswers.cpp hostileoperations.cpp hostiletexts.cpp
         simulatedfleet.cpp simulatedfleet.h
     CLASSES
+        addresses
+        picks
         captures
         compare
         connectionstring

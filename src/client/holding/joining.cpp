@@ -5,6 +5,7 @@
 #include "base/log.h"
 #include "cluster/deniedkeys.h"
 #include "layout/layouts.h"
+#include "layout/serviceaddress.h"
 
 #include <QRandomGenerator>
 
@@ -22,11 +23,15 @@ Joining::Joining(Connection &connection, HeldTable &table, KeepAlive &keepAlive,
     , m_lateWrites(lateWrites)
 {}
 
-QFuture<Result<Registration>> Joining::join(const Service &service, WhenUnavailable whenUnavailable)
+QFuture<Result<Registration>> Joining::join(const Service &given, WhenUnavailable whenUnavailable)
 {
     const auto refuse = [this](const Error &error) {
         return m_connection.transport().later(Result<Registration>(error));
     };
+    const Result<Service> checked = withCheckedAddress(given);
+    if (!checked)
+        return refuse(checked.error());
+    const Service &service = *checked;
     const Result<Layout::Record> record = layoutOf(m_connection.text()).encode(service);
     if (!record)
         return refuse(record.error());
@@ -97,7 +102,11 @@ QFuture<Result<void>> Joining::put(qint64 id)
 bool Joining::retry(Waiting &join, const Error &error)
 {
     HeldRegistration *held = m_table.find(join.id);
-    if (join.whenUnavailable == WhenUnavailable::Fail || !error.retryable() || !held
+    // Until etcd has responded, a 404 may be from a proxy that has no route to it yet.
+    const bool mayPass =
+        error.retryable()
+        || (error.code == Error::Code::NotServed && m_connection.cluster().version.isEmpty());
+    if (join.whenUnavailable == WhenUnavailable::Fail || !mayPass || !held
         || held->registration.state != Registration::State::Joining)
         return false;
     abandonWrite(*held);

@@ -31,7 +31,7 @@ public:
     /// Returns the registration once its key is written, or the error. Until then the registration
     /// is held already, in the state Joining, and may be left. While it is retried, it has a
     /// `lastError`.
-    QFuture<Result<Registration>> join(const Service &service, WhenUnavailable whenUnavailable);
+    QFuture<Result<Registration>> join(const Service &given, WhenUnavailable whenUnavailable);
     void close(); ///< cancels joins that wait for their turn or for a retry
 
 Q_SIGNALS:

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "layout/addresschange.h"
 
+#include "base/address.h"
 #include "base/jsonpath.h"
 #include "layout/addresscopies.h"
 #include "layout/contradiction.h"
@@ -8,7 +9,6 @@
 #include "layout/layouts.h"
 
 #include <QCoreApplication>
-#include <QHostAddress>
 #include <QUrl>
 
 #include <algorithm>
@@ -23,30 +23,6 @@ struct AddressChangeText
 {
     Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::AddressChange)
 };
-
-bool isValidPortText(const QString &text)
-{
-    static const QRegularExpression digits(uR"(\A[1-9][0-9]{0,4}\z)"_s);
-    return text.contains(digits) && text.toUShort() > 0;
-}
-
-bool isValidHostText(const QString &text, bool needsBrackets)
-{
-    static const QRegularExpression name(uR"(\A[\p{L}\p{N}_-]+(\.[\p{L}\p{N}_-]+)*\.?\z)"_s);
-    static const QRegularExpression numeric(uR"(\A[0-9.]+\z)"_s);
-    static const QRegularExpression ipv6(uR"(\A[0-9A-Fa-f:.]+\z)"_s);
-    if (const QString bare = withoutBrackets(text); bare.contains(u':'))
-        return bare.contains(ipv6) && !QHostAddress(bare).isNull()
-               && (!needsBrackets || bare != text);
-    return text.contains(numeric) ? text.count(u'.') == 3 && !QHostAddress(text).isNull()
-                                  : text.contains(name);
-}
-
-bool isValidProtocolText(const QString &text)
-{
-    static const QRegularExpression scheme(uR"(\A[A-Za-z][\w+.-]*\z)"_s);
-    return text.contains(scheme);
-}
 
 bool isSameAddressPart(const QString &a, const QString &b)
 {
@@ -156,16 +132,18 @@ private:
             return !now.captured(part).isNull()
                    && (!old.hasMatch() || now.captured(part) != old.captured(part));
         };
+        const bool lacksBrackets =
+            copy.form != AddressCopy::Form::Part && host.contains(u':') && !host.startsWith(u'[');
         if (m_isNative && copy.path == "url"_L1 && protocol.isEmpty())
             return AddressChangeText::tr("url must be a URL, such as http://10.0.0.1:8080.");
-        if (isNew(u"protocol") && !isValidProtocolText(protocol))
+        if (isNew(u"protocol") && !isValidProtocol(protocol))
             return AddressChangeText::tr("%1 has an invalid protocol. Write one such as https.")
                 .arg(name);
-        if (isNew(u"host") && !isValidHostText(host, copy.form != AddressCopy::Form::Part))
+        if (isNew(u"host") && (!isValidHost(host) || lacksBrackets))
             return AddressChangeText::tr("%1 has an invalid host. Write a host name, an IPv4 "
                                          "address, or an IPv6 address in brackets.")
                 .arg(name);
-        if (isNew(u"port") && !isValidPortText(port))
+        if (isNew(u"port") && !isValidPort(port))
             return AddressChangeText::tr("Invalid port: %1 needs one from 1 to 65535.").arg(name);
         if (port.isEmpty() && !old.captured(u"port").isEmpty() && !statedPort().isEmpty())
             return AddressChangeText::tr("%1 has no port, but the instance has one. Add the port.")

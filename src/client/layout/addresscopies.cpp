@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "layout/addresscopies.h"
 
+#include "base/address.h"
 #include "base/jsonedit.h"
 #include "base/jsonpath.h"
 #include "layout/entryreader.h"
@@ -35,12 +36,9 @@ AddressCopy plainCopy(const QString &placeholder, const QString &path, qsizetype
         {u"protocol"_s, whole(u"(?<protocol>.*)"_s)},
         {u"host"_s, whole(u"(?:.*@)?(?<host>.*)"_s)},
         {u"port"_s, whole(u"(?<port>.*)"_s)}};
-    static const QRegularExpression address =
-        whole(uR"((?:(?<protocol>[^:/]*)://)?(?:[^/?#]*@)?(?<host>\[[^\]]*\]|[^/?#]*?))"
-              uR"((?::(?<port>[^:/?#]*))?(?:[/?#].*)?)"_s);
     return {path, keyPart,
             parts.contains(placeholder) ? AddressCopy::Form::Part : AddressCopy::Form::Address,
-            parts.value(placeholder, address)};
+            parts.value(placeholder, addressPattern())};
 }
 
 /// For a template such as "{service}-{host}-{port}".
@@ -265,11 +263,6 @@ QList<AddressCopy> addressCopiesOf(const Instance &instance)
                    && !instance.url.startsWith(Json::text(value) + u':', Qt::CaseInsensitive));
     });
     return copies;
-}
-
-QString withoutBrackets(const QString &host)
-{
-    return host.startsWith(u'[') && host.endsWith(u']') ? host.sliced(1).chopped(1) : host;
 }
 
 } // namespace EtcdRegistry

@@ -33,6 +33,4 @@ struct AddressCopy
 /// its address is stated twice. The native key is a hash, and not among them. Pure; any thread.
 QList<AddressCopy> addressCopiesOf(const Instance &instance);
 
-QString withoutBrackets(const QString &host); ///< of an IPv6 address
-
 } // namespace EtcdRegistry

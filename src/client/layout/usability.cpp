@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "layout/usability.h"
 
+#include "base/address.h"
 #include "base/jsonpath.h"
 #include "layout/entryreader.h"
 #include "layout/layout.h"
@@ -12,17 +13,6 @@
 namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
-
-bool isWildcardHost(QStringView host)
-{
-    if (host.startsWith(u'[') && host.endsWith(u']'))
-        host = host.sliced(1).chopped(1);
-    if (host.startsWith("::ffff:"_L1, Qt::CaseInsensitive))
-        host = host.sliced(7);
-    return !host.isEmpty() && std::ranges::all_of(host, [](QChar c) {
-        return c == u'0' || c == u'.' || c == u':';
-    });
-}
 
 /// For a URL or host:port. QUrl would be too slow for every row of a large registry.
 static bool isDialable(QStringView address)

@@ -13,7 +13,6 @@ namespace EtcdRegistry {
 /// no address. Addresses that work from some hosts, such as loopback, count as usable.
 bool hasUsableAddress(const Instance &instance);
 bool hasUsableAddress(const PackedInstance &instance);
-bool isWildcardHost(QStringView host); ///< an IPv6 address may have brackets
 
 /// Whether clients cannot connect to at least one of its endpoints, by the same rules.
 bool hasUnusableEndpoint(const PackedInstance &instance);

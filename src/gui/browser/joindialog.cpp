@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "gui/browser/joindialog.h"
 
+#include "base/address.h"
 #include "base/localaddress.h"
 #include "base/plaintext.h"
 #include "gui/style/fonts.h"
@@ -223,14 +224,15 @@ void JoinDialog::showInputs()
 
 void JoinDialog::spreadAddress(QLineEdit *field)
 {
-    const std::optional<AddressParts> address = splitAddress(field->text());
-    if (!address)
+    const Address address = Address::split(field->text().trimmed());
+    const bool hasParts = !address.protocol.isEmpty() || !address.port.isEmpty();
+    if (!hasParts || !address.user.isNull() || !isValidHost(address.host))
         return;
-    m_ui->hostname->setText(address->hostname);
-    if (!address->port.isEmpty() || field == m_ui->port)
-        m_ui->port->setText(address->port);
-    if (!address->protocol.isEmpty())
-        m_ui->protocol->setText(address->protocol);
+    m_ui->hostname->setText(address.host);
+    if (!address.port.isEmpty() || field == m_ui->port)
+        m_ui->port->setText(address.port);
+    if (!address.protocol.isEmpty())
+        m_ui->protocol->setText(address.protocol);
 }
 
 void JoinDialog::setProduction(bool isProduction)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/join/joinlike.h"
 
+#include "base/address.h"
 #include "base/localaddress.h"
 #include "base/plaintext.h"
 #include "holding/registration.h"
@@ -39,16 +40,6 @@ Instance plannedInstance(const Service &service, RegistryId registry)
     const auto record = layout.encode(service);
     return record ? layout.decode({.key = record->key, .value = record->value}, registry.api(), {})
                   : Instance();
-}
-
-std::optional<AddressParts> splitAddress(const QString &text)
-{
-    static const QRegularExpression address(
-        uR"(^(?:([A-Za-z][\w+.-]*)://)?(\[[^\]\s]+\]|[^\s:/@?#\[\]]+)(?::(\d+))?([/?]\S*)?$)"_s);
-    const QRegularExpressionMatch match = address.match(text.trimmed());
-    if (!match.hasMatch() || (match.capturedLength(1) == 0 && match.capturedLength(3) == 0))
-        return {};
-    return AddressParts{match.captured(1), match.captured(2), match.captured(3)};
 }
 
 std::optional<Service> movedService(const Registration &registration, const Instance &instance,
@@ -113,7 +104,6 @@ Registration withEditedFields(Registration registration, const Instance &instanc
 
 int freePortLike(const Instance &instance, const Rows &rows, bool (*isTakenHere)(quint16 port))
 {
-    constexpr int maxPort = 65535;
     QSet<int> taken;
     for (const Row &row : rows) {
         if (row.instance->view(PackedInstance::Hostname) == instance.hostname)

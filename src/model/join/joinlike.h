@@ -20,15 +20,6 @@ Service serviceLike(const Instance &instance, const ConnectionString &connection
 /// The service as clients will read it; empty if the registry refuses it.
 Instance plannedInstance(const Service &service, RegistryId registry);
 
-/// The parts of "host:port" or of a URL; those that it lacks are empty.
-struct AddressParts
-{
-    QString protocol;
-    QString hostname;
-    QString port;
-};
-std::optional<AddressParts> splitAddress(const QString &text); ///< no value: it is neither
-
 /// What to register in place of our instance if the edited value has another address, which is
 /// part of its key. No value: the edit can be made in place, or consistentEdit() refuses it.
 std::optional<Service> movedService(const Registration &registration, const Instance &instance,

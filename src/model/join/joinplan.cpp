@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include "model/join/joinplan.h"
+#include "base/address.h"
 #include "base/duration.h"
 #include "base/json.h"
 #include "layout/documentfields.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
+#include "layout/serviceaddress.h"
 #include "layout/valuerules.h"
 #include "model/join/joinlike.h"
 
@@ -27,7 +29,6 @@ struct JoinPlanText
     Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::JoinPlan)
 };
 
-constexpr int maxPort = 65535;
 constexpr milliseconds minTtl = 1s;
 constexpr milliseconds minV3Ttl = 2s;
 constexpr milliseconds maxTtl = 24h * 365;
@@ -98,6 +99,8 @@ public:
             m_form.rejoins ? Service::WhenTaken::Rejoin : Service::WhenTaken::LetGo;
         checkPort();
         checkDocument();
+        if (!hasErrors())
+            checkAddressFields();
         if (!hasErrors()) {
             if (const auto record = layoutOf(m_connection).encode(m_service))
                 m_plan.record = *record;
@@ -183,23 +186,25 @@ private:
 
     void checkHostname()
     {
-        static const QRegularExpression strange(uR"([\s/@?#])"_s);
         m_service.hostname = m_form.hostname.trimmed();
-        if (m_service.hostname.contains(strange))
-            refuse(Field::Hostname,
-                   JoinPlanText::tr(
-                       "Enter a hostname or IP address, without protocol, path or spaces."));
-        else if (m_service.hostname.contains(u':') && !m_service.hostname.endsWith(u']'))
+        const Address address = Address::split(m_service.hostname);
+        const bool hasColon = address.host.contains(u':') && !address.host.startsWith(u'[');
+        if (address.protocol.isNull() && address.user.isNull() && address.path.isNull()
+            && (hasColon || !address.port.isNull()))
             refuse(Field::Hostname,
                    JoinPlanText::tr(
                        "Enter the port in the Port field. Put an IPv6 address in [brackets]."));
+        else if (!m_service.hostname.isEmpty()
+                 && !(address.isHostOnly() && isValidHost(address.host)))
+            refuse(Field::Hostname,
+                   JoinPlanText::tr(
+                       "Enter a hostname or IP address, without protocol, path or spaces."));
     }
 
     void checkProtocol()
     {
-        static const QRegularExpression scheme(uR"(^[A-Za-z][A-Za-z0-9+.-]*$)"_s);
         m_service.protocol = m_form.protocol.trimmed();
-        if (!m_service.protocol.isEmpty() && !scheme.match(m_service.protocol).hasMatch())
+        if (!m_service.protocol.isEmpty() && !isValidProtocol(m_service.protocol))
             refuse(Field::Protocol,
                    JoinPlanText::tr("Enter a protocol name such as http, https or grpc."));
     }
@@ -218,6 +223,15 @@ private:
             m_service.document = *document;
         else
             refuse(Field::Document, document.error().message());
+    }
+
+    /// The additional fields may have an address too.
+    void checkAddressFields()
+    {
+        if (const Result<Service> checked = withCheckedAddress(m_service))
+            m_service = *checked;
+        else
+            refuse(Field::Document, checked.error().detail);
     }
 
     void makeServices()

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: MIT
+// The one reader of the addresses that users and programs give us. Pure functions; any thread.
+#pragma once
+
+#include <QRegularExpression>
+#include <QString>
+
+namespace EtcdRegistry {
+
+constexpr int maxPort = 65535;
+
+/// Matches any text as [PROTOCOL://][USER@]HOST[:PORT][PATH], with the groups `protocol`, `user`,
+/// `host`, `port` and `path`. It accepts invalid parts, so that a refusal can name the wrong one.
+const QRegularExpression &addressPattern();
+
+/// The parts of a host, of HOST:PORT or of a URL. Those that the text lacks are null.
+struct Address
+{
+    QString protocol{};
+    QString user{};
+    QString host{}; ///< an IPv6 address keeps its brackets, if it has any
+    QString port{};
+    QString path{}; ///< with the query and the fragment
+
+    static Address split(const QString &text); ///< does not validate the parts
+    bool isHostOnly() const;
+};
+
+bool isValidProtocol(const QString &protocol);
+/// A host name, an IPv4 or IPv6 address, or a wildcard.
+bool isValidHost(const QString &host);
+bool isValidPort(const QString &port); ///< digits only, from 1 to maxPort
+
+QString withoutBrackets(const QString &host); ///< of an IPv6 address
+bool isWildcardHost(QStringView host);        ///< an IPv6 address may have brackets
+bool isLoopbackHost(const QString &host);     ///< by its text, without a DNS query
+
+} // namespace EtcdRegistry

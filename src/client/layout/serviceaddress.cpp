@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: MIT
+#include "layout/serviceaddress.h"
+
+#include "base/address.h"
+#include "base/json.h"
+#include "base/jsonpath.h"
+
+#include <QCoreApplication>
+
+using namespace Qt::StringLiterals;
+
+namespace EtcdRegistry {
+
+namespace {
+
+class AddressReader
+{
+    Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::ServiceAddress)
+public:
+    explicit AddressReader(Service &service)
+        : m_service(service)
+        , m_hostname(service.hostname.isEmpty() ? field(u"hostname") : service.hostname)
+        , m_port(service.port == 0 ? field(u"port") : QString::number(service.port))
+        , m_protocol(service.protocol.isEmpty() ? field(u"protocol") : service.protocol)
+    {}
+
+    /// Returns why the address is refused; empty: it is not.
+    QString read()
+    {
+        if (!m_port.isEmpty() && !isValidPort(m_port))
+            return invalidPort(m_port);
+        if (!m_protocol.isEmpty() && !isValidProtocol(m_protocol))
+            return invalidProtocol(m_protocol);
+        return m_hostname.isEmpty() ? QString() : readHostname(Address::split(m_hostname));
+    }
+
+private:
+    /// Empty for the values that the npm package takes for a missing field.
+    QString field(QStringView name) const
+    {
+        const QByteArrayView value = Json::valueAt(m_service.document, name);
+        const bool isMissing =
+            value.isNull() || value == "null" || value == "false" || value == "0";
+        return isMissing ? QString() : Json::text(value);
+    }
+
+    static QString invalidPort(const QString &port)
+    {
+        return tr("Invalid port \"%1\": use a number from 1 to 65535.").arg(quotable(port, 40));
+    }
+
+    static QString invalidProtocol(const QString &protocol)
+    {
+        return tr("Invalid protocol \"%1\": use a name such as http, https or grpc.")
+            .arg(quotable(protocol, 40));
+    }
+
+    QString readHostname(const Address &address)
+    {
+        if (!address.user.isNull() || (!address.path.isNull() && address.path != u'/'))
+            return tr("A host name can't have a user, a password or a path. Give the host and "
+                      "port alone, or put the whole URL in the field url.");
+        const bool lacksBrackets = address.host.contains(u':') && !address.host.startsWith(u'[');
+        if (!isValidHost(address.host) || (lacksBrackets && !address.isHostOnly()))
+            return tr("Invalid host \"%1\": use a host name, an IPv4 address or an IPv6 address in "
+                      "brackets.")
+                .arg(quotable(m_hostname, 100));
+        if (!address.port.isNull() && !isValidPort(address.port))
+            return invalidPort(address.port);
+        if (!address.protocol.isNull() && !isValidProtocol(address.protocol))
+            return invalidProtocol(address.protocol);
+        if (!address.port.isNull() && !m_port.isEmpty() && address.port != m_port)
+            return tr("The host name has the port %1, but the port is %2. Give only one of them.")
+                .arg(address.port, m_port);
+        if (!address.protocol.isNull() && !m_protocol.isEmpty()
+            && address.protocol.compare(m_protocol, Qt::CaseInsensitive) != 0)
+            return tr("The host name has the protocol %1, but the protocol is %2. Give only one of "
+                      "them.")
+                .arg(address.protocol, m_protocol);
+        if (!address.isHostOnly())
+            m_service.hostname = address.host;
+        if (!address.port.isNull())
+            m_service.port = address.port.toInt();
+        if (!address.protocol.isNull())
+            m_service.protocol = address.protocol.toLower();
+        return {};
+    }
+
+    Service &m_service;
+    const QString m_hostname;
+    const QString m_port;
+    const QString m_protocol;
+};
+
+} // namespace
+
+Result<Service> withCheckedAddress(Service service)
+{
+    if (service.restores || !service.key.isEmpty())
+        return service;
+    if (const QString refusal = AddressReader(service).read(); !refusal.isEmpty())
+        return Error{.code = Error::Code::InvalidArgument, .detail = refusal};
+    return service;
+}
+
+} // namespace EtcdRegistry
