@@ -490,7 +490,9 @@ QFuture<Result<Snapshot>> Registry::Private::list(const QString &name,
     const Layout &layout = layoutOf(connection.text());
     const auto scope =
         std::make_shared<KeyScope>(connection, layout.prefix(connection.text().nameSpace, name));
-    const auto pages = take ? std::make_shared<DecodedPages>(layout, name, take, inspect) : nullptr;
+    const auto pages = take ? std::make_shared<DecodedPages>(layout, connection.text().nameSpace,
+                                                             name, take, inspect)
+                            : nullptr;
     const auto decode = [this, name, scope, pages, inspect](const Result<Listing> &listing) {
         const ConnectionString &text = connection.text();
         if (!listing)
@@ -506,11 +508,12 @@ QFuture<Result<Snapshot>> Registry::Private::list(const QString &name,
                             .observed = listing->observed,
                             .hasLeader = !listing->noLeader,
                             .isPartial = scope->isPartial()};
-        return decoders->run([listing, name, pages, inspect, head, &layout = layoutOf(text)] {
+        return decoders->run([listing, name, pages, inspect, head, nameSpace = text.nameSpace,
+                              &layout = layoutOf(text)] {
             if (inspect)
                 inspect(listing->entries);
             Snapshot snapshot = head;
-            snapshot.instances = instancesIn(*listing, layout, head.api, name);
+            snapshot.instances = instancesIn(*listing, layout, head.api, nameSpace, name);
             if (pages) // the listing has entries if it did not come in pages
                 pages->add(std::exchange(snapshot.instances, {}));
             return Result<Snapshot>(snapshot);

@@ -1,25 +1,25 @@
 // SPDX-License-Identifier: MIT
 #include "layout/decodedpages.h"
 
-#include "layout/layouts.h"
 #include "layout/servicenames.h"
 
 namespace EtcdRegistry {
 
 QList<Instance> instancesIn(const Listing &listing, const Layout &layout, Api api,
-                            const QString &name)
+                            const QString &nameSpace, const QString &name)
 {
     QList<Instance> instances = layout.decodeAll(listing.entries, api, listing.observed);
     // Not every layout can tell a service by the beginning of its keys.
-    if (!name.isEmpty()) {
-        const auto isSelected = descriptionOf(layout.id(api)) ? hasName : mayHaveNativeName;
-        instances.removeIf([&](const Instance &each) { return !isSelected(each, name); });
-    }
+    if (!name.isEmpty())
+        instances.removeIf(
+            [&](const Instance &each) { return !isListedAs(each, nameSpace, name); });
     return instances;
 }
 
-DecodedPages::DecodedPages(const Layout &layout, QString name, Take take, Inspect inspect)
+DecodedPages::DecodedPages(const Layout &layout, QString nameSpace, QString name, Take take,
+                           Inspect inspect)
     : m_layout(layout)
+    , m_nameSpace(std::move(nameSpace))
     , m_name(std::move(name))
     , m_take(std::move(take))
     , m_inspect(std::move(inspect))
@@ -35,7 +35,7 @@ void DecodedPages::read(const Listing &page, qint64)
     do {
         const Listing slice{.entries = page.entries.mid(begin, entriesPerSlice),
                             .observed = page.observed};
-        add(instancesIn(slice, m_layout, Api::V3, m_name));
+        add(instancesIn(slice, m_layout, Api::V3, m_nameSpace, m_name));
         begin += entriesPerSlice;
     } while (begin < page.entries.size());
 }

@@ -10,7 +10,7 @@ namespace EtcdRegistry {
 
 /// The instances in a listing, sorted by instanceLess(); with a name, only those of that service.
 QList<Instance> instancesIn(const Listing &listing, const Layout &layout, Api api,
-                            const QString &name);
+                            const QString &nameSpace, const QString &name);
 
 /// Passes on instancesIn() each page of a listing, and keeps none. The layout has to outlive it.
 class DecodedPages : public PageReader
@@ -20,7 +20,8 @@ public:
     using Take = std::function<void(const QList<Instance> &page, bool isFirst)>;
     using Inspect = std::function<void(const QList<Entry> &page)>; ///< before it is decoded
 
-    DecodedPages(const Layout &layout, QString name, Take take, Inspect inspect = {});
+    DecodedPages(const Layout &layout, QString nameSpace, QString name, Take take,
+                 Inspect inspect = {});
 
     void restart() override { m_isFirst = true; }
     void read(const Listing &page, qint64 total) override;
@@ -28,6 +29,7 @@ public:
 
 private:
     const Layout &m_layout;
+    const QString m_nameSpace;
     const QString m_name;
     const Take m_take;
     const Inspect m_inspect;

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "layout/servicenames.h"
 
+#include "base/json.h"
+#include "base/jsonpath.h"
 #include "layout/layouts.h"
+#include "layout/nativelayout.h"
 #include "layout/usability.h"
 
 #include <QCoreApplication>
@@ -70,6 +73,24 @@ bool hasName(const Instance &instance, const QString &name)
             .startsWith(layoutOf(instance.registry).prefix({}, name) + u'/');
     return about && about->servicesField >= 0
            && instance.service.split(serviceSeparator).contains(name);
+}
+
+bool isListedAs(const Instance &instance, const QString &nameSpace, const QString &name)
+{
+    if (descriptionOf(instance.registry)) {
+        QStringList inner = nameSpace.split(u'/', Qt::SkipEmptyParts);
+        inner += name + u'/';
+        const bool isInner = QString(instance.nameSpace + u'/').startsWith(inner.join(u'/'));
+        return hasName(instance, name)
+               && (!isInner
+                   || instance.nameSpace
+                          == descriptionOf(instance.registry)->usualParts.value(u"namespace"_s));
+    }
+    if (instance.key.indexOf(u'/', nativeLayout().prefix(nameSpace, name).size()) < 0)
+        return mayHaveNativeName(instance, name);
+    // A key that was written by hand may have further segments after the name.
+    return instance.problem == Instance::Problem::KeyShape
+           && Json::valueAt(instance.document, u"name") == Json::quoted(name);
 }
 
 bool mayBeNamed(const Instance &instance, const QString &name)

@@ -21,6 +21,10 @@ bool hasName(const Instance &instance, const QString &name);
 /// one name, but Chinese names of one length only share the prefix.
 bool mayHaveNativeName(const Instance &instance, const QString &name);
 
+/// Whether an instance under the key prefix of `name` in `nameSpace` is of that service. Those in
+/// a namespace of that name are not.
+bool isListedAs(const Instance &instance, const QString &nameSpace, const QString &name);
+
 /// hasName() for an instance that was decoded from its key alone, which may have only a slug.
 bool mayBeNamed(const Instance &instance, const QString &name);
 
