@@ -161,8 +161,11 @@ etcd_registry_library(client
         cluster/ownkeys.cpp cluster/ownkeys.h
         cluster/pastbudget.cpp cluster/pastbudget.h
         cluster/portchoice.cpp cluster/portchoice.h
+        cluster/raftstatus.cpp cluster/raftstatus.h
         cluster/servicescan.cpp cluster/servicescan.h
         cluster/sharedconnection.cpp cluster/sharedconnection.h
+        cluster/sparefailover.cpp cluster/sparefailover.h
+        cluster/spares.cpp cluster/spares.h
         cluster/statusqueries.cpp cluster/statusqueries.h
         cluster/valuesampler.cpp cluster/valuesampler.h
         holding/heartbeat.cpp holding/heartbeat.h

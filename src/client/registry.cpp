@@ -157,6 +157,7 @@ void Registry::Private::forwardSignals()
 {
     connect(nodes.get(), &Nodes::changed, q, &Registry::nodesChanged);
     connect(&holding, &Holding::changed, q, &Registry::registrationsChanged);
+    connect(&holding, &Holding::registered, nodes.get(), &Nodes::learnSpares);
     connect(&holding, &Holding::removed, q, &Registry::registrationRemoved);
     connect(&holding, &Holding::leftAgain, q, &Registry::leftAgain);
     connect(&connection, &Connection::hostPassedOver, q, &Registry::strangerFound);
@@ -386,6 +387,11 @@ QList<Holding *> Registry::Private::holdersOf(const InstanceId &id)
     for (const auto &other : others)
         holders += other->d->holdersOf(id);
     return holders;
+}
+
+void RegistryAccess::learnSpares(Registry &client)
+{
+    client.d->nodes->learnSpares();
 }
 
 bool RegistryAccess::holds(Registry &client, const InstanceId &id)

@@ -21,17 +21,22 @@
 namespace EtcdRegistry {
 
 /// The registry client: registers services and keeps them alive, lists them and looks them up, as
-/// the npm package etcd-registry does. LiveRegistry keeps a listing up to date.
+/// the npm package etcd-registry does. Resolver follows one service, and LiveRegistry a whole
+/// registry.
 ///
 /// One-shot operations return a future that finishes from this thread's event loop, never inside
 /// the call; consume it with `future | then(context, function)` from base/continuation.h. Each
 /// operation tries all nodes and ends within the connection's deadline (5 s by default). Only a
 /// listing may take longer: up to a minute while a node prepares it, and up to five minutes while
-/// it arrives. Whatever a node answers, the client uses no more memory than for a listing of 256
-/// MiB or of a million instances, and no error quotes more than a thousand characters of the
-/// answer. A Service carries its whole namespace, while list() and lookup() look below the
-/// connection's. A service of another layout than the connection's is held and written in that one,
-/// as if it were of this connection.
+/// it arrives. The client uses no more memory than for a listing of 256 MiB or of a million
+/// instances, and no error quotes more than a thousand characters of a response. There is one
+/// exception: Qt buffers the head of an HTTP response, and the body of a 401, without a size limit.
+/// Only time ends these: the deadline, 30 s for authentication, and 15 s for a listing, or three
+/// deadlines if that is longer. Without gRPC, a listing therefore has to begin within that time.
+///
+/// A Service carries its whole namespace, while list() and lookup() look below the connection's. A
+/// service of another layout than the connection's is held and written in that one, as if it were
+/// of this connection.
 ///
 /// Lives in the thread that made it. In any other, or after moveToThread(), every call logs a
 /// warning and does nothing, and a future has an InvalidArgument error at once.
@@ -153,6 +158,7 @@ public:
     void resume(qint64 registration);
 
     /// Lists every instance below the connection's namespace, or only those of one service; sorted.
+    /// The name of a namespace does not select the services in it.
     QFuture<Result<Snapshot>> list(const QString &name = {});
     /// The same with the TTLs of leases, which v3 listings leave out: each lease takes one request.
     /// Where there are more than `mostLeases`, none is asked for.

@@ -17,6 +17,8 @@ struct RegistryAccess
     /// The connection to one registry of the cluster (null: the client's own), which lives as long
     /// as the client. Its store refuses the writes that the connection string or layout forbids.
     static Connection &connectionTo(Registry &client, RegistryId registry);
+    /// Learns spare members now, instead of with the first registration.
+    static void learnSpares(Registry &client);
     /// Whether the instance is a registration of this client.
     static bool holds(Registry &client, const InstanceId &id);
     /// Store::swap() in that registry. The client's own registrations keep the result.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "doctor/nodechecks.h"
 
+#include "base/address.h"
 #include "cluster/memberrows.h"
 #include "cluster/nodelimits.h"
 #include "doctor/addressfaults.h"
@@ -36,7 +37,9 @@ bool isSeed(const Node &node, const Observations &seen)
 /// True if a member of a remote cluster advertises a loopback address, which leads to this machine.
 bool isMisleading(const Node &node, const Observations &seen)
 {
-    const auto isLocal = [](const QUrl &endpoint) { return isLoopback(originOf(endpoint).host()); };
+    const auto isLocal = [](const QUrl &endpoint) {
+        return isLoopbackHost(originOf(endpoint).host());
+    };
     return !isSeed(node, seen) && isLocal(node.endpoint)
            && !std::ranges::all_of(seen.connection.endpoints, isLocal);
 }
@@ -133,7 +136,7 @@ Findings unreachableAdvertisements(const Observations &seen)
         if (!node.reachable || !node.isAdvertisedUnreachable || node.advertised.isEmpty())
             continue;
         const QString host = originOf(node.endpoint).host();
-        const bool isFault = !isLoopback(host) && node.advertised.first().host() == host;
+        const bool isFault = !isLoopbackHost(host) && node.advertised.first().host() == host;
         found +=
             Finding{.check = Check::Membership,
                     .severity = isFault ? Severity::Warning : Severity::Unknown,

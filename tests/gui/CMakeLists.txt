@@ -55,6 +55,7 @@ etcd_registry_tests(gui
         incident
         problems
         quiet
+        sparewindow
         tables
         overview
         tabs

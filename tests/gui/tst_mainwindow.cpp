@@ -87,16 +87,6 @@ QPushButton *buttonIn(const QWidget *widget, const QString &text)
     return nullptr;
 }
 
-QString textIn(const QWidget *widget)
-{
-    QString text;
-    for (const QLabel *label : widget->findChildren<QLabel *>()) {
-        if (label->isVisible())
-            text += label->text() + u'\n';
-    }
-    return text;
-}
-
 qsizetype retryButtonsIn(const QWidget &window)
 {
     return std::ranges::count_if(window.findChildren<QPushButton *>(), [](const QPushButton *each) {

@@ -6,6 +6,7 @@
 #include "gui/widgets/mnemonic.h"
 #include "model/session/settings.h"
 
+#include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QRegularExpression>
@@ -63,6 +64,16 @@ inline ConnectionString connectionTo(const QString &text)
 inline void startWithInstances(Settings &settings)
 {
     settings.lastView.mode.set(int(InstancePanel::Mode::Instances));
+}
+
+inline QString textIn(const QWidget *widget)
+{
+    QString text;
+    for (const QLabel *label : widget->findChildren<QLabel *>()) {
+        if (label->isVisible())
+            text += label->text() + u'\n';
+    }
+    return text;
 }
 
 } // namespace EtcdRegistry

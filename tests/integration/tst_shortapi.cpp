@@ -2,6 +2,7 @@
 #include "apitest.h"
 #include "await.h"
 #include "etcdcluster.h"
+#include "fakeserver.h"
 #include "registry.h"
 #include "testmain.h"
 #include "waiting.h"
@@ -54,6 +55,31 @@ private Q_SLOTS:
         QVERIFY(registration->key.startsWith("services/shop/orders/"_L1));
         QVERIFY(etcd.get(api, registration->key));
         QVERIFY(await(registry.lookup(u"orders"_s))->value().url.endsWith(":8080"_L1));
+    }
+
+    void waitsBehindAProxyWithoutARoute()
+    {
+        FakeServer proxy;
+        proxy.on("/", FakeServer::reply(404, "404 page not found\n", "text/plain"));
+        Registry registry(proxy.url().toString());
+        expectWarning(u"orders is not registered yet"_s);
+        const auto joined = registry.join("orders", {});
+        QVERIFY(proxy.waitForRequests(3, "/version"));
+        QVERIFY(!joined.isFinished());
+    }
+
+    void readsTheAddress()
+    {
+        EtcdCluster etcd;
+        QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+        Registry registry(etcd.connectionString());
+        QVERIFY(await(registry.join("web", {{u"hostname"_s, u"127.0.0.5:8080"_s}})));
+        QCOMPARE(await(registry.lookup(u"web"_s))->value().url, u"http://127.0.0.5:8080"_s);
+        expectWarning(u"Invalid port"_s);
+        QCOMPARE(await(registry.join("db", {{u"port"_s, 80800}})).error().code,
+                 Error::Code::InvalidArgument);
+        QVERIFY(!await(registry.write({.name = u"db"_s, .port = -1})));
+        QCOMPARE(await(registry.list())->instances.size(), 1);
     }
 
     void retriesAWriteThatFailed_data() { addWireRows(); }

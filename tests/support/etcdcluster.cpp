@@ -86,6 +86,11 @@ bool EtcdCluster::startMembers()
         cluster += options.name + u'=' + peer;
         if (m_options.peerRoute)
             options.arguments += {u"--initial-advertise-peer-urls"_s, peer};
+        if (m_options.clientRoute) {
+            options.arguments +=
+                {u"--advertise-client-urls"_s,
+                 u"http://127.0.0.1:%1"_s.arg(m_options.clientRoute(options.clientPort))};
+        }
         if (m_options.separateGrpcPort) {
             const QString url =
                 m_options.tls ? u"https://127.0.0.1:%1"_s : u"http://127.0.0.1:%1"_s;

@@ -27,6 +27,7 @@ struct EtcdClusterOptions
     /// Gives the port at which the other members reach a member's peer port; null: directly.
     using PeerRoute = std::function<quint16(quint16)>;
     PeerRoute peerRoute = {};
+    PeerRoute clientRoute = {}; ///< the same for the client port that a member advertises
 };
 
 /// The newest etcd available, for EtcdClusterOptions::program: ETCD_NEWEST_BINARY, if that is set.

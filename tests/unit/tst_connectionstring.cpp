@@ -110,7 +110,7 @@ void TestConnectionString::good_data()
     row("a/?", "http://a");
     row("a?refresh=true", "http://a?refresh=true");
     row("a?refresh=1&cache=100", "http://a?refresh=true&cache=100");
-    row("a/ns?refresh=false&cache=", "http://a/ns");
+    row("a/ns?refresh=false&cache=", "http://a/ns?refresh=false");
     row("a?refresh=&api=&layout=", "http://a");
     row("a:1，b:2/ns", "http://a:1,b:2/ns");
     row("http://a:1，http://b:2", "http://a:1,b:2");
@@ -137,7 +137,7 @@ void TestConnectionString::good_data()
     row("a?proxy=socks5://p:1080", "http://a?proxy=socks5://p:1080");
     row("a?proxy=http://p:8080&readonly=true", "http://a?proxy=http://p:8080&readonly=true");
     row("a?proxy=system", "http://a?proxy=system");
-    row("a?proxy=none&readonly=false", "http://a");
+    row("a?proxy=none&readonly=false", "http://a?proxy=none");
     row("a?kubecontext=u@a:b/c&kubenamespace=n&kubetarget=service/e",
         "http://a:2379?kubecontext=u@a:b/c&kubenamespace=n&kubetarget=svc/e");
     row("a?tunnel=ops%40bastion:2222", "http://a?tunnel=ops@bastion:2222");

@@ -287,6 +287,44 @@ private Q_SLOTS:
         QTRY_COMPARE(server.streams(path), 0);
     }
 
+    /// Qt never uses a proxy for loopback, and the name must not be resolved, so nothing is sent.
+    void usesNoProxyUnlessAsked()
+    {
+        const FakeServer proxy;
+        const auto restore = qScopeGuard([] {
+            qunsetenv("http_proxy");
+            QNetworkProxy::setApplicationProxy(QNetworkProxy::NoProxy);
+        });
+        const auto typeFor = [](const QString &options) {
+            const ConnectionString text = *ConnectionString::parse("etcd.invalid:1"_L1 + options);
+            return Route(text)
+                .destination(text.endpoints.first(), u"etcd.invalid"_s, 1)
+                .proxy.type();
+        };
+        qputenv("http_proxy", proxy.url().toEncoded());
+        QNetworkProxyFactory::setUseSystemConfiguration(true);
+        QCOMPARE(typeFor({}), QNetworkProxy::NoProxy);
+        QCOMPARE(typeFor(u"?proxy=none"_s), QNetworkProxy::NoProxy);
+        QNetworkProxy::setApplicationProxy(
+            {QNetworkProxy::HttpProxy, proxy.url().host(), quint16(proxy.url().port())});
+        QCOMPARE(typeFor({}), QNetworkProxy::HttpProxy);
+        QCOMPARE(typeFor(u"?proxy=none"_s), QNetworkProxy::NoProxy);
+    }
+
+    void skipsEarlyHints()
+    {
+        FakeServer server;
+        Answer answer = FakeServer::reply(200, "done");
+        answer.bytes.prepend("HTTP/1.1 103 Early Hints\r\nLink: </a>\r\n\r\n");
+        server.on(path, answer);
+        const auto transport = transportTo({&server});
+        for (int i = 0; i < 2; ++i) {
+            const Result<HttpReply> reply = await(transport->send(heartbeat()));
+            QVERIFY(reply);
+            QCOMPARE(reply->body, "done");
+        }
+    }
+
     void tunnelsThroughAProxy_data()
     {
         QTest::addColumn<bool>("isApplicationProxy");

@@ -49,9 +49,8 @@ public:
 
     bool read()
     {
-        if (!readFlag(u"refresh"_s, m_options.take(u"refresh"_s), m_result.refresh)
-            || !readReadOnly() || !readApi() || !readWire() || !readTimes() || !readTls()
-            || !readProxy() || !readTunnel() || !readKubernetes() || !readPath()
+        if (!readRefresh() || !readReadOnly() || !readApi() || !readWire() || !readTimes()
+            || !readTls() || !readProxy() || !readTunnel() || !readKubernetes() || !readPath()
             || !readSocketOptions())
             return false;
         const auto cache = m_options.take(u"cache"_s);
@@ -118,6 +117,14 @@ private:
         flag = value == "true"_L1 || value == "1"_L1;
         return flag || value.isEmpty() || value == "false"_L1 || value == "0"_L1
                || fail(tr("The option %1 must be true or false.").arg(name));
+    }
+
+    bool readRefresh()
+    {
+        const QString value = m_options.take(u"refresh"_s);
+        const bool isValid = readFlag(u"refresh"_s, value, m_result.refresh);
+        m_result.namedHostsOnly = !value.isEmpty() && !m_result.refresh;
+        return isValid;
     }
 
     bool readApi()
@@ -215,7 +222,8 @@ private:
     bool readProxy()
     {
         const auto value = m_options.take(u"proxy"_s);
-        m_result.proxy = value == "none"_L1 ? QString() : value;
+        m_result.isDirect = value == "none"_L1;
+        m_result.proxy = m_result.isDirect ? QString() : value;
         const QUrl url(m_result.proxy, QUrl::StrictMode);
         return m_result.proxy.isEmpty() || m_result.proxy == "system"_L1
                || ((url.scheme() == "http"_L1 || url.scheme() == "socks5"_L1)
@@ -328,7 +336,8 @@ QList<ConnectionOption> connectionOptions()
         {u"wire"_s, u"auto|grpc|gateway"_s,
          OptionsReader::tr("Transport for v3. The default, auto, prefers gRPC.")},
         {u"refresh"_s, u"true|false"_s,
-         OptionsReader::tr("Follow changes in cluster membership (default: false).")},
+         OptionsReader::tr("Use all members of the cluster, or only the named hosts. By default, "
+                           "other members are used while no named host works.")},
         {u"layout"_s, u"NAME"_s, OptionsReader::tr("Registry layout (default: native).")},
         {u"root"_s, u"PREFIX"_s,
          OptionsReader::tr("Key prefix of the registry (default: the layout's).")},
@@ -388,8 +397,8 @@ QString optionsOf(const ConnectionString &connection)
     const auto add = [&](const QString &name, const QString &value) {
         options += name + u'=' + Percent::encoded(value, u"&");
     };
-    if (connection.refresh)
-        add(u"refresh"_s, u"true"_s);
+    if (connection.refresh || connection.namedHostsOnly)
+        add(u"refresh"_s, connection.refresh ? u"true"_s : u"false"_s);
     if (connection.cache != defaults.cache)
         add(u"cache"_s, QString::number(connection.cache));
     if (connection.api != defaults.api)
@@ -413,6 +422,8 @@ QString optionsOf(const ConnectionString &connection)
         if (!option.isEmpty())
             add(name, option);
     }
+    if (connection.isDirect && connection.proxy.isEmpty())
+        add(u"proxy"_s, u"none"_s);
     if (isUnixSocket(connection.endpoints.value(0)) && !connection.nameSpace.isEmpty())
         add(u"namespace"_s, connection.nameSpace);
     if (connection.readOnly)

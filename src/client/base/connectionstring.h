@@ -30,7 +30,8 @@ QUrl originOf(const QUrl &endpoint);
 ///   host        name, IPv4 or [IPv6], and :port (4001, then 2379); blanks may follow a comma
 ///   namespace   any number of segments, with any number of slashes around them; a segment that
 ///               looks like a host or an option gives a warning, unless it is percent-encoded
-///   refresh     true/false: follow the cluster's membership
+///   refresh     true: use all members of the cluster; false: only the named hosts (the named
+///               hosts, and other members only while none of those works)
 ///   cache       a number, accepted and not used (as in the npm package)
 ///   api         auto, v2 or v3 (auto)
 ///   wire        the way to v3: auto, grpc or gateway (auto)
@@ -40,7 +41,8 @@ QUrl originOf(const QUrl &endpoint);
 ///               (.p12 or .pfx), which has both
 ///   servername  the name in the nodes' certificates, if it is not that of the host
 ///   pin         SHA-256 fingerprint of a server certificate that is trusted without an authority
-///   proxy       http://host:port, socks5://host:port, or system, for every connection (none)
+///   proxy       http://host:port, socks5://host:port, system or none, for every connection
+///               (none, unless the program itself has set an application proxy)
 ///   tunnel      a host that ssh can log in to, [user@]host[:port]: all connections go through it
 ///   kubecontext, kubenamespace, kubetarget   reach the only host through `kubectl port-forward`
 ///               to svc/NAME or pod/NAME; all three or none
@@ -109,6 +111,11 @@ struct ConnectionString
     QString kubeContext{};
     QString kubeNamespace{};
     QString kubeTarget{}; ///< "svc/NAME" or "pod/NAME"
+    /// Whether `refresh=false` was written out, which rules out spare members. Since 1.4.0.
+    bool namedHostsOnly = false;
+    /// Whether `proxy=none` was written out, which also overrides a proxy that the program has set
+    /// with QNetworkProxy::setApplicationProxy(). Since 1.4.0.
+    bool isDirect = false;
 
     bool usesKubernetes() const;
     QString kubeName() const; ///< such as "prod/infra/svc/etcd"

@@ -15,7 +15,8 @@ static auto accessOf(const ConnectionString &text)
     return std::tie(text.endpoints, text.discovery, text.user, text.wire, text.refresh, text.caFile,
                     text.certFile, text.keyFile, text.serverName, text.pin, text.proxy, text.tunnel,
                     text.timeout, text.deadline, text.hasTimeout, text.hasDeadline, text.path,
-                    text.portlessHosts, text.kubeContext, text.kubeNamespace, text.kubeTarget);
+                    text.portlessHosts, text.kubeContext, text.kubeNamespace, text.kubeTarget,
+                    text.namedHostsOnly, text.isDirect);
 }
 
 static ConnectionString forWholeStore(ConnectionString text, Api api)

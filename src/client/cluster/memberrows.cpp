@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "cluster/memberrows.h"
 
+#include "base/address.h"
 #include "base/connectionstring.h"
 #include "cluster/members.h"
-
-#include <QHostAddress>
 
 #include <algorithm>
 #include <tuple>
@@ -24,8 +23,7 @@ static const Member *memberOf(const Node &node, const QList<Member> &members)
 
 static bool isOnThisMachine(const QUrl &endpoint)
 {
-    const QString host = originOf(endpoint).host();
-    return host == "localhost"_L1 || QHostAddress(host).isLoopback();
+    return isLoopbackHost(originOf(endpoint).host());
 }
 
 /// Whether the pool's addresses are the only way to the cluster.

@@ -63,18 +63,24 @@ bool Members::isKnown(const QUrl &endpoint) const
     return m_transport.pool().order().contains(endpoint);
 }
 
+bool Members::mayHaveToken(const QUrl &endpoint) const
+{
+    return endpoint.scheme() == "https"_L1 || isKnown(endpoint) || m_verified.contains(endpoint)
+           || m_spares.contains(endpoint);
+}
+
+/// For a request outside v3, whose credentials are the password itself.
 HttpRequest Members::to(const QUrl &endpoint, HttpRequest request) const
 {
-    request.withLogin =
-        endpoint.scheme() == "https"_L1 || isKnown(endpoint) || m_verified.contains(endpoint);
+    request.withLogin = isKnown(endpoint);
     return request;
 }
 
 QFuture<Result<HttpReply>> Members::askV3(const QUrl &endpoint, const HttpRequest &request)
 {
     CallsV3 *calls = m_connection.calls();
-    return calls && to(endpoint, request).withLogin ? calls->ask(endpoint, request)
-                                                    : m_transport.ask(endpoint, anonymous(request));
+    return calls && mayHaveToken(endpoint) ? calls->ask(endpoint, request)
+                                           : m_transport.ask(endpoint, anonymous(request));
 }
 
 QFuture<Result<QList<Member>>> Members::list()
@@ -140,7 +146,7 @@ QFuture<QList<bool>> Members::verify(const QList<Member> &members)
     m_verified.clear();
     for (const Member &member : members) {
         for (const QUrl &endpoint : member.endpoints) {
-            if (mayUseHttp && !to(endpoint, {}).withLogin)
+            if (mayUseHttp && !mayHaveToken(endpoint))
                 checks += isOneOf(endpoint, {member.id});
         }
     }

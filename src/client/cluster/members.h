@@ -19,7 +19,8 @@ class Transport;
 ///
 /// On a v3 connection these calls authenticate like all others; v2 needs no credentials for its
 /// members. A member may advertise any address, so one outside the transport's pool gets
-/// credentials only over https, or after it has shown without them that it is a member.
+/// the v3 token only over https, or after it has shown without it that it is a member. It never
+/// gets the password of v2.
 /// Transport::cancelAll() has to be called before this object is destroyed.
 class Members : public QObject
 {
@@ -27,6 +28,8 @@ class Members : public QObject
 public:
     explicit Members(Connection &connection);
     ~Members() override;
+
+    void setSpares(const QList<QUrl> &spares) { m_spares = spares; } ///< they may have the token
 
     /// The members, as told by the first node that answers; never an empty list.
     QFuture<Result<QList<Member>>> list();
@@ -60,6 +63,7 @@ private:
     QFuture<QString> memberIdByV3(const QUrl &endpoint);
     QFuture<QList<bool>> verify(const QList<Member> &members);
     bool isKnown(const QUrl &endpoint) const;
+    bool mayHaveToken(const QUrl &endpoint) const;
     HttpRequest to(const QUrl &endpoint, HttpRequest request) const;
     QFuture<Node> askVersion(const QUrl &endpoint);
     QFuture<Node> askStatus(const Node &node);
@@ -71,6 +75,7 @@ private:
     Connection &m_connection;
     Transport &m_transport;
     StatusQueries m_status{m_connection, std::bind_front(&Members::askV3, this)};
+    QList<QUrl> m_spares;
     QSet<QUrl> m_verified; ///< addresses at which isOneOf() last found a member
 };
 

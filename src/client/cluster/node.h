@@ -86,6 +86,9 @@ struct Node
     qint64 revision = 0;                  ///< of its v3 store; 0: unknown
     QList<QUrl> advertised{};             ///< its client URLs in the member list
     bool isAdvertisedUnreachable = false; ///< all of these were tried, and none led to it
+    /// The connection does not name this member, and uses it only while no named host works. Only
+    /// in Registry::nodes(). Since 1.4.0.
+    bool isSpare = false;
 
     bool operator==(const Node &) const = default;
 };

@@ -13,7 +13,6 @@ using namespace std::chrono_literals;
 namespace EtcdRegistry {
 
 constexpr auto membershipFirst = 1s; ///< a client that ends before needs no further nodes
-constexpr auto membershipInterval = 10s;
 constexpr auto membershipIntervalInTrouble = 1s;
 constexpr auto membershipTrouble = 30s; ///< how long trouble lasts after its latest sign
 constexpr auto doubtInterval = 500ms;
@@ -51,10 +50,21 @@ Nodes::Nodes(Connection &connection, QObject *parent)
                     askNode(endpoint);
                 publish();
             });
-    if (connection.text().refresh) {
-        connect(&m_membershipTimer, &QTimer::timeout, this, &Nodes::followMembership);
+    connect(&m_membershipTimer, &QTimer::timeout, this, &Nodes::followMembership);
+    if (connection.text().refresh)
         m_membershipTimer.start(membershipFirst);
-    }
+    connect(&m_failover, &SpareFailover::switched, this, &Nodes::expectChange);
+    connect(&m_spares, &Spares::changed, this, [this] {
+        m_members.setSpares(m_spares.accepted().keys());
+        if (m_askTimer.isActive())
+            ask();
+    });
+}
+
+void Nodes::learnSpares()
+{
+    if (Spares::areAllowed(m_connection.text()) && !std::exchange(m_learnsSpares, true))
+        followMembership();
 }
 
 Node &Nodes::node(const QUrl &endpoint)
@@ -110,15 +120,23 @@ void Nodes::setInterval(std::chrono::milliseconds interval)
 
 void Nodes::publish()
 {
+    const QList<QUrl> named = m_transport.pool().namedHosts() + m_connection.text().endpoints;
+    for (Node &node : m_nodes)
+        node.isSpare = m_learnsSpares && !named.contains(node.endpoint);
     const auto isSameMember = [](const Node &a, const Node &b) {
-        return a.reachable && b.reachable && !a.id.isEmpty() && a.id == b.id
+        return a.reachable == b.reachable && !a.id.isEmpty() && a.id == b.id
                && a.clusterId == b.clusterId && a.kind == b.kind;
     };
     // Addresses from the membership come last, and stay with their member: a balancer's does not.
     m_listed.clear();
     for (auto node = m_nodes.cbegin(); node != m_nodes.cend(); ++node) {
-        if (std::none_of(node + 1, m_nodes.cend(), std::bind_front(isSameMember, std::cref(*node))))
-            m_listed.append(*node);
+        const auto isTwin = std::bind_front(isSameMember, std::cref(*node));
+        const bool isNamed = std::ranges::any_of(
+            m_nodes, [&](const Node &other) { return !other.isSpare && isTwin(other); });
+        if (node->reachable ? std::any_of(node + 1, m_nodes.cend(), isTwin)
+                            : node->isSpare && isNamed)
+            continue;
+        m_listed.emplaceBack(*node).isSpare &= !isNamed;
     }
     Q_EMIT changed();
 }
@@ -132,7 +150,7 @@ void Nodes::ask()
 
 void Nodes::askPool()
 {
-    const QList<QUrl> endpoints = m_transport.pool().order();
+    const QList<QUrl> endpoints = m_transport.pool().order() + m_spares.accepted().keys();
     m_nodes.removeIf([&](const Node &node) { return !endpoints.contains(node.endpoint); });
     for (const QUrl &endpoint : endpoints) {
         if (!m_asking.contains(endpoint)) // a node that hangs is asked once at a time
@@ -271,19 +289,23 @@ void Nodes::askNames()
 void Nodes::followMembership()
 {
     m_followed = BootClock::now();
-    m_membershipTimer.start(m_followed < m_calmFrom ? membershipIntervalInTrouble
-                                                    : membershipInterval);
+    m_membershipTimer.start(m_followed < m_calmFrom ? membershipIntervalInTrouble : m_calmInterval);
     if (std::exchange(m_following, true))
         return;
     listMembers() | then(this, [this](const Result<QList<Member>> &members) {
         if (!members) {
             m_following = false;
+            if (m_learnsSpares && members.error().code == Error::Code::NotServed)
+                m_membershipTimer.stop(); // as behind etcd's gRPC proxy
             return;
         }
         const QList<Member> before = std::exchange(m_membership, *members);
         if (!before.isEmpty() && before != m_membership)
             expectChange();
-        adopt(*members);
+        if (!m_learnsSpares)
+            return adopt(*members);
+        m_following = false;
+        m_spares.update(*members);
     });
 }
 

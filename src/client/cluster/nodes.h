@@ -3,6 +3,7 @@
 
 #include "base/bootclock.h"
 #include "cluster/members.h"
+#include "cluster/sparefailover.h"
 
 #include <QHash>
 #include <QObject>
@@ -16,13 +17,13 @@ namespace EtcdRegistry {
 class Connection;
 class Transport;
 
-/// Regularly asks the nodes of the cluster for their state, and, with refresh=true in the
-/// connection string, follows the cluster's membership.
+/// Polls the state of the cluster's nodes, and follows its membership: with refresh=true to use all
+/// members, and after learnSpares() to keep them as Spares.
 ///
-/// The membership is asked for from the first second on, every 10 s, and every second for a while
-/// after a node has failed or the membership has changed, as nodes are replaced one after the
-/// other. New nodes are adopted only if they answer and belong to this cluster, and only over https
-/// if all known nodes use that. The hosts of the connection string stay as a fallback.
+/// The members are listed every 10 s, and every second for a while after a node has failed or the
+/// membership has changed, as nodes are replaced one after the other. With refresh=true, new nodes
+/// are adopted only if they respond and belong to this cluster, and only over https if all known
+/// nodes use that. The hosts of the connection string stay as a fallback.
 /// Transport::cancelAll() has to be called before this object is destroyed.
 class Nodes : public QObject
 {
@@ -38,6 +39,12 @@ public:
     /// default: a command line tool has no use for it.
     void setInterval(std::chrono::milliseconds interval);
 
+    /// For a client that stays connected. Does nothing if the connection allows no spares.
+    void learnSpares();
+    bool followsMembership() const { return m_membershipTimer.isActive(); }
+    void followMembership(); ///< lists the members now
+    void setMembershipInterval(std::chrono::milliseconds interval) { m_calmInterval = interval; }
+
 Q_SIGNALS:
     void changed();
 
@@ -51,7 +58,6 @@ private:
     void followLeader(const Node &leader, bool asksFormer);
     QFuture<Result<QList<Member>>> listMembers();
     void askNames();
-    void followMembership();
     void adopt(const QList<Member> &members);
     Node &node(const QUrl &endpoint);
     void failed(Node &node, const Error &error);
@@ -60,6 +66,10 @@ private:
     Connection &m_connection;
     Transport &m_transport;
     Members m_members;
+    Spares m_spares{m_connection};
+    SpareFailover m_failover{m_connection, m_spares};
+    bool m_learnsSpares = false;
+    std::chrono::milliseconds m_calmInterval = std::chrono::seconds(10);
     QList<Node> m_nodes; ///< one for each address
     QList<Node> m_listed;
     QSet<QUrl> m_asking;

@@ -203,30 +203,38 @@ Error errorFromReply(const HttpReply &reply)
 
 constexpr qsizetype beginning = 512; ///< of an answer's body, where v3 names the cluster
 
-static quint64 clusterIdIn(const HttpReply &reply)
+/// The first number after this name in the beginning of a JSON body; 0: there is none.
+static quint64 numberAfter(QByteArrayView name, QByteArrayView body)
 {
-    if (reply.grpcStatus) { // every message begins with a header
-        ProtobufReader first(reply.body);
-        const bool isHeader =
-            reply.grpcStatus == 0 && first.next() && first.number() == ApiV3::header.number;
-        return isHeader ? Answer(first.bytes().toByteArray()).id(ApiV3::Header::clusterId) : 0;
-    }
-    if (reply.clusterId != 0) // v2
-        return reply.clusterId;
-    static constexpr QByteArrayView name(R"("cluster_id")");
-    const QByteArrayView head =
-        QByteArrayView(reply.body).first(std::min(reply.body.size(), beginning));
+    const QByteArrayView head = body.first(std::min(body.size(), beginning));
     const qsizetype at = head.indexOf(name);
     if (at < 0)
         return 0;
-    quint64 id = 0;
+    quint64 number = 0;
     for (const char c : head.sliced(at + name.size())) {
         if (c >= '0' && c <= '9')
-            id = id * 10 + quint64(c - '0');
-        else if (id != 0)
+            number = number * 10 + quint64(c - '0');
+        else if (number != 0)
             break;
     }
-    return id;
+    return number;
+}
+
+/// The verdict on a response that counts.
+static NodeVerdict accepted(const HttpReply &reply)
+{
+    if (reply.grpcStatus) { // every message begins with a header
+        ProtobufReader first(reply.body);
+        if (reply.grpcStatus != 0 || !first.next() || first.number() != ApiV3::header.number)
+            return {};
+        const Answer header(first.bytes().toByteArray());
+        return {{}, header.id(ApiV3::Header::clusterId), header.integer(ApiV3::Header::revision)};
+    }
+    if (reply.clusterId != 0) // v2
+        return {{}, reply.clusterId};
+    return {{},
+            numberAfter(R"("cluster_id")", reply.body),
+            qint64(numberAfter(R"("revision")", reply.body))};
 }
 
 /// Other services answer errors in JSON, too, and some have a grpc-gateway as etcd has. So it
@@ -276,14 +284,14 @@ NodeVerdict verdictOf(const HttpRequest &request, const HttpReply &reply)
 {
     if (reply.grpcStatus) { // who answers gRPC, and not that there is no such method, is etcd
         const Error error = reply.status < 300 ? Error() : errorFromReply(reply);
-        return isFaultOfNode(error) ? NodeVerdict{error} : NodeVerdict{{}, clusterIdIn(reply)};
+        return isFaultOfNode(error) ? NodeVerdict{error} : accepted(reply);
     }
     if (reply.status < 300 && isEtcdsAnswer(request, reply))
-        return {{}, clusterIdIn(reply)};
+        return accepted(reply);
     Error error = errorFromReply(reply);
     const bool cannotNow = isFaultOfNode(error);
     if (reply.status >= 300 && isEtcdsError(request, reply))
-        return cannotNow ? NodeVerdict{error} : NodeVerdict{{}, clusterIdIn(reply)};
+        return cannotNow ? NodeVerdict{error} : accepted(reply);
     // A proxy that hands on nothing but gRPC: there is no use in waiting.
     if (request.path == "/version" && reply.status == 502)
         error.code = Error::Code::NotServed;

@@ -18,6 +18,7 @@ Holding::Holding(Connection &connection)
     connect(&m_table, &HeldTable::changed, this, &Holding::changed);
     connect(&m_table, &HeldTable::removed, this, &Holding::removed);
     connect(&m_joining, &Joining::registered, &m_pausing, &Pausing::applyPendingPause);
+    connect(&m_joining, &Joining::registered, this, &Holding::registered);
     connect(&m_lateWrites, &LateWrites::leftAgain, this, &Holding::leftAgain);
     connect(&m_lateWrites, &LateWrites::unseen, &m_keepAlive, &KeepAlive::moveFrom);
 }

@@ -38,6 +38,7 @@ public:
 
 Q_SIGNALS:
     void changed(const QList<EtcdRegistry::Registration> &registrations);
+    void registered(); ///< a key was written for the first time
     void removed(qint64 id);
     void leftAgain(const EtcdRegistry::Registration &registration); ///< see LateWrites
 

@@ -36,6 +36,7 @@ std::optional<AnswerJudge::Objection> AnswerJudge::objection(const HttpRequest &
         return Objection{*verdict.failure};
     if (const auto error = objection(reply.endpoint, verdict.clusterId))
         return Objection{*error};
+    m_pool.noteProgress(reply.raftIndex, verdict.revision);
     const bool isDoubtful = reply.status >= 400 && verdict.clusterId == 0 && m_pool.clusterId() != 0
                             && !m_pool.hasBelonged(reply.endpoint);
     return isDoubtful ? std::optional(Objection{unidentified(reply.endpoint), true}) : std::nullopt;

@@ -41,8 +41,16 @@ void Attempt::send()
     connect(m_exchange.get(), &Exchange::finished, this, &Attempt::finish);
 }
 
-void Attempt::beLarge(QDeadlineTimer deadline, QDeadlineTimer begun, IsAlive isAlive)
+void Attempt::beLarge(QDeadlineTimer deadline, QDeadlineTimer begun,
+                      std::chrono::milliseconds maxStall, IsAlive isAlive)
 {
+    connect(&m_stallTimer, &QTimer::timeout, this, [this] {
+        if (!m_done || !m_exchange->buffersWithoutLimit())
+            return;
+        m_timeout = m_stallTimer.intervalAsDuration();
+        abortTimedOut();
+    });
+    m_stallTimer.start(std::min<std::chrono::milliseconds>(maxStall, longestTime));
     m_deadline = deadline;
     m_begun = begun;
     m_isAlive = std::move(isAlive);
@@ -83,7 +91,8 @@ void Attempt::append()
     const qsizetype before = m_body.size();
     if (m_exchange->length() > before)
         m_body.reserve(std::min<qsizetype>(m_exchange->length(), longest()));
-    m_body.resize(before + m_exchange->bytesAvailable());
+    const qint64 room = std::max<qint64>(longest() + 1 - before, 0); // one byte shows an excess
+    m_body.resize(before + std::min(m_exchange->bytesAvailable(), room));
     const qint64 more = m_exchange->read(m_body.data() + before, m_body.size() - before);
     m_body.resize(before + more);
 }
@@ -98,6 +107,7 @@ void Attempt::read()
         abortTimedOut();
     } else if (m_isLarge && m_body.size() - m_counted >= slowest) {
         m_counted = m_body.size();
+        m_stallTimer.start();
         m_timer.start(m_timeout);
     }
 }
@@ -141,6 +151,7 @@ void Attempt::finish()
     }
     m_timer.stop();
     append();
+    m_tooLong |= m_body.size() > longest();
     const Done done = std::exchange(m_done, {});
     Result<HttpReply> result = outcome();
     deleteLater();
@@ -178,6 +189,7 @@ Result<HttpReply> Attempt::outcome()
                     .clusterId = m_exchange->header("x-etcd-cluster-id").toULongLong(nullptr, 16),
                     .date = m_exchange->header("date")};
     reply.uncertain = m_isUncertain;
+    reply.raftIndex = m_exchange->header("x-raft-index").toLongLong();
     reply.grpcStatus = m_exchange->grpcStatus();
     if (reply.grpcStatus == 0)
         reply.body.remove(0, Grpc::prefixSize); // does not move the rest

@@ -84,7 +84,8 @@ Channels::Addressed Channels::addressed(const QUrl &endpoint, HttpRequest reques
 bool Channels::needsOwnClient(const QUrl &endpoint, const HttpRequest &request) const
 {
     return isUnixSocket(endpoint) || (request.frequent && m_registrations > maxManagedRegistrations)
-           || !ReplyExchange::preservesPath(request.path);
+           || !ReplyExchange::preservesPath(request.path)
+           || m_route.sendsInterimResponses(endpoint);
 }
 
 /// kind: none for a stream.

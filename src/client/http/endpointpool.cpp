@@ -48,7 +48,7 @@ std::tuple<int, bool, EndpointPool::Clock::duration> EndpointPool::rank(const QU
 }
 
 /// The members, and then the seeds that are no members.
-QList<QUrl> EndpointPool::all() const
+QList<QUrl> EndpointPool::namedHosts() const
 {
     auto result = m_members;
     for (const auto &seed : m_seeds) {
@@ -56,6 +56,11 @@ QList<QUrl> EndpointPool::all() const
             result.append(seed);
     }
     return result;
+}
+
+QList<QUrl> EndpointPool::all() const
+{
+    return m_spare.isEmpty() ? namedHosts() : namedHosts() << m_spare;
 }
 
 QList<QUrl> EndpointPool::order() const
@@ -130,6 +135,9 @@ void EndpointPool::failed(const QUrl &endpoint, const Error &error)
     node->doubted = false; // failed is worse than doubted
     ++node->failures;
     node->retryAt = m_now() + backOff;
+    const bool isGone = error.code == Error::Code::Unreachable || error.code == Error::Code::Tls;
+    if (endpoint == m_spare && (isGone || node->unfit))
+        setSpare({});
 }
 
 void EndpointPool::overtaken(const QUrl &endpoint, std::optional<std::chrono::milliseconds> waited)
@@ -189,6 +197,29 @@ void EndpointPool::setMembers(const QList<QUrl> &members)
     m_nodes.removeIf([this](QHash<QUrl, Node>::iterator node) {
         return !m_members.contains(node.key()) && !m_seeds.contains(node.key());
     });
+}
+
+void EndpointPool::setSpare(const QUrl &spare)
+{
+    if (spare == m_spare)
+        return;
+    m_nodes.remove(std::exchange(m_spare, spare));
+    if (spare.isEmpty())
+        return;
+    m_nodes.insert(spare, {});
+    belongs(spare, m_clusterId);
+}
+
+bool EndpointPool::hasWorkingNode() const
+{
+    return std::ranges::any_of(m_nodes, [](const Node &node) { return node.failures == 0; });
+}
+
+void EndpointPool::noteProgress(qint64 raftIndex, qint64 revision)
+{
+    // Not the highest, because a cluster that was restored from a backup starts lower.
+    m_lastRaftIndex = raftIndex > 0 ? raftIndex : m_lastRaftIndex;
+    m_lastRevision = revision > 0 ? revision : m_lastRevision;
 }
 
 void EndpointPool::replaceSeed(const QUrl &former, const QUrl &seed)
@@ -269,6 +300,7 @@ bool EndpointPool::followReplacement()
     if (next == 0)
         return false;
     m_formerId = std::exchange(m_clusterId, next);
+    m_lastRaftIndex = m_lastRevision = 0;
     m_lastProof = m_now();
     for (Node &node : m_nodes) {
         if (node.clusterId != m_clusterId)

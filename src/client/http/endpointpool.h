@@ -92,6 +92,18 @@ public:
     /// Follows the cluster's membership: nodes that left it are forgotten unless they are seeds.
     /// An empty list changes nothing.
     void setMembers(const QList<QUrl> &members);
+    /// Adds a spare member to order(), in place of any other; empty: none. It is dropped when it
+    /// refuses a connection or is unfit, because another program may get its address.
+    void setSpare(const QUrl &spare);
+    const QUrl &spare() const { return m_spare; }
+    QList<QUrl> namedHosts() const; ///< all nodes except the spare
+    bool hasWorkingNode() const;    ///< one whose last attempt, if any, has not failed
+
+    /// A response has shown how far the cluster is. 0: it does not say.
+    void noteProgress(qint64 raftIndex, qint64 revision);
+    qint64 lastRaftIndex() const { return m_lastRaftIndex; } ///< 0: unknown
+    qint64 lastRevision() const { return m_lastRevision; }   ///< of the v3 store; 0: unknown
+
     /// The seed turned out to have another port.
     void replaceSeed(const QUrl &former, const QUrl &seed);
 
@@ -129,6 +141,9 @@ private:
 
     QList<QUrl> m_seeds;
     QList<QUrl> m_members;
+    QUrl m_spare;
+    qint64 m_lastRaftIndex = 0;
+    qint64 m_lastRevision = 0;
     quint64 m_clusterId = 0;
     quint64 m_formerId = 0;        ///< before followReplacement(); 0: it never did
     Clock::time_point m_lastProof; ///< when any node last named this cluster

@@ -79,6 +79,7 @@ struct HttpReply
     bool anonymous = false;    ///< the request had no login
     qsizetype requestSize = 0; ///< bytes of the request's body
     QString nameSpace{};       ///< of the connection
+    qint64 raftIndex = 0;      ///< X-Raft-Index (v2); 0: none
 };
 
 /// What an answer tells about the node that gave it.
@@ -88,6 +89,7 @@ struct NodeVerdict
     /// peer port, say), or it says that the node can't serve the request now.
     std::optional<Error> failure;
     quint64 clusterId = 0; ///< of the node's cluster; 0: the answer does not name it
+    qint64 revision = 0;   ///< in the header of a v3 response; 0: none
 };
 
 /// Tells what answers mean; given by the code that knows the protocol. Pure functions; any thread.

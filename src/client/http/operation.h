@@ -51,6 +51,7 @@ struct Operation
     bool uncertain = false; ///< see HttpReply
     int rounds = 0;         ///< that have failed
     QList<QUrl> timedOut;   ///< the node of each attempt that did
+    std::optional<int> spareSearch; ///< the number of the only one that it waits for
     bool hasRetriedGrpc = false;
     QDeadlineTimer rest{0}; ///< pause between two rounds
 

@@ -261,6 +261,10 @@ void ReplyExchange::ended()
     const QNetworkReply::NetworkError error = m_call->reply->error();
     const bool isClosed = error == QNetworkReply::RemoteHostClosedError;
     m_wasDropped = isClosed && m_status == 0;
+    m_wasInterim = m_call->reply->attribute(QNetworkRequest::HttpStatusCodeAttribute).toInt() > 101
+                   && m_status == 0;
+    if (m_wasInterim)
+        m_route.noteInterimResponse(m_endpoint);
     m_call->isConnected &= error != QNetworkReply::ConnectionRefusedError; // after a resend
     if (m_addresses && !m_call->isConnected && !isClosed && failure->code != Error::Code::Tls) {
         findAnotherAddress();

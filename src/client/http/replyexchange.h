@@ -38,9 +38,13 @@ public:
     void abort() override;
     bool isFinished() const override { return m_isFinished; }
     std::optional<Error> failure() const override { return m_failure; }
-    bool isUntouched() const override { return m_wasDropped && m_sends < 2; }
+    bool isUntouched() const override { return m_wasInterim || (m_wasDropped && m_sends < 2); }
+    bool buffersWithoutLimit() const override { return true; }
     /// Qt repeats any request, a write too, if the connection closes without a response.
-    bool isUncertain() const override { return m_wasDropped || m_sends > 1 || m_hasMoved; }
+    bool isUncertain() const override
+    {
+        return m_wasInterim || m_wasDropped || m_sends > 1 || m_hasMoved;
+    }
 
 private:
     struct Call;
@@ -79,6 +83,7 @@ private:
     bool m_hasSearched = false;
     bool m_hasMoved = false; ///< from an address at which the request was still running
     bool m_wasDropped = false;
+    bool m_wasInterim = false; ///< see Route::noteInterimResponse()
     bool m_isFinished = false;
 };
 

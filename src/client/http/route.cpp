@@ -106,7 +106,11 @@ QNetworkProxy Route::proxyTo(const QUrl &endpoint) const
         return QNetworkProxy::NoProxy;
     if (m_tunnel)
         return {QNetworkProxy::Socks5Proxy, u"127.0.0.1"_s, m_tunnel->socksPort()};
-    QNetworkProxy proxy = QNetworkProxy::DefaultProxy; // that of the application
+    // DefaultProxy is the application's. Unless the program has chosen one, Qt takes the system's.
+    if (m_connection.proxy.isEmpty()
+        && (m_connection.isDirect || QNetworkProxyFactory::usesSystemConfiguration()))
+        return QNetworkProxy::NoProxy;
+    QNetworkProxy proxy = QNetworkProxy::DefaultProxy;
     if (m_connection.proxy == "system"_L1) {
         const QNetworkProxy found =
             QNetworkProxyFactory::systemProxyForQuery(QNetworkProxyQuery(endpoint)).value(0);
@@ -172,11 +176,20 @@ static QNetworkProxy applicationProxy(const QString &host, quint16 port)
     return QNetworkProxyFactory::proxyForQuery(QNetworkProxyQuery(host, port)).value(0);
 }
 
+bool Route::usesProxy(const QUrl &endpoint) const
+{
+    const QNetworkProxy proxy = proxyTo(endpoint);
+    return (proxy.type() == QNetworkProxy::DefaultProxy
+                ? applicationProxy(endpoint.host(), portOf(endpoint))
+                : proxy)
+               .type()
+           != QNetworkProxy::NoProxy;
+}
+
 std::shared_ptr<Addresses> Route::addressesOf(const QUrl &endpoint)
 {
     if (isUnixSocket(endpoint) || !QHostAddress(endpoint.host()).isNull()
-        || proxyTo(endpoint).type() != QNetworkProxy::DefaultProxy
-        || applicationProxy(endpoint.host(), portOf(endpoint)).type() != QNetworkProxy::NoProxy)
+        || m_connection.usesKubernetes() || usesProxy(endpoint))
         return {};
     std::shared_ptr<Addresses> &addresses = m_addresses[endpoint.authority()];
     if (!addresses)
@@ -206,9 +219,15 @@ Route::Destination Route::destination(const QUrl &endpoint, const QString &host,
     found.origin.setScheme(endpoint.scheme());
     found.origin.setHost(host);
     found.origin.setPort(port);
-    if (found.proxy.type() == QNetworkProxy::DefaultProxy) {
-        // Where there is no proxy, DefaultProxy stays. With NoProxy, Qt would read each response's
-        // head with one system call per byte, which triples the cost of a heartbeat.
+    // Where it leads to no proxy, DefaultProxy is better. With NoProxy, Qt reads each response's
+    // head with one system call per byte, which triples the cost of a heartbeat.
+    if (found.proxy.type() == QNetworkProxy::NoProxy) {
+        const QNetworkProxyQuery tagged(host, port, endpoint.scheme());
+        if (applicationProxy(host, port).type() == QNetworkProxy::NoProxy
+            && QNetworkProxyFactory::proxyForQuery(tagged).value(0).type()
+                   == QNetworkProxy::NoProxy)
+            found.proxy = QNetworkProxy::DefaultProxy;
+    } else if (found.proxy.type() == QNetworkProxy::DefaultProxy) {
         const QNetworkProxy chosen = applicationProxy(host, port);
         if (chosen.type() != QNetworkProxy::NoProxy && host != endpoint.host())
             found.proxy = QNetworkProxy::NoProxy; // there is none for the name

@@ -10,6 +10,7 @@
 #include <QDateTime>
 #include <QDeadlineTimer>
 #include <QNetworkProxy>
+#include <QSet>
 #include <QSslConfiguration>
 
 #include <optional>
@@ -35,6 +36,13 @@ public:
     QString commonName() const;  ///< of that certificate: the user's name for etcd; may be empty
 
     QNetworkProxy proxyTo(const QUrl &endpoint) const;
+    bool usesProxy(const QUrl &endpoint) const; ///< or a tunnel
+    /// Qt 6.4 takes an interim response other than 100, such as 103 Early Hints, for the final one.
+    void noteInterimResponse(const QUrl &endpoint) { m_interimSenders.insert(endpoint); }
+    bool sendsInterimResponses(const QUrl &endpoint) const
+    {
+        return m_interimSenders.contains(endpoint);
+    }
     /// Waits until the tunnel, if there is one, is open. Returns its local port, or 0.
     QFuture<Result<quint16>> open();
 
@@ -89,6 +97,7 @@ private:
     QDeadlineTimer m_nextLook{0}; ///< at the files
     QString m_passphrase;
     Timeouts m_timeouts;
+    QSet<QUrl> m_interimSenders;
     QHash<QString, std::shared_ptr<Addresses>> m_addresses; ///< by host and port
 };
 

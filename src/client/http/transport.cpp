@@ -81,6 +81,20 @@ void Transport::meet(const QUrl &endpoint, quint64 clusterId)
     }
 }
 
+void Transport::endSpareSearch()
+{
+    m_isSearchingSpare = false;
+    ++m_spareSearches;
+    Q_EMIT spareSearchEnded();
+}
+
+void Transport::returnTo(const QUrl &namedHost)
+{
+    m_pool.succeeded(namedHost);
+    m_pool.setSpare({});
+    Q_EMIT namedHostReturned();
+}
+
 QFuture<Result<HttpReply>> Transport::send(const HttpRequest &request)
 {
     QFuture<Result<HttpReply>> future;

@@ -128,6 +128,13 @@ public:
     void countRegistrations(qsizetype added) { m_channels.countRegistrations(added); }
 
     EndpointPool &pool() { return m_pool; }
+    /// Emits spareRequested(), as happens by itself when no node works.
+    void requestSpare() { Q_EMIT spareRequested(); }
+    /// Until endSpareSearch(), operations that have tried every node wait for another one.
+    void beginSpareSearch() { m_isSearchingSpare = true; }
+    void endSpareSearch();
+    bool isSearchingSpare() const { return m_isSearchingSpare; }
+    void returnTo(const QUrl &namedHost); ///< drops the spare
     const QUrl &lastAnswered() const { return m_lastAnswered; }
 
 Q_SIGNALS:
@@ -136,6 +143,9 @@ Q_SIGNALS:
     /// another has answered for it, because the whole cluster may have been rebuilt.
     void strangerFound(const QUrl &endpoint, const EtcdRegistry::Error &error);
     void clusterReplaced(); ///< it was rebuilt: all nodes that answer name another cluster
+    void spareRequested();  ///< see SpareFailover
+    void spareSearchEnded();
+    void namedHostReturned();
 
 private:
     using Time = BootClock::time_point;
@@ -167,6 +177,7 @@ private:
                   Result<HttpReply> result);
     void answered(const Run &run, const std::shared_ptr<Operation> &operation, HttpReply reply);
     void failed(const Run &run, const std::shared_ptr<Operation> &operation, const Error &error);
+    bool awaitsSpare(Operation &operation, const Error &error);
     bool lacksLeader() const;
     void noteNoLeader(Operation &operation);
     bool isQuorumLost(const Operation &operation) const;
@@ -188,6 +199,8 @@ private:
     std::optional<Time> m_lastNoLeader;
     QHash<QUrl, int> m_streamTimeouts; ///< in a row
     QHash<QUrl, Error> m_defectors;    ///< see strangerFound()
+    bool m_isSearchingSpare = false;
+    int m_spareSearches = 0; ///< that have ended
 
     Channels m_channels;
     std::deque<std::shared_ptr<Operation>> m_waiting; ///< for a free connection

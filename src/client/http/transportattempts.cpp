@@ -118,7 +118,9 @@ void Transport::beLarge(Attempt &attempt, const QUrl &endpoint, QDeadlineTimer d
 {
     const QDeadlineTimer begun =
         page ? QDeadlineTimer(3 * timeout(endpoint)) : QDeadlineTimer(QDeadlineTimer::Forever);
-    attempt.beLarge(deadline, begun, [this, endpoint](auto tell) {
+    const auto maxStall =
+        std::max<std::chrono::milliseconds>(15s, 3 * timeouts().deadline(endpoint));
+    attempt.beLarge(deadline, begun, maxStall, [this, endpoint](auto tell) {
         ask(endpoint, signOfLife(endpoint))
             | then(this, [tell](const Result<HttpReply> &alive) { tell(bool(alive)); });
     });

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 // The part of Transport that decides, when an attempt ends, to answer, retry or give up.
 #include "base/log.h"
+#include "http/grpc.h"
 #include "http/transport.h"
 
 #include <QCoreApplication>
@@ -153,7 +154,7 @@ void Transport::failed(const Run &run, const std::shared_ptr<Operation> &operati
     // An endpoint that has worked gets a second chance: a balancer may have dropped one connection.
     const bool mayRecover = operation->rounds == 0 && error.code == Error::Code::Unreachable
                             && m_pool.hasBelonged(endpoint);
-    operation->reached |= mayRecover || mayChange(error, m_pool);
+    operation->reached |= awaitsSpare(*operation, error) || mayRecover || mayChange(error, m_pool);
     Q_EMIT failedOver(endpoint, error);
     if (error.code == Error::Code::OtherCluster && m_pool.hasBelonged(endpoint))
         m_defectors.insert(endpoint, error);
@@ -171,7 +172,7 @@ void Transport::failed(const Run &run, const std::shared_ptr<Operation> &operati
     const QList<QUrl> order = m_pool.order();
     const bool roundOver = std::ranges::all_of(
         order, [&](const QUrl &candidate) { return operation->tried.contains(candidate); });
-    if (roundOver && m_pool.isReplaced())
+    if (roundOver && m_pool.isReplaced() && !m_isSearchingSpare) // a spare may still be ours
         m_identityCheck.check();
     const auto pause = roundOver ? restBetweenRounds() : 0ms;
     const QDeadlineTimer &deadline = roundOver ? operation->lastRound : *operation->deadline;
@@ -195,6 +196,18 @@ void Transport::failed(const Run &run, const std::shared_ptr<Operation> &operati
     }
     m_waiting.push_front(operation);
     dispatch();
+}
+
+bool Transport::awaitsSpare(Operation &operation, const Error &error)
+{
+    // Every member would send a response that is too large.
+    const bool isOversized =
+        error.code == Error::Code::Protocol && error.etcdCode == Grpc::resourceExhausted;
+    if (!m_pool.hasWorkingNode() && !isOversized)
+        requestSpare();
+    if (m_isSearchingSpare && !operation.spareSearch)
+        operation.spareSearch = m_spareSearches;
+    return m_isSearchingSpare && operation.spareSearch == m_spareSearches;
 }
 
 bool Transport::lacksLeader() const

@@ -11,8 +11,6 @@ constexpr auto recentListing = 5s;
 constexpr auto toBeRefused = 1s; ///< a watch that is open for longer works
 /// The events that a watch has missed come without a pause: after this one all have come.
 constexpr auto caughtUpAfter = 250ms;
-/// etcd ends a v2 stream that has 100 undelivered events: half as many in a second make it likely.
-constexpr int eventsTooMany = 50;
 
 Follower::Follower(Connection &connection, KeyScope &scope, const LiveTable &table)
     : m_connection(connection)
@@ -20,6 +18,10 @@ Follower::Follower(Connection &connection, KeyScope &scope, const LiveTable &tab
     , m_table(table)
 {
     connect(&m_laterTimer, &QTimer::timeout, this, &Follower::follow);
+    connect(&connection.transport(), &Transport::spareSearchEnded, this, [this] {
+        if (m_awaitsSpare)
+            follow();
+    });
     m_unopenedTimer.setSingleShot(true);
     connect(&m_unopenedTimer, &QTimer::timeout, this, [this] {
         end({.code = Error::Code::Timeout,
@@ -45,9 +47,10 @@ QList<QUrl> Follower::untried() const
 
 void Follower::follow()
 {
+    m_awaitsSpare = false;
     const QList<QUrl> nodes = untried();
     if (nodes.isEmpty())
-        return giveUp();
+        return awaitSpareOrGiveUp();
     m_requested = Clock::now();
     m_revision = 0;
     m_hasTold = false;
@@ -141,13 +144,16 @@ void Follower::leaveFor(const Error &error)
 {
     QList<QUrl> others = untried();
     others.removeOne(endpoint());
-    if (!others.isEmpty())
+    if (others.isEmpty())
+        m_connection.transport().requestSpare(); // for the next call
+    else
         end(error);
 }
 
 void Follower::drop()
 {
     m_attempts = {};
+    m_awaitsSpare = false;
     m_laterTimer.stop();
     release();
 }
@@ -195,6 +201,18 @@ void Follower::outdated(const Error &error)
     const bool isFirst = !m_attempts.wasOutdated;
     m_attempts = {.wasOutdated = isFirst};
     Q_EMIT stuck(isFirst ? Obstacle::Outdated : Obstacle::NoNode, error);
+}
+
+void Follower::awaitSpareOrGiveUp()
+{
+    Transport &transport = m_connection.transport();
+    if (std::exchange(m_attempts.hasAwaitedSpare, true))
+        return giveUp();
+    if (!m_attempts.silent) // else a listing shows whether the node hangs, or only its watches
+        transport.requestSpare();
+    m_awaitsSpare = transport.isSearchingSpare();
+    if (!m_awaitsSpare)
+        giveUp();
 }
 
 /// Says why no node is left that could be tried.

@@ -18,6 +18,10 @@ class Follower : public QObject
 public:
     using Clock = Instance::Clock;
 
+    /// etcd ends a v2 stream that has 100 undelivered events: half as many in a second make it
+    /// likely.
+    static constexpr int eventsTooMany = 50;
+
     /// Why no watch can go on.
     enum class Obstacle {
         NoNode,   ///< no node opens a watch, or none as needed
@@ -70,6 +74,7 @@ private:
     void count(qsizetype news);
     void ended(const WatchEnd &end);
     void outdated(const Error &error);
+    void awaitSpareOrGiveUp();
     void giveUp();
     void release();
 
@@ -80,7 +85,8 @@ private:
         std::optional<Error> last;       ///< why the last watch ended
         std::optional<Error> silent;     ///< a node did not open its watch in time
         std::optional<Error> leaderless; ///< a node has no leader
-        bool wasOutdated = false;        ///< everything was listed for these attempts
+        bool hasAwaitedSpare = false;
+        bool wasOutdated = false; ///< everything was listed for these attempts
     };
 
     Connection &m_connection;
@@ -90,6 +96,7 @@ private:
     Attempts m_attempts;
     qsizetype m_pendingBytes = 0; ///< of the watch, when it last seemed to have caught up
     bool m_replaysAll = false;
+    bool m_awaitsSpare = false;
     bool m_isOpen = false;
     bool m_hasTold = false;
     qint64 m_revision = 0;

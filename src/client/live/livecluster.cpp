@@ -29,6 +29,8 @@ public:
     QList<InstanceId> onScreen;
     bool isBackground = false;
     bool replaysAll = false;
+    bool learnsSpares = false;
+    bool hasListed = false;
     std::unique_ptr<Running> running; ///< made by start(), in the thread that uses it
 };
 
@@ -37,16 +39,8 @@ struct LiveCluster::Private::Running
     Running(LiveCluster *cluster, const ConnectionString &text)
         : q(cluster)
         , password(std::make_shared<PasswordGuard>(text.credentials))
-        , connection(guarded(text))
+        , connection(forWatching(text, password))
     {}
-
-    ConnectionString guarded(ConnectionString text) const
-    {
-        text.readOnly = true;
-        if (text.credentials || !text.user.isEmpty())
-            text.credentials = password;
-        return text;
-    }
 
     void open();
     void detectWhenListed();
@@ -54,7 +48,7 @@ struct LiveCluster::Private::Running
     LiveCluster *q;
     std::shared_ptr<PasswordGuard> password;
     Connection connection;
-    Nodes nodes{connection}; ///< follows the membership, with refresh=true
+    Nodes nodes{connection}; ///< follows the membership
     PulseSource pulses;
     std::map<RegistryId, std::unique_ptr<LiveSync>> syncs;
     std::vector<std::unique_ptr<LiveSync>> unfollowed; ///< until their signals have returned
@@ -122,8 +116,12 @@ void LiveCluster::follow(RegistryId registry)
     connect(sync, &LiveSync::loading, this,
             [=, this](const LoadProgress &progress) { Q_EMIT loading(registry, progress); });
     connect(sync, &LiveSync::loadingEnded, this, [=, this] { Q_EMIT loadingEnded(registry); });
-    connect(sync, &LiveSync::began, this,
-            [=, this](const QList<PackedLiveInstance> &all) { Q_EMIT began(registry, all); });
+    connect(sync, &LiveSync::began, this, [=, this](const QList<PackedLiveInstance> &all) {
+        d->hasListed = true;
+        if (d->learnsSpares)
+            running->nodes.learnSpares();
+        Q_EMIT began(registry, all);
+    });
     connect(sync, &LiveSync::changed, this, [=, this](const QList<Change> &changes) {
         const QList<Change> tracked = running->tracked = running->leases.track(changes);
         Q_EMIT changed(tracked);
@@ -224,6 +222,13 @@ void LiveCluster::refresh()
         sync->refresh();
     if (d->running->detection)
         d->running->detection->refresh();
+}
+
+void LiveCluster::learnSpares()
+{
+    d->learnsSpares = true;
+    if (d->hasListed)
+        d->running->nodes.learnSpares();
 }
 
 void LiveCluster::setCheckInterval(std::chrono::milliseconds interval)

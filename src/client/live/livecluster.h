@@ -35,6 +35,8 @@ public:
     /// After opened(). Looks for registries now, and from then on for those that appear.
     void detect();
     void refresh(); ///< lists and detects now, or tries to connect now
+    /// For a client that stays connected: learns spare members once a registry is listed.
+    void learnSpares();
 
     /// For registries that are followed from now on: see LiveRegistry::setCheckInterval().
     void setCheckInterval(std::chrono::milliseconds interval);

@@ -100,6 +100,8 @@ struct Change
     bool operator==(const Change &) const = default;
 };
 
+QDebug operator<<(QDebug debug, Change::Kind kind); ///< for qDebug(). Since 1.4.0.
+
 /// Whether people want to be told of such a change.
 inline bool isNews(Change::Kind kind)
 {

@@ -19,6 +19,7 @@ void LiveRegistry::start()
     m_cluster = std::make_unique<LiveCluster>(m_connection);
     new ExitHook([this] { m_cluster.reset(); }, m_cluster.get());
     m_cluster->setCheckInterval(m_checkInterval);
+    m_cluster->learnSpares();
     const LiveCluster *cluster = m_cluster.get();
     connect(cluster, &LiveCluster::openFailed, this,
             [this](const Error &error) { Q_EMIT statusChanged({.error = error}); });

@@ -25,7 +25,11 @@ public:
     void setCluster(const Cluster &cluster) { m_status.cluster = cluster; }
     void setMeans(Means means) { m_status.means = means; }
     void setPartial(bool isPartial) { m_status.isPartial = isPartial; }
-    void setEndpoint(const QString &endpoint) { m_status.endpoint = endpoint; }
+    void setEndpoint(const QString &endpoint, bool isSpare)
+    {
+        m_status.endpoint = endpoint;
+        m_status.isOnSpare = isSpare;
+    }
     void heard(Clock::time_point at = Clock::now()); ///< the cluster gave a sign of life
     void countNews(const QList<Change> &changes);    ///< counts what an outage had hidden
 

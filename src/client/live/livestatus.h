@@ -38,6 +38,7 @@ struct LiveStatus
     Instance::Clock::time_point heard{}; ///< last sign of life of the node that is followed
     QDateTime heardAt;                   ///< the same by the wall clock
     bool isPartial = false; ///< only the keys that the user's roles allow reading are followed
+    bool isOnSpare = false; ///< `endpoint` is a spare member: see Node::isSpare. Since 1.4.0.
 
     /// The time for which states and countdowns hold. It stands still while nothing is heard:
     /// without a leader nothing expires, and instances may beat although we do not hear of it.
@@ -49,6 +50,10 @@ struct LiveStatus
 
     bool operator==(const LiveStatus &) const = default;
 };
+
+/// For qDebug(). The text is for people, and may change. Since 1.4.0.
+QDebug operator<<(QDebug debug, const LiveStatus &status);
+QDebug operator<<(QDebug debug, LiveStatus::Freshness freshness);
 
 /// What happens to a live registry that may change how fresh it is.
 enum class FreshnessEvent {

@@ -34,13 +34,20 @@ LiveSync::LiveSync(const ConnectionString &connection, Connection &first, PulseS
 {
     m_storeCheck.setInterval(checkInterval);
     connect(&m_connection.transport(), &Transport::clusterReplaced, this, &LiveSync::rebuilt);
+    connect(&m_connection.transport(), &Transport::namedHostReturned, this, [this] {
+        if (m_report.status().isOnSpare)
+            restartWatch();
+    });
     connect(&m_lister, &Lister::listed, this, &LiveSync::listed);
     connect(&m_lister, &Lister::progressed, this, &LiveSync::loading);
     connect(&m_lister, &Lister::late, this, &LiveSync::listingLate);
     connect(&m_follower, &Follower::opened, this, &LiveSync::watchOpened);
     connect(&m_follower, &Follower::events, this, &LiveSync::apply);
     connect(&m_follower, &Follower::caughtUp, this, &LiveSync::live);
-    connect(&m_follower, &Follower::flooded, this, &LiveSync::followByListings);
+    connect(&m_follower, &Follower::flooded, this, [this] {
+        if (!m_isQuiet)
+            followByListings();
+    });
     connect(&m_follower, &Follower::interrupted, this, &LiveSync::watchEnded);
     connect(&m_follower, &Follower::stuck, this, &LiveSync::goOnWithoutWatch);
     connect(&m_pulse, &Pulse::alive, this, &LiveSync::alive);
@@ -58,7 +65,18 @@ LiveSync::LiveSync(const ConnectionString &connection, Connection &first, PulseS
         resynchronise();
     });
     connect(&m_storeCheck, &StoreCheck::failed, this, &LiveSync::cutOff);
+    connect(&m_storeCheck, &StoreCheck::unanswered, &m_pulse, &Pulse::ask);
     connect(&m_retryTimer, &QTimer::timeout, this, &LiveSync::retry);
+}
+
+void LiveSync::followOnly(const QString &service)
+{
+    const ConnectionString &text = m_connection.text();
+    m_scope.narrowTo(layoutOf(text).prefix(text.nameSpace, service));
+    m_fallbackService = service;
+    m_isQuiet = true;
+    m_pulse.beQuiet();
+    m_storeCheck.beQuiet();
 }
 
 void LiveSync::start()
@@ -72,7 +90,8 @@ void LiveSync::start()
         m_storeCheck.start(false);
         if (!isV2())
             return m_lister.list();
-        m_renewals.start();
+        if (!m_isQuiet)
+            m_renewals.start();
         m_follower.follow(); // the stream comes first, so that nothing is lost before the listing
     });
 }
@@ -197,7 +216,7 @@ void LiveSync::listed(const Result<Listing> &listing, milliseconds sinceLast)
 
     m_report.setPartial(m_scope.isPartial());
     if (!m_follower.isFollowing() || byListings())
-        m_report.setEndpoint(listing->endpoint);
+        setEndpoint(listing->endpoint);
     if (!m_report.hasBegun())
         begin(*listing, first.get());
     else if (!listing->noLeader) // without a leader the listing may be out of date
@@ -286,14 +305,16 @@ void LiveSync::reconcile(const Listing &listing, milliseconds sinceLast)
 void LiveSync::watchOpened(qint64 revision)
 {
     const QString endpoint = m_follower.endpoint().toString();
+    const bool hasReturned =
+        m_report.status().isOnSpare && m_connection.transport().pool().spare().isEmpty();
     const bool moved = m_report.hasBegun() && !m_report.status().endpoint.isEmpty()
                        && m_report.status().endpoint != endpoint;
-    m_report.setEndpoint(endpoint);
+    setEndpoint(endpoint);
     if (byPolling()) {
         endPolling();
         m_report.happen(LiveEvent::Kind::Streaming);
         m_report.tellStatus();
-    } else if (moved && m_report.status().error) {
+    } else if (moved && (m_report.status().error || hasReturned)) {
         m_report.happen(LiveEvent::Kind::Moved, 0, m_report.status().error);
     }
     if (isV2())
@@ -320,6 +341,8 @@ void LiveSync::apply(const QList<Event> &events, qint64 revision)
     if (!events.isEmpty())
         m_latestEvent = std::max(m_latestEvent, events.last().entry.modRevision);
     m_report.heard(now);
+    if (!isV2())
+        m_connection.transport().pool().noteProgress(0, revision);
     QList<Change> changes = m_table.apply(events, revision, now);
     if (const QList<Entry> others = m_table.takeNewOthers(); !others.isEmpty())
         Q_EMIT othersAdded(others);
@@ -328,10 +351,38 @@ void LiveSync::apply(const QList<Event> &events, qint64 revision)
     m_report.countNews(changes);
     tell(changes);
     observe(Observation::Source::Events, changes, wasCurrent);
+    if (m_isQuiet && isV2())
+        noteBurst(newsIn(changes));
     if (m_table.size() > Listing::mostEntries)
         return cutOff(Listing{.endpoint = m_report.status().endpoint}.tooMuch());
     if (m_table.removed() > Listing::mostEntries)
         m_lister.list(); // after which removed keys need not be remembered
+}
+
+/// etcd may have ended the v2 stream silently after a burst. One of mere heartbeats is left to
+/// check(), because clients that started together cause one every few seconds.
+void LiveSync::noteBurst(int news)
+{
+    if (news == 0 || std::exchange(m_recentNews, m_recentNews + news) > 0)
+        return;
+    QTimer::singleShot(1s, this, [this] {
+        if (std::exchange(m_recentNews, 0) > Follower::eventsTooMany)
+            restartWatch();
+    });
+}
+
+void LiveSync::restartWatch()
+{
+    if (!m_follower.isFollowing())
+        return;
+    m_follower.drop();
+    m_follower.follow();
+}
+
+void LiveSync::setEndpoint(const QString &endpoint)
+{
+    const bool isNamed = m_connection.transport().pool().namedHosts().contains(QUrl(endpoint));
+    m_report.setEndpoint(endpoint, !isNamed && !m_connection.text().refresh);
 }
 
 void LiveSync::watchEnded(const Error &error)
@@ -408,7 +459,7 @@ void LiveSync::goOnByListings()
 /// By polling: nothing has changed since the last look.
 void LiveSync::nothingChanged(const Fingerprint &fingerprint)
 {
-    m_report.setEndpoint(fingerprint.endpoint);
+    setEndpoint(fingerprint.endpoint);
     m_report.heard(fingerprint.observed);
     live();
     m_pulse.follow(QUrl(fingerprint.endpoint));

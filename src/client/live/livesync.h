@@ -28,6 +28,10 @@ public:
     LiveSync(const ConnectionString &connection, Connection &first, PulseSource &pulses,
              std::chrono::milliseconds checkInterval);
 
+    /// Before start(): follows only the keys of this service, and not its heartbeats. While all is
+    /// well it then sends no request, so the caller has to call check() regularly.
+    void followOnly(const QString &service);
+    void check() { m_storeCheck.check(); }
     void start();
     void setReplaysAll(bool replaysAll) { m_follower.setReplaysAll(replaysAll); }
     void setFallbackService(const QString &name) { m_fallbackService = name; } ///< see LiveCluster
@@ -79,6 +83,9 @@ private:
     void watchOpened(qint64 revision);
     void apply(const QList<Event> &events, qint64 revision);
     void watchEnded(const Error &error);
+    void noteBurst(int news);
+    void restartWatch();
+    void setEndpoint(const QString &endpoint);
 
     void goOnWithoutWatch(Follower::Obstacle obstacle, const Error &error);
     void followByListings();
@@ -106,6 +113,8 @@ private:
     LiveReport m_report;
 
     QString m_fallbackService;
+    bool m_isQuiet = false; ///< see followOnly()
+    int m_recentNews = 0;   ///< v2, if it is quiet: within the current second
     qint64 m_observed = 0;
     qint64 m_latestEvent = 0;
     /// Whether the cluster was out of sight since the last listing. It may have been restored from

@@ -35,4 +35,12 @@ void PasswordGuard::noteFailure(const Error &error)
     }
 }
 
+ConnectionString forWatching(ConnectionString text, const std::shared_ptr<PasswordGuard> &guard)
+{
+    text.readOnly = true;
+    if (text.credentials || !text.user.isEmpty())
+        text.credentials = guard;
+    return text;
+}
+
 } // namespace EtcdRegistry

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "base/credentials.h"
+#include "base/connectionstring.h"
 
 #include <QDeadlineTimer>
 #include <QObject>
@@ -25,5 +25,8 @@ private:
     Error m_refusal;
     QDeadlineTimer m_blocked{0};
 };
+
+/// The connection as a live view uses it: read-only, and with its credentials behind the guard.
+ConnectionString forWatching(ConnectionString text, const std::shared_ptr<PasswordGuard> &guard);
 
 } // namespace EtcdRegistry

@@ -36,8 +36,11 @@ Pulse::Pulse(Connection &connection, PulseSource &source, Follower &follower)
 
 void Pulse::beat()
 {
-    if (since(std::exchange(m_beaten, Clock::now())) < sleepThreshold)
-        return ask();
+    if (since(std::exchange(m_beaten, Clock::now())) < sleepThreshold) {
+        if (!m_isQuiet || isInDoubt())
+            ask();
+        return;
+    }
     if (m_follower.isFollowing()) {
         // This watch began after the pause, which may have been the time to apply a large listing.
         if (since(m_follower.requested()) < sleepThreshold - pulseInterval)
@@ -48,6 +51,12 @@ void Pulse::beat()
     } else {
         Q_EMIT awoke();
     }
+}
+
+bool Pulse::isInDoubt() const
+{
+    return m_leader != Leader::Found || m_missed > 0
+           || m_connection.transport().pool().isDoubted(m_endpoint);
 }
 
 void Pulse::follow(const QUrl &endpoint)
@@ -103,7 +112,10 @@ void Pulse::answered(const Result<void> &pulse)
         m_leaderlessSince.reset();
         Q_EMIT alive(std::exchange(m_leader, Leader::Found));
     } else if (++m_missed >= (others ? 1 : 2) && m_follower.isOpen()) { // the only one: twice
-        m_connection.transport().pool().failed(m_endpoint, pulse.error());
+        Transport &transport = m_connection.transport();
+        transport.pool().failed(m_endpoint, pulse.error());
+        if (!transport.pool().hasWorkingNode())
+            transport.requestSpare();
         m_follower.end(pulse.error());
     }
 }

@@ -35,6 +35,9 @@ public:
     /// Sets the node that is asked until a watch opens or ends, and asks it at once if it is
     /// another one.
     void follow(const QUrl &endpoint);
+    /// From now on, asks by itself only while the node is in doubt.
+    void beQuiet() { m_isQuiet = true; }
+    void ask();
     Leader leader() const { return m_leader; }
     void missLeader(const Error &error); ///< takes from another answer that there is no leader
 
@@ -47,7 +50,7 @@ Q_SIGNALS:
 private:
     void beat();
     void stop();
-    void ask();
+    bool isInDoubt() const;
     void answered(const Result<void> &pulse);
 
     Connection &m_connection;
@@ -56,6 +59,7 @@ private:
     QUrl m_endpoint; ///< empty: none is followed
     Leader m_leader = Leader::Unknown;
     std::optional<Clock::time_point> m_leaderlessSince; ///< since when no node has had a leader
+    bool m_isQuiet = false;
     bool m_isAsking = false;
     int m_missed = 0;   ///< requests in a row without an answer
     int m_followed = 0; ///< number of nodes that were followed, by which late answers are known

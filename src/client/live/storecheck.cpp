@@ -2,6 +2,8 @@
 #include "live/storecheck.h"
 
 #include "base/continuation.h"
+#include "etcd/keysapi.h"
+#include "etcd/storev2.h"
 #include "live/lostevents.h"
 
 #include <algorithm>
@@ -45,6 +47,8 @@ void StoreCheck::start(bool byPolling)
 
 void StoreCheck::schedule()
 {
+    if (m_isQuiet && !m_byPolling)
+        return m_timer.stop();
     // Where the watch cannot notice that it is dead, the check has to do so in time.
     const milliseconds paced =
         m_follower.detectsSilence()
@@ -60,6 +64,8 @@ void StoreCheck::check()
     if (!m_report.hasBegun() || m_report.isStale() || m_lister.isListing()
         || std::exchange(m_isChecking, true))
         return;
+    if (m_isQuiet && isV2() && !m_byPolling)
+        return compareListing();
     const auto take = [this, from = m_table.revision(),
                        asked = BootClock::now()](const Result<Fingerprint> &fingerprint) {
         m_isChecking = false;
@@ -72,13 +78,37 @@ void StoreCheck::check()
             Q_EMIT denied();
         else if (m_byPolling)
             Q_EMIT failed(fingerprint.error());
+        else if (m_isQuiet)
+            Q_EMIT unanswered();
         else // pulses and listings will say what is wrong
             m_timer.start(LostEvents::grace);
     };
+    if (m_isQuiet) {
+        m_scope.fingerprint(m_table.revision(), true) | then(this, take);
+        return;
+    }
     m_scope.fingerprint(m_table.revision(), false)
         | then(this,
                [this](const Result<Fingerprint> &counted) { return searchIfUnexplained(counted); })
         | then(this, take);
+}
+
+/// The index of v2 moves with the heartbeats of all services, so only the keys can be compared. A
+/// read through raft also shows that the node has a leader.
+void StoreCheck::compareListing()
+{
+    const auto compare = [this](const Result<HttpReply> &reply) {
+        m_isChecking = false;
+        const Result<Listing> listing = reply ? StoreV2::decode(*reply) : reply.error();
+        if (!listing)
+            Q_EMIT unanswered();
+        if (!listing || !m_table.agreesWith(*listing))
+            m_lister.list();
+    };
+    m_connection.transport().send(
+        {.path = KeysApi::keyPath(m_scope.prefix()) + "?recursive=true&quorum=true",
+         .effect = Effect::Read})
+        | then(this, compare);
 }
 
 QFuture<Result<Fingerprint>> StoreCheck::searchIfUnexplained(const Result<Fingerprint> &counted)

@@ -24,6 +24,9 @@ public:
                const Follower &follower, const LiveReport &report);
 
     void setInterval(std::chrono::milliseconds interval) { m_interval = interval; } ///< 0: default
+    /// From now on, each check is one request that reads all values, and follows only check()
+    /// unless something is wrong. For a scope of one service.
+    void beQuiet() { m_isQuiet = true; }
     void start(bool byPolling);
     bool isPolling() const { return m_byPolling; }
     qint64 agreedRevision() const { return m_agreed; } ///< v3, since the last listing; 0: none
@@ -34,11 +37,13 @@ Q_SIGNALS:
     void anotherStore();                                       ///< its revisions are smaller
     void denied();                                 ///< the credentials or permissions have changed
     void failed(const EtcdRegistry::Error &error); ///< by polling only
+    void unanswered();                             ///< otherwise
 
 private:
     bool isV2() const { return m_connection.cluster().api == Api::V2; }
     void schedule();
     QFuture<Result<Fingerprint>> searchIfUnexplained(const Result<Fingerprint> &counted);
+    void compareListing();
     void checked(const Fingerprint &fingerprint, qint64 from);
 
     Connection &m_connection;
@@ -49,6 +54,7 @@ private:
     const LiveReport &m_report;
     std::chrono::milliseconds m_interval{0};
     std::chrono::milliseconds m_took{0};
+    bool m_isQuiet = false;
     bool m_byPolling = false;
     bool m_isChecking = false;
     bool m_isSuspicious = false; ///< the last check did not agree

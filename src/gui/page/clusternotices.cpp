@@ -74,7 +74,7 @@ void ClusterNotices::lookAtNodes()
     for (const Node &node : m_session.nodes()) {
         const bool stranger = node.lastError && node.lastError->code == Error::Code::OtherCluster
                               && (!node.reachable || node.kind == Node::Kind::Foreign);
-        if (stranger && !m_strangers.contains(node.endpoint)) {
+        if (stranger && !node.isSpare && !m_strangers.contains(node.endpoint)) {
             m_strangers.insert(node.endpoint);
             names.append(node.endpoint.authority());
         }

@@ -171,6 +171,7 @@ void SessionPage::startSession(const ConnectionString &connection)
     }
     m_session = std::make_unique<Session>(connection);
     m_session->setBackground(!m_isCurrent);
+    m_session->learnSpares();
     nameIt();
     applySettings();
     connect(m_session.get(), &Session::freshnessChanged, this, &SessionPage::follow);

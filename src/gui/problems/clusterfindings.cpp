@@ -27,7 +27,7 @@ Observations observationsOf(const Session &session)
     if (const auto &error = session.status().error; error && error->code == Error::Code::NoLeader)
         seen.write = *error;
     for (Node node : session.nodes()) {
-        if (!node.asked)
+        if (!node.asked || (node.isSpare && (!node.reachable || node.kind != Node::Kind::Etcd)))
             continue;
         if (!node.reachable)
             node = {.endpoint = node.endpoint,
@@ -78,7 +78,7 @@ Findings clusterFindings(const Session &session)
     const auto isFound = [&](Check check) {
         return std::ranges::count(found, check, &Finding::check) > 0;
     };
-    if (seen.nodes.isEmpty() || seen.nodes.size() < session.nodes().size())
+    if (seen.nodes.isEmpty() || !std::ranges::all_of(session.nodes(), &Node::asked))
         addUnknown(Check::Reach, ClusterFindingsText::tr("Not all nodes have been checked yet."));
     else if (seen.isReached() && !isFound(Check::Alarm))
         addUnknown(Check::Alarm, alarmsUnseen(seen));

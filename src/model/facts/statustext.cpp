@@ -46,10 +46,21 @@ bool hasNoLeader(const LiveStatus &status)
 
 } // namespace
 
+/// A spare without a leader is not used, so only the polled nodes can show that.
+static bool lacksQuorum(const LiveStatus &status, QList<Node> nodes)
+{
+    nodes.removeIf([](const Node &node) { return !node.reachable; });
+    return hasNoLeader(status)
+           || (status.freshness == LiveStatus::Freshness::Stale && !nodes.isEmpty()
+               && std::ranges::all_of(nodes, [](const Node &node) {
+                      return node.isSpare && node.hasLeader == false;
+                  }));
+}
+
 StatusText statusText(const LiveStatus &status, bool isPaused, Instance::Clock::time_point now,
                       const QList<Node> &nodes)
 {
-    const bool isExplained = hasNoLeader(status) || isNoneThere(nodes);
+    const bool isExplained = lacksQuorum(status, nodes) || isNoneThere(nodes);
     const QString why = status.error && !isExplained ? status.error->message() : QString();
     if (status.freshness == LiveStatus::Freshness::Connecting)
         return {{}, StatusTexts::tr("Connecting...")};
@@ -83,6 +94,7 @@ QString clusterText(const LiveStatus &status, qsizetype nodeCount, Instance::Clo
     QStringList parts;
     if (!status.endpoint.isEmpty()) {
         parts << (status.isSilent(now) ? StatusTexts::tr("Last response from %1")
+                  : status.isOnSpare   ? StatusTexts::tr("Using spare member %1")
                                        : StatusTexts::tr("Endpoint %1"))
                      .arg(QUrl(status.endpoint).authority());
     }
@@ -121,7 +133,7 @@ static bool isStranger(const Node &node) ///< and not used
 static QList<Node> awayOf(QList<Node> nodes)
 {
     nodes.removeIf([](const Node &node) {
-        return !node.asked || node.reachable || !node.lastError || isStranger(node);
+        return !node.asked || node.reachable || !node.lastError || isStranger(node) || node.isSpare;
     });
     return nodes;
 }
@@ -176,7 +188,7 @@ static QString awayText(const LiveStatus &status, const QList<Node> &nodes)
 
 QString troubleText(const LiveStatus &status, const QList<Node> &nodes, bool usesBothApis)
 {
-    if (hasNoLeader(status))
+    if (lacksQuorum(status, nodes))
         return StatusTexts::tr("Quorum lost: the cluster has no leader. Instances cannot join, "
                                "leave or expire until quorum is restored. Showing data from %1.")
             .arg(clockText(status.heardAt));
@@ -196,7 +208,7 @@ ClusterTrouble troubleOf(const LiveStatus &status, const QList<Node> &nodes,
 {
     using enum ClusterTrouble::Kind;
     const QString text = troubleText(status, nodes, usesBothApis);
-    if (hasNoLeader(status) || isNoneThere(nodes))
+    if (lacksQuorum(status, nodes) || isNoneThere(nodes))
         return {CutOff, text};
     if (status.isSilent(now)) // statusText() has the error
         return {CutOff,
@@ -210,7 +222,7 @@ ClusterTrouble troubleOf(const LiveStatus &status, const QList<Node> &nodes,
 StatusText farText(const LiveStatus &status, const QList<Node> &nodes, bool isPaused, int waiting,
                    Instance::Clock::time_point now, bool usesBothApis)
 {
-    if (hasNoLeader(status))
+    if (lacksQuorum(status, nodes))
         return {InstanceState::Broken,
                 StatusTexts::tr("Quorum lost: instances cannot join, leave or expire")};
     if (status.isSilent(now))

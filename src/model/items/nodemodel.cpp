@@ -95,6 +95,10 @@ QList<NodeModel::ColumnSpec> NodeModel::columns()
         return node.hasLeader.has_value() || !node.leaderId.isEmpty() ? tr("Follower")
                                                                       : tr("Unknown");
     };
+    const auto roleAndUse = [role](const Node &node) {
+        const QString text = role(node);
+        return !node.isSpare ? text : text.isEmpty() ? tr("Spare") : tr("%1, spare").arg(text);
+    };
     const auto lag = [](const Node &node) {
         return node.raftLag ? QLocale().toString(*node.raftLag) : tr("Unknown");
     };
@@ -120,8 +124,9 @@ QList<NodeModel::ColumnSpec> NodeModel::columns()
             {tr("Latency"), ifReachable(latency), Format::number(12, 1),
              [](const Node &node) { return node.latency.count(); },
              tr("Round-trip time of the last request.")},
-            {tr("Role"), role, Format{12}, nullptr,
-             tr("Writes go through the leader. A learner replicates them but does not vote.")},
+            {tr("Role"), roleAndUse, Format{16}, nullptr,
+             tr("Writes go through the leader. A learner replicates them but does not vote. This "
+                "app uses a spare only while no host of the connection works.")},
             {.title = tr("Version"),
              .text = &Node::version,
              .format = Format{12, 0, 3},

@@ -13,6 +13,7 @@
 #include "model/session/ownexits.h"
 #include "model/session/sessionedits.h"
 #include "model/session/storedname.h"
+#include "registryaccess.h"
 
 #include <algorithm>
 
@@ -275,6 +276,15 @@ void Session::start(const RegistryList::Choices &choices)
     m_registries.start(choices);
 }
 
+void Session::learnSpares()
+{
+    if (std::exchange(m_learnsSpares, true))
+        return;
+    QMetaObject::invokeMethod(m_live, &LiveCluster::learnSpares);
+    if (freshness() != Freshness::Connecting)
+        RegistryAccess::learnSpares(registry());
+}
+
 void Session::refresh()
 {
     if (!layoutFileErrors().isEmpty())
@@ -299,6 +309,8 @@ void Session::updateStatus()
     const LiveStatus &status = m_registries.status();
     const bool isTrouble = status.error && !m_status.error;
     m_status = status;
+    if (m_learnsSpares && freshness() != Freshness::Connecting)
+        RegistryAccess::learnSpares(registry());
     if (isTrouble && freshness() != Freshness::Connecting)
         registry().setNodesInterval(nodesInterval); // asks them now who is away
     if (freshness() != Freshness::Connecting && !m_isIdentifying

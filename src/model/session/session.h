@@ -109,7 +109,8 @@ public:
     JournalModel &journal() { return m_journalModel; }
 
     void start(const RegistryList::Choices &choices = {});
-    void refresh(); ///< lists everything now, or tries again to reach a node; asks all nodes
+    void refresh();     ///< lists everything now, or tries again to reach a node; asks all nodes
+    void learnSpares(); ///< for a session that stays connected: see Spares
 
     /// While paused, changes are still collected, and wait to be shown.
     void setPaused(bool paused);
@@ -175,6 +176,7 @@ private:
     std::unique_ptr<SessionEdits> m_edits;
     Stored m_stored = Stored::Unused;
     bool m_isIdentifying = false; ///< it stays set when that has succeeded
+    bool m_learnsSpares = false;
     QString m_storeError;
     ExpectationsFile m_expectations;
     std::optional<QList<RegistryId>> m_expectedIn; ///< the readable registries when it was applied

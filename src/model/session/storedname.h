@@ -13,6 +13,8 @@ inline ConnectionString asStored(ConnectionString connection)
     connection.hasOwnTtl = false;
     connection.hasTimeout = false;
     connection.hasDeadline = false;
+    connection.namedHostsOnly = false;
+    connection.isDirect = false;
     connection.portlessHosts.clear();
     return connection;
 }

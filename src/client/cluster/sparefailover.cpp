@@ -1,0 +1,184 @@
+// SPDX-License-Identifier: MIT
+#include "cluster/sparefailover.h"
+
+#include "base/log.h"
+#include "cluster/connection.h"
+#include "etcd/apiv3.h"
+
+#include <algorithm>
+
+using namespace std::chrono_literals;
+
+namespace EtcdRegistry {
+
+namespace {
+
+constexpr auto maxSearchTime = 4s; ///< covers two elections
+constexpr auto maxCatchUpTime = 1s;
+constexpr auto pollInterval = 150ms;
+constexpr auto searchPause = 1s;
+constexpr auto returnInterval = 2s;
+/// A named host that fails again this soon after its return has to wait twice as long next time.
+constexpr auto flapTime = 10s;
+constexpr std::chrono::seconds maxReturnDelay = 1min;
+
+} // namespace
+
+struct SpareFailover::Poll
+{
+    qsizetype pending = 0;
+    bool isLate = false; ///< our members have had time to catch up
+    QList<Vote> votes{};
+    bool isOver = false;
+};
+
+SpareFailover::SpareFailover(Connection &connection, Spares &spares)
+    : m_connection(connection)
+    , m_transport(connection.transport())
+    , m_spares(spares)
+{
+    connect(&m_transport, &Transport::spareRequested, this, &SpareFailover::search);
+    connect(&m_transport, &Transport::clusterReplaced, &spares, &Spares::clear);
+    connect(&m_returnTimer, &QTimer::timeout, this, &SpareFailover::checkNamedHosts);
+    connect(&spares, &Spares::changed, this, [this] {
+        if (!m_spares.accepted().contains(m_transport.pool().spare()))
+            m_transport.pool().setSpare({});
+    });
+}
+
+RaftStatus SpareFailover::lastSeen() const
+{
+    return {.raftIndex = m_transport.pool().lastRaftIndex(),
+            .revision = m_transport.pool().lastRevision()};
+}
+
+void SpareFailover::search()
+{
+    const BootClock::time_point now = BootClock::now();
+    if (m_transport.isSearchingSpare() || now < m_nextSearch || m_spares.accepted().isEmpty())
+        return;
+    m_transport.beginSpareSearch();
+    m_searchBegan = now;
+    poll();
+}
+
+void SpareFailover::poll()
+{
+    const QMap<QUrl, QString> spares = m_spares.accepted();
+    const auto current = std::make_shared<Poll>(
+        Poll{.pending = spares.size(), .isLate = since(m_searchBegan) > maxCatchUpTime});
+    for (const auto &[address, memberId] : spares.asKeyValueRange()) {
+        voteOf(address, memberId) | then(this, [this, current](const std::optional<Vote> &vote) {
+            --current->pending;
+            if (vote)
+                current->votes += *vote;
+            decide(*current);
+        });
+    }
+    decide(*current);
+}
+
+QFuture<std::optional<SpareFailover::Vote>> SpareFailover::voteOf(const QUrl &address,
+                                                                  const QString &memberId)
+{
+    const auto judge = [=, this, seen = lastSeen()](const Result<RaftStatus> &status) {
+        if (!status) {
+            const bool isLeaderless = status.error().code == Error::Code::NoLeader;
+            return ready(isLeaderless ? std::optional(Vote{address, memberId}) : std::nullopt);
+        }
+        const bool isSame =
+            status->clusterId == m_transport.pool().clusterId() && status->memberId == memberId;
+        return (isSame ? hasPeers(address) : ready(false))
+               | then(this, [=, this](bool isOurs) -> std::optional<Vote> {
+                     if (isOurs)
+                         return Vote{address, memberId, *status, status->hasReached(seen)};
+                     m_spares.reject(address);
+                     return {};
+                 });
+    };
+    return queryRaftStatus(m_transport, address, m_connection.cluster().api, this)
+           | then(this, judge);
+}
+
+/// False after --force-new-cluster, which keeps the IDs and the data. A refusal proves nothing.
+/// The peers need not be known: they may all have been replaced since our last member list.
+QFuture<bool> SpareFailover::hasPeers(const QUrl &address)
+{
+    const Api api = m_connection.cluster().api;
+    // Later etcds want the token, which a verified address may have. v2 would send the password.
+    const HttpRequest request = api == Api::V3
+                                    ? ApiV3::requestOf(ApiV3::memberList)
+                                    : HttpRequest{.path = "/v2/members", .withLogin = false};
+    return m_transport.ask(address, request) | then(this, [api](const Result<HttpReply> &reply) {
+               const Result<QList<Member>> listed = membersIn(reply, api);
+               return !listed || listed->size() > 1;
+           });
+}
+
+void SpareFailover::decide(Poll &poll)
+{
+    if (poll.isOver)
+        return;
+    const auto isUsable = [&poll](const Vote &vote) {
+        const auto isOther = [&](const Vote &each) { return each.memberId != vote.memberId; };
+        const auto confirms = [&](const Vote &each) {
+            return isOther(each) && each.status && each.status->hasLeaderOf(*vote.status);
+        };
+        // One that stays behind although it has a leader is another cluster's.
+        const auto contradicts = [&](const Vote &each) {
+            return isOther(each) && (each.isCurrent || !each.status || !poll.isLate);
+        };
+        return vote.isCurrent
+               && (std::ranges::any_of(poll.votes, confirms)
+                   || (poll.pending == 0 && std::ranges::none_of(poll.votes, contradicts)));
+    };
+    const auto usable = std::ranges::find_if(poll.votes, isUsable);
+    poll.isOver = usable != poll.votes.end() || poll.pending == 0;
+    if (!poll.isOver)
+        return;
+    if (usable != poll.votes.end()) {
+        use(usable->address);
+    } else if (!poll.votes.isEmpty() && since(m_searchBegan) < maxSearchTime) {
+        QTimer::singleShot(pollInterval, this, &SpareFailover::poll);
+    } else {
+        m_nextSearch = BootClock::now() + searchPause;
+        m_transport.endSpareSearch();
+    }
+}
+
+void SpareFailover::use(const QUrl &spare)
+{
+    EndpointPool &pool = m_transport.pool();
+    if (!m_returnTimer.isActive()) {
+        m_returnDelay =
+            since(m_returned) < flapTime ? std::min(2 * m_returnDelay, maxReturnDelay) : 1s;
+        m_returnTimer.start(m_returnDelay);
+        m_spares.retryRejected();
+    }
+    qCInfo(logTransport) << "using the spare member" << spare;
+    pool.setSpare(spare);
+    m_transport.endSpareSearch();
+    Q_EMIT switched();
+}
+
+void SpareFailover::checkNamedHosts()
+{
+    m_returnTimer.start(returnInterval);
+    EndpointPool &pool = m_transport.pool();
+    for (const QList<QUrl> hosts = pool.namedHosts(); const QUrl &host : hosts) {
+        if (pool.isDoubted(host)) // pings find out when it responds again
+            continue;
+        const auto take = [this, host, seen = lastSeen()](const Result<RaftStatus> &status) {
+            if (!m_returnTimer.isActive() || !status
+                || status->clusterId != m_transport.pool().clusterId() || !status->hasReached(seen))
+                return;
+            qCInfo(logTransport) << "returning to" << host;
+            m_returnTimer.stop();
+            m_returned = BootClock::now();
+            m_transport.returnTo(host);
+        };
+        queryRaftStatus(m_transport, host, m_connection.cluster().api, this) | then(this, take);
+    }
+}
+
+} // namespace EtcdRegistry

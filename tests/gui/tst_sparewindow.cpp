@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: MIT
+#include "apitest.h"
+#include "await.h"
+#include "conditions.h"
+#include "etcdcluster.h"
+#include "gui/browser/nodespanel.h"
+#include "gui/widgets/tableview.h"
+#include "gui/window/statusline.h"
+#include "model/facts/statustext.h"
+#include "sparelog.h"
+#include "testmain.h"
+#include "testwindow.h"
+
+#include <QTest>
+
+using namespace EtcdRegistry;
+using namespace Qt::StringLiterals;
+
+namespace SpareWindowTests {
+
+class TestSpareWindow : public ApiTest
+{
+    Q_OBJECT
+
+    static QString troubleIn(const TestWindow &window)
+    {
+        return troubleText(window->session()->status(), window->session()->nodes());
+    }
+
+    /// The endpoint and the status of each row of *Nodes* that is marked as a spare.
+    static QStringList sparesIn(const TestWindow &window)
+    {
+        const QAbstractItemModel &model =
+            *window->findChild<NodesPanel *>()->findChild<TableView *>()->model();
+        QStringList spares;
+        for (int row = 0; row < model.rowCount(); ++row) {
+            const auto cell = [&](int column) {
+                return model.index(row, column).data().toString();
+            };
+            if (cell(NodeModel::Leader).contains(u"spare"_s, Qt::CaseInsensitive))
+                spares += cell(NodeModel::Endpoint) + u' ' + cell(NodeModel::Reachable);
+        }
+        return spares;
+    }
+
+private Q_SLOTS:
+    void staysLive_data() { stores(); }
+    void staysLive()
+    {
+        QFETCH(Api, api);
+        EtcdCluster etcd({.members = 3});
+        QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+        const QList<QUrl> nodes = etcd.endpoints();
+        const SpareLog log;
+        const TestWindow window;
+        QVERIFY(window.open(
+            u"localhost:%1?heartbeat=1&api=%2"_s.arg(nodes[0].port()).arg(api == Api::V2 ? 2 : 3)));
+        Session &session = *window->session();
+        QVERIFY(await(session.registry().join("web", {{u"port"_s, 1}})));
+        window.trigger("showNodes");
+        QTRY_VERIFY(log.accepted(nodes[1]) == 2 && log.accepted(nodes[2]) == 2);
+        QTRY_COMPARE(sparesIn(window).filter(u"Healthy"_s).size(), 2);
+        QTRY_COMPARE(session.nodes().size(), 3); // the named host is the first member
+        auto *bar = window->findChild<StatusLine *>();
+        QVERIFY(!textIn(bar).contains(u"spare"));
+
+        QVERIFY(etcd.kill(0));
+        QTRY_VERIFY2(textIn(bar).contains(u"Using spare member 127.0.0.1:"),
+                     qPrintable(textIn(bar)));
+        QTRY_VERIFY2(
+            troubleIn(window).startsWith(u"localhost:%1 is unreachable"_s.arg(nodes[0].port())),
+            qPrintable(troubleIn(window)));
+        QVERIFY(await(session.registry().join("web", {{u"port"_s, 2}})));
+        QTRY_COMPARE(session.rows().size(), 2);
+        QTRY_COMPARE(session.nodes().size(), 3);
+        QCOMPARE(session.registry().registrations().constFirst().rejoins, 0);
+
+        QVERIFY(etcd.restart(0));
+        QTRY_VERIFY(textIn(bar).contains(u"Endpoint localhost:") && troubleIn(window).isEmpty());
+        QVERIFY(etcd.areAllHealthy() && etcd.kill(2));
+        QTRY_VERIFY(sparesIn(window).contains(nodes[2].toString() + " Unreachable"_L1));
+        QTRY_COMPARE(troubleIn(window), QString());
+
+        QVERIFY(etcd.kill(0));
+        QTRY_VERIFY2(troubleIn(window).startsWith(u"Quorum lost"), qPrintable(troubleIn(window)));
+    }
+
+    void outlivesAllMembers_data() { stores(); }
+    void outlivesAllMembers()
+    {
+        QFETCH(Api, api);
+        EtcdCluster etcd({.members = 3});
+        QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+        const QList<QUrl> nodes = etcd.endpoints();
+        const SpareLog log;
+        const TestWindow window;
+        QVERIFY(window.open(nodes[0].authority() + (api == Api::V2 ? "?api=v2"_L1 : "?api=v3"_L1)));
+        Session &session = *window->session();
+        QVERIFY(await(session.registry().join("web", {{u"port"_s, 1}})));
+        QTRY_VERIFY(log.accepted(nodes[1]) == 2 && log.accepted(nodes[2]) == 2);
+        for (int member = 0; member < 3; ++member)
+            QVERIFY(etcd.replace(member) && etcd.areAllHealthy());
+        QVERIFY(waitForHeartbeats(session.registry(), 1));
+        QVERIFY(await(session.registry().join("web", {{u"port"_s, 2}})));
+        QTRY_VERIFY(session.rows().size() == 2 && session.freshness() == Session::Freshness::Live);
+        QCOMPARE(session.registry().registrations().constFirst().rejoins, 0);
+        QTRY_COMPARE(std::ranges::count(session.nodes(), true, &Node::reachable), 3);
+    }
+};
+
+QTEST_MAIN(TestSpareWindow)
+
+} // namespace SpareWindowTests
+
+#include "tst_sparewindow.moc"
