@@ -7,7 +7,7 @@ set(headers
     holding/registration.h
     layout/instance.h layout/registryid.h layout/service.h layout/snapshot.h
     live/liveinstance.h live/liveregistry.h live/livestatus.h
-    registry.h
+    registry.h resolver.h
 )
 # Our sources include "base/error.h"; the copies include <EtcdRegistry/base/error.h>.
 foreach(header IN LISTS headers)

@@ -9,6 +9,9 @@
 #                  of another commit, to measure beside it
 #   lookup-miss    `lookup` of an absent service among 100,000 instances, v2 and v3: against
 #                  BASELINE_COMMAND, or else against listing them
+#   resolver       100 instances: pick() against 1,000 times our lookup() and npm's, and the calls of an
+#                  idle resolver against one in 5 s. With BASELINE_COMMAND, also the requests of
+#                  one-shot commands against that one's
 #   list-100k      100,000 instances, v2 and v3: until all are in the window's model, against a raw
 #                  read of the same bytes, by HTTP or gRPC
 #   list-1m        1,000,000 instances against `etcdctl get --prefix`, with the server's CPU time
@@ -77,7 +80,7 @@ cd "$(dirname "$0")/.."
 names=("$@")
 [ $# -gt 0 ] || names=(
     list list-100k list-kratos watch-burst watch-behind beats-10k idle start filter-100k expand-100k
-    compare-20k undrain-1k recorder-20k lookup-miss
+    compare-20k undrain-1k recorder-20k lookup-miss resolver
     select-100k palette-100k hold-10k-v3 hold-5k-v2 failover-list failover-write leases-10k
     status-follower first-verdict no-quorum doctor-hung
     ten-clusters overview-5k idle-guest keys-1m history-1m history-start history-backfill list-1m
@@ -138,6 +141,10 @@ for name in "${names[@]}"; do
     undrain-1k)
         build bench_undrain
         build/ci/bin/bench_undrain
+        ;;
+    resolver)
+        build bench_resolver
+        build/ci/bin/bench_resolver
         ;;
     recorder-20k)
         build bench_recorder

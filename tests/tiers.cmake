@@ -77,6 +77,11 @@ set(long_tst_restore FIRST leavesARunningOwner:gateway yieldsToAReturningOwner
     writeOnlyRefreshesItsKeys exportsAPastRevision)
 set(long_tst_scopes FIRST says aMissReadsNoWholeRegistry)
 set(long_tst_selection FIRST joinsMovesLeavesAndUndoes deletesNothingWhileItAsks opensTheManual)
+set(long_tst_resolver FIRST followsNpmClients followsWeightsAndDrains agreesWithLookup
+    takesNoNamespaceForAService "keepsItsListInAnOutage:api=v3, dead" usesOneWatchAndNoLeaseQuery
+    reportsBadInput)
+set(long_tst_spares FIRST surviveTheOnlyHost excludeATwinCluster:v2 areNotContactedWithoutNeed)
+set(long_tst_sparewindow FIRST staysLive:v3)
 set(long_tst_tabs FIRST actsOnTheVisibleClusterOnly notifiesOfLostQuorumAndRegistrations
     savesTheOpenConnection closesOntoATabThatWasNeverShown closesUnderAContextMenu)
 set(long_tst_undo FIRST takesBackTheLastActionOrSaysWhy asksBeforeItRemovesAMinimum

@@ -27,6 +27,7 @@ etcd_registry_library(client
         base/percent.h
         base/perthread.h
         base/plaintext.cpp base/plaintext.h
+        base/published.h
         base/secrets.cpp base/secrets.h
         base/typedtext.cpp base/typedtext.h
         base/readonlyspelling.cpp base/readonlyspelling.h
@@ -137,6 +138,7 @@ etcd_registry_library(client
         layout/titledlayout.cpp layout/titledlayout.h
         layout/usability.cpp layout/usability.h
         layout/valuerules.cpp layout/valuerules.h
+        layout/weightedchoice.cpp layout/weightedchoice.h
         cluster/candidates.cpp cluster/candidates.h
         cluster/cluster.h
         cluster/clusterchoice.cpp cluster/clusterchoice.h
@@ -214,11 +216,14 @@ etcd_registry_library(client
         live/renewals.cpp live/renewals.h
         live/replay.cpp live/replay.h
         live/replaylane.cpp live/replaylane.h
+        live/servicewatch.cpp live/servicewatch.h
         live/storecheck.cpp live/storecheck.h
+        debugoutput.cpp
         leaveonquit.cpp
         registry.cpp registry.h
         registryaccess.h registryreplace.cpp
         registrywrite.cpp registrywrite.h
+        resolver.cpp resolver.h
 )
 target_include_directories(etcd-registry-client PUBLIC $<BUILD_INTERFACE:${CMAKE_CURRENT_SOURCE_DIR}>)
 set_source_files_properties(base/version.cpp PROPERTIES

@@ -31,6 +31,10 @@ add_executable(bench_undrain bench_undrain.cpp)
 target_link_libraries(bench_undrain PRIVATE measure testsupport)
 add_dependencies(bench_undrain etcd-registry)
 
+add_executable(bench_resolver bench_resolver.cpp)
+target_link_libraries(bench_resolver PRIVATE measure testsupport)
+add_dependencies(bench_resolver etcd-registry)
+
 add_executable(bench_recorder bench_recorder.cpp)
 target_link_libraries(bench_recorder PRIVATE measure testsupport)
 add_dependencies(bench_recorder etcd-registry)

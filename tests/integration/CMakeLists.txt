@@ -99,6 +99,8 @@ etcd_registry_tests(integration
         permanent
         moves
         rewrites
+        spares
+        resolver
 )
 
 etcd_registry_label(peers gopeer) # it needs what tests/peers.sh installs
@@ -106,4 +108,4 @@ etcd_registry_label(debian installed)
 # tests/lateretcds.sh repeats these with each later etcd
 etcd_registry_label(etcds
     authchanges cli doctor drains goodguest history holding holdingfaults keyreads keywrites live liveproof members
-    moves registry replace replay restore rewrites secure sharedstore wires wrongnodes)
+    moves registry replace replay resolver restore rewrites secure sharedstore spares wires wrongnodes)

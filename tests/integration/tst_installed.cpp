@@ -101,6 +101,29 @@ private Q_SLOTS:
         QCOMPARE(frozen.exitCode(), 0);
     }
 
+    void consumerFollowsTheService()
+    {
+        EtcdCluster cluster;
+        QVERIFY2(cluster.start(), qPrintable(cluster.error()));
+        QProcess consumer, service;
+        consumer.setProcessChannelMode(QProcess::MergedChannels);
+        const auto nextLine = [&consumer] {
+            return eventually([&] { return consumer.canReadLine(); }) ? consumer.readLine()
+                                                                      : QByteArray();
+        };
+        consumer.start(m_folder.filePath(u"build/consumer/consumer"_s),
+                       {cluster.connectionString()});
+        QCOMPARE(nextLine(), "no instance is in traffic\n");
+        service.start(m_folder.filePath(u"build/example/service"_s), {cluster.connectionString()});
+        const QByteArray found = nextLine();
+        QVERIFY2(found.startsWith("one of 1 is at") && found.contains(":8080"), found);
+        service.terminate();
+        QCOMPARE(nextLine(), "no instance is in traffic\n");
+        consumer.terminate();
+        QTRY_VERIFY(service.state() == QProcess::NotRunning
+                    && consumer.state() == QProcess::NotRunning);
+    }
+
     void registersAndIsLeft_data()
     {
         QTest::addColumn<Api>("api");

@@ -102,8 +102,8 @@ endif()
 
 # The classes that tests/tsan.sh runs, in a program that is quick to build
 add_executable(thread_tests EXCLUDE_FROM_ALL
-    tst_instancemodel.cpp tst_manyrows.cpp tst_rowkeeper.cpp tst_servicemodel.cpp tst_stores.cpp
-    tst_watch.cpp)
+    tst_instancemodel.cpp tst_manyrows.cpp tst_picks.cpp tst_rowkeeper.cpp tst_servicemodel.cpp
+    tst_stores.cpp tst_watch.cpp)
 target_link_libraries(thread_tests PRIVATE testmain testoptions testsupport)
 target_precompile_headers(thread_tests REUSE_FROM pch-tests)
 

@@ -79,7 +79,7 @@ private Q_SLOTS:
         }
         const auto namesFor = [&](const QString &name) {
             QStringList names;
-            for (const Instance &each : instancesIn(listing, nativeLayout(), Api::V3, name))
+            for (const Instance &each : instancesIn(listing, nativeLayout(), Api::V3, {}, name))
                 names += each.service;
             return names;
         };

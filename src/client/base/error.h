@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include <QDebug>
 #include <QString>
 
 #include <optional>
@@ -53,6 +54,10 @@ struct Error
 
     bool operator==(const Error &) const = default;
 };
+
+/// For qDebug(). The text is for people, and may change. Since 1.4.0.
+QDebug operator<<(QDebug debug, const Error &error);
+QDebug operator<<(QDebug debug, Error::Code code);
 
 /// Text that a node sent, made fit for a line that people read: on one line, with at most `most`
 /// characters, and none that would control a terminal or reverse the text's direction.

@@ -64,6 +64,10 @@ struct Registration
     bool operator==(const Registration &) const = default;
 };
 
+/// For qDebug(). The text is for people, and may change. Since 1.4.0.
+QDebug operator<<(QDebug debug, const Registration &registration);
+QDebug operator<<(QDebug debug, Registration::State state);
+
 /// Why a registration is in its state, as a sentence for users; empty where that goes without
 /// saying.
 QString causeText(const Registration &registration);

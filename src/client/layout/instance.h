@@ -6,6 +6,7 @@
 #include "layout/registryid.h"
 
 #include <QByteArray>
+#include <QDebug>
 #include <QString>
 
 #include <chrono>
@@ -75,6 +76,10 @@ struct Instance
 
 /// Shared by all who show the instance, so that a listing of 100,000 is in memory once.
 using InstancePtr = std::shared_ptr<const Instance>;
+
+/// For qDebug(): the name and the URL, with its secrets masked. Since 1.4.0.
+QDebug operator<<(QDebug debug, const Instance &instance);
+QDebug operator<<(QDebug debug, const InstancePtr &instance);
 
 } // namespace EtcdRegistry
 

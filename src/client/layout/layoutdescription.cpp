@@ -341,6 +341,8 @@ private:
                 control.note = Json::text(value);
             else if (name == "zero"_L1 && !isDrain)
                 control.allowsZero = boolean(value);
+            else if (name == "default"_L1 && !isDrain)
+                control.defaultWeight = positiveInteger(value);
             else if (name == "warnAbove"_L1 && !isDrain)
                 control.warnAbove = positiveInteger(value);
             else if (name == "positiveSum"_L1 && !isDrain)

@@ -72,13 +72,14 @@ struct LayoutDescription
     /// How traffic to one instance is weighted or stopped.
     struct Control
     {
-        QString path;            ///< dotted, of the field that is written; empty: none
-        QByteArray value;        ///< drain: what the field is set to, as JSON
-        QByteArray restore;      ///< drain: what ends one that we did not begin; empty: unknown
-        bool deletes = false;    ///< drain: the key is deleted instead
-        bool allowsZero = false; ///< weight: 0 means no traffic, not the default
-        QString note;            ///< a sentence: the effect or, if it is not supported, the reason
-        qint64 warnAbove = 0;    ///< weight: higher ones cost clients much memory; 0: no limit
+        QString path;             ///< dotted, of the field that is written; empty: none
+        QByteArray value;         ///< drain: what the field is set to, as JSON
+        QByteArray restore;       ///< drain: what ends one that we did not begin; empty: unknown
+        bool deletes = false;     ///< drain: the key is deleted instead
+        bool allowsZero = false;  ///< weight: 0 means no traffic, not the default
+        QString note;             ///< a sentence: the effect or, if it is not supported, the reason
+        qint64 warnAbove = 0;     ///< weight: higher ones cost clients much memory; 0: no limit
+        qint64 defaultWeight = 1; ///< weight: of an instance that has none
         bool needsPositiveSum = false; ///< weight: over a service's instances in traffic
         QString ifAllZero; ///< weight: a sentence about what clients do then; may be empty
 

@@ -103,6 +103,16 @@ QList<Change> LiveTable::reconcile(const Listing &listing, bool anew)
     return changes;
 }
 
+bool LiveTable::agreesWith(const Listing &listing) const
+{
+    return listing.entries.size() == keyCount()
+           && std::ranges::all_of(listing.entries, [this](const Entry &entry) {
+                  const PackedLiveInstance *live = find(entry.key);
+                  return live ? live->instance->documentView() == entry.value
+                              : m_others.contains(entry.key);
+              });
+}
+
 /// Whether a listing at this revision has an entry that cannot follow from what is known. Then the
 /// store was restored from a backup, and has reused the revisions since.
 bool LiveTable::contradicts(const Entry &entry, qint64 revision) const

@@ -36,6 +36,9 @@ public:
     /// came since it was asked for. `anew`: revisions begin again, as the store is another one.
     QList<Change> reconcile(const Listing &listing, bool anew = false);
 
+    /// Whether the listing has the same keys, and the same documents for the instances.
+    bool agreesWith(const Listing &listing) const;
+
     /// Takes events in their order, and returns what they change. `revision`: see Watch::events().
     QList<Change> apply(const QList<Event> &events, qint64 revision, Clock::time_point now);
 

@@ -4,9 +4,10 @@ project(compat LANGUAGES CXX)
 
 # First, so that the example has to find the package by itself.
 add_subdirectory(../../../examples/service example)
+add_subdirectory(../../../examples/consumer consumer)
 
 find_package(EtcdRegistryClient 0.1 REQUIRED)
-add_executable(frozen frozen.cpp additions.cpp)
+add_executable(frozen frozen.cpp additions.cpp addresses.cpp)
 target_link_libraries(frozen PRIVATE EtcdRegistry::Client)
 # Deprecating a name or adding a field keeps the promise.
 target_compile_options(frozen PRIVATE -Wno-deprecated-declarations -Wno-missing-field-initializers)

@@ -21,6 +21,10 @@ static_assert(std::same_as<decltype(ConnectionString::kubeNamespace), QString>);
 static_assert(std::same_as<decltype(ConnectionString::kubeTarget), QString>);
 static_assert(std::same_as<decltype(ConnectionString::legacyPort), const int>);
 static_assert(std::same_as<decltype(ConnectionString::standardPort), const int>);
+static_assert(std::same_as<decltype(ConnectionString::namedHostsOnly), bool>);
+static_assert(std::same_as<decltype(ConnectionString::isDirect), bool>);
+static_assert(std::same_as<decltype(Node::isSpare), bool>);
+static_assert(std::same_as<decltype(LiveStatus::isOnSpare), bool>);
 static_assert(std::same_as<decltype(CertificateValidity::from), QDateTime>);
 static_assert(std::same_as<decltype(CertificateValidity::until), QDateTime>);
 static_assert(std::same_as<decltype(NodeLimits::quota), qint64>);
@@ -92,4 +96,6 @@ void useAdditions(Registry &registry, const ConnectionString &text, const Instan
     are<QFuture<Result<Registration>>>(fromLiteral.join("web", {{"port", 80}}),
                                        fromString.join(name, QJsonObject()));
     registry.leaveOnQuit();
+    qDebug() << Error() << Error().code << instance << InstancePtr() << Registration()
+             << Registration().state << LiveStatus() << LiveStatus().freshness << Change().kind;
 }

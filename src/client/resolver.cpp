@@ -1,0 +1,201 @@
+// SPDX-License-Identifier: MIT
+#include "resolver.h"
+
+#include "base/exithook.h"
+#include "base/log.h"
+#include "base/published.h"
+#include "layout/weightedchoice.h"
+#include "live/servicewatch.h"
+
+#include <QRandomGenerator>
+
+#include <algorithm>
+
+using namespace std::chrono_literals;
+
+namespace EtcdRegistry {
+
+namespace {
+
+/// A watch that moves to another node within this time misses nothing, and is no outage.
+constexpr auto maxFailoverTime = 5s;
+
+/// SplitMix64 on an atomic counter. Qt's shared generator takes a lock.
+quint64 nextRandom(std::atomic<quint64> &state)
+{
+    quint64 bits = state.fetch_add(0x9e3779b97f4a7c15, std::memory_order_relaxed);
+    bits = (bits ^ (bits >> 30)) * 0xbf58476d1ce4e5b9;
+    bits = (bits ^ (bits >> 27)) * 0x94d049bb133111eb;
+    return bits ^ (bits >> 31);
+}
+
+bool isSameEntry(const Instance &a, const Instance &b)
+{
+    return a.key == b.key && a.document == b.document && a.siblings == b.siblings;
+}
+
+} // namespace
+
+class Resolver::Private : public QObject
+{
+public:
+    struct Staleness
+    {
+        bool isStale = true;
+        std::optional<Error> error{};
+    };
+
+    Private(Resolver *resolver, QString name)
+        : q(resolver)
+        , service(std::move(name))
+    {
+        for (QTimer *timer : {&updateTimer, &failoverTimer})
+            timer->setSingleShot(true);
+        connect(&updateTimer, &QTimer::timeout, this, &Private::update);
+        connect(&failoverTimer, &QTimer::timeout, this, [this] {
+            latest.isStale = true;
+            update();
+        });
+    }
+
+    void start(const Result<ConnectionString> &connection);
+    void takeStatus(const LiveStatus &status);
+    bool publishInstances();
+    bool publishStaleness();
+    void update();
+
+    Resolver *q;
+    const QString service;
+    Published<WeightedChoice> choice;
+    Published<Staleness> staleness;
+    std::atomic<quint64> random = QRandomGenerator::global()->generate64();
+
+    Staleness latest; ///< until update() publishes it
+    bool hasChanges = false;
+    bool hasListed = false;
+    QTimer updateTimer; ///< merges changes, and keeps our signals off the watch's stack
+    QTimer failoverTimer;
+    std::unique_ptr<ServiceWatch> watch;
+    ExitHook exitHook{[this] {
+        updateTimer.stop();
+        failoverTimer.stop();
+        watch.reset();
+        staleness.publish({});
+    }};
+};
+
+void Resolver::Private::start(const Result<ConnectionString> &connection)
+{
+    if (!connection || service.isEmpty()) {
+        latest.error = !connection ? connection.error()
+                                   : Error{.code = Error::Code::InvalidArgument,
+                                           .detail = Resolver::tr("A service name is required.")};
+        return updateTimer.start(0ms);
+    }
+    watch = std::make_unique<ServiceWatch>(*connection, service);
+    connect(watch.get(), &ServiceWatch::statusChanged, this, &Private::takeStatus);
+    connect(watch.get(), &ServiceWatch::changed, this, [this] {
+        if (!std::exchange(hasChanges, true))
+            updateTimer.start(0ms);
+        if (!hasListed) // the listing is current, although the watch has yet to open
+            latest = {.isStale = false};
+    });
+}
+
+void Resolver::Private::takeStatus(const LiveStatus &status)
+{
+    if (status.freshness == LiveStatus::Freshness::CatchingUp) {
+        latest.error = status.error ? status.error : latest.error;
+        if (!failoverTimer.isActive())
+            failoverTimer.start(maxFailoverTime);
+        return;
+    }
+    failoverTimer.stop();
+    latest = {status.freshness != LiveStatus::Freshness::Live, status.error};
+    if (!updateTimer.isActive())
+        updateTimer.start(0ms);
+}
+
+bool Resolver::Private::publishInstances()
+{
+    if (!std::exchange(hasChanges, false))
+        return false;
+    const QList<Instance> instances = watch->candidates();
+    if (std::exchange(hasListed, true)
+        && std::ranges::equal(instances, choice.current().instances(), isSameEntry))
+        return false;
+    choice.publish(WeightedChoice(instances));
+    return true;
+}
+
+bool Resolver::Private::publishStaleness()
+{
+    Staleness now{latest.isStale, latest.isStale ? latest.error : std::nullopt};
+    if (now.isStale && !now.error && hasListed)
+        now.error = Error{.code = Error::Code::Timeout,
+                          .detail = Resolver::tr("the watch did not start in time")};
+    const auto codeOf = [](const Staleness &each) {
+        return each.error ? std::optional(each.error->code) : std::nullopt;
+    };
+    const Staleness before = staleness.current();
+    staleness.publish(now);
+    if (now.error && !before.error) {
+        qCWarning(logRegistry).noquote()
+            << (hasListed ? Resolver::tr("The instances of %1 may be out of date. %2")
+                          : Resolver::tr("The instances of %1 are not known yet. %2"))
+                   .arg(service, now.error->message());
+    }
+    return now.isStale != before.isStale || codeOf(now) != codeOf(before);
+}
+
+void Resolver::Private::update()
+{
+    const bool hasNewInstances = publishInstances();
+    const bool hasNewStatus = publishStaleness();
+    const QPointer<Resolver> resolver = q; // a receiver may delete it
+    if (hasNewInstances)
+        Q_EMIT resolver->changed();
+    if (hasNewStatus && resolver)
+        Q_EMIT resolver->statusChanged();
+}
+
+Resolver::Resolver(const ConnectionString &connection, QAnyStringView service, QObject *parent)
+    : QObject(parent)
+    , d(std::make_unique<Private>(this, service.toString()))
+{
+    d->start(connection);
+}
+
+Resolver::Resolver(QObject *parent, const Result<ConnectionString> &parsed, QAnyStringView service)
+    : QObject(parent)
+    , d(std::make_unique<Private>(this, service.toString()))
+{
+    for (const QString &warning : parsed ? parsed->warnings : QStringList())
+        qCWarning(logRegistry).noquote() << warning;
+    d->start(parsed);
+}
+
+Resolver::~Resolver() = default;
+
+QList<Instance> Resolver::instances() const
+{
+    return d->choice.read([](const WeightedChoice &choice) { return choice.instances(); });
+}
+
+InstancePtr Resolver::pick() const
+{
+    const quint64 random = nextRandom(d->random);
+    return d->choice.read([random](const WeightedChoice &choice) { return choice.at(random); });
+}
+
+bool Resolver::isStale() const
+{
+    return d->staleness.read([](const Private::Staleness &now) { return now.isStale; });
+}
+
+std::optional<Error> Resolver::error() const
+{
+    return d->staleness.read([](const Private::Staleness &now) { return now.error; });
+}
+
+} // namespace EtcdRegistry
