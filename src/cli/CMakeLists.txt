@@ -6,7 +6,6 @@ etcd_registry_library(cli
         commands/applycommand.cpp commands/applycommand.h
         commands/command.cpp commands/command.h
         commands/diffcommand.cpp commands/diffcommand.h
-        commands/dispatch.cpp commands/dispatch.h
         commands/doctorcommand.cpp commands/doctorcommand.h
         commands/editcommand.cpp commands/editcommand.h
         commands/expectcommand.cpp commands/expectcommand.h
@@ -15,6 +14,7 @@ etcd_registry_library(cli
         commands/importservices.cpp commands/importservices.h
         commands/instancecommands.cpp commands/instancecommands.h
         commands/joincommand.cpp commands/joincommand.h
+        commands/joinoptions.cpp commands/joinoptions.h
         commands/layoutcommands.cpp commands/layoutcommands.h
         commands/memberscommand.cpp commands/memberscommand.h
         commands/namesearch.cpp commands/namesearch.h
@@ -33,13 +33,14 @@ etcd_registry_library(cli
         commands/transfercommands.cpp commands/transfercommands.h
         commands/waitcommand.cpp commands/waitcommand.h
         commands/watchcommand.cpp commands/watchcommand.h
+        options/commandline.cpp options/commandline.h
+        options/commandscope.h
         options/diffoptions.cpp options/diffoptions.h
-        options/editoptions.cpp options/editoptions.h
         options/environment.cpp options/environment.h
-        options/healthoptions.cpp options/healthoptions.h
-        options/options.cpp options/options.h
+        options/nodescript.cpp options/nodescript.h
+        options/options.h
         options/selection.cpp options/selection.h
-        options/serviceinput.cpp options/serviceinput.h
+        options/waitresult.cpp options/waitresult.h
         output/eventoutput.cpp output/eventoutput.h
         output/historyoutput.cpp output/historyoutput.h
         output/listtext.cpp output/listtext.h
@@ -49,10 +50,10 @@ etcd_registry_library(cli
         output/resulttable.cpp output/resulttable.h
         output/servicestatus.cpp output/servicestatus.h
         output/table.cpp output/table.h
-        usage/commandscope.h
         usage/commandtable.cpp usage/commandtable.h
         usage/completion.cpp
         usage/help.cpp usage/help.h
+        usage/invocation.cpp usage/invocation.h
         usage/manual.cpp
         usage/optiontable.cpp usage/tabletexts.h
         usage/unknowncommand.cpp usage/unknowncommand.h

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "base/continuation.h"
-#include "cli/commands/dispatch.h"
 #include "cli/commands/scope.h"
 #include "cli/output/output.h"
+#include "cli/usage/invocation.h"
 #include "model/base/translation.h"
 #include "model/session/storedlanguage.h"
 #include "process/terminal.h"
@@ -28,7 +28,7 @@ int main(int argc, char *argv[])
     QLoggingCategory::setFilterRules(QStringLiteral("etcdregistry.*=false"));
     EtcdRegistry::useLanguage(EtcdRegistry::isCLocale() ? QStringLiteral("en")
                                                         : EtcdRegistry::storedLanguage());
-    const auto parsed = prepareCommand(QCoreApplication::arguments());
+    const auto parsed = parseCommandLine(QCoreApplication::arguments());
     if (const auto *message = std::get_if<Message>(&parsed)) {
         for (const QString &warning : message->warnings)
             complain(warning);
@@ -38,14 +38,15 @@ int main(int argc, char *argv[])
         print(message->result);
         return message->status;
     }
-    const Options options = std::get<Options>(parsed);
+    const auto &invocation = std::get<Invocation>(parsed);
+    const Options &options = invocation.options;
     const QStringList warnings = options.connection.warnings + options.warnings;
     for (const QString &warning : warnings)
         complain(warning);
     QObject context;
     std::unique_ptr<Command> command;
     const auto start = [&](const Options &scoped) {
-        command = makeCommand(scoped);
+        command = invocation.make(scoped);
         QObject::connect(command.get(), &Command::finished, &application, &QCoreApplication::exit,
                          Qt::QueuedConnection);
         command->start();

@@ -110,7 +110,8 @@ void TestDocs::libraryExampleIsRealCode()
     const QString program = sourceText(u"examples/service/main.cpp"_s).simplified();
     for (const QString &file :
          {u"README.md"_s, u"README.zh-CN.md"_s, u"docs/development/library.md"_s}) {
-        const QString excerpt = DocPage(file).code.value(u"cpp"_s).simplified();
+        const QString excerpt =
+            DocPage(file).code.value(u"cpp"_s).section(u"return app.exec();"_s, 0, 0).simplified();
         QVERIFY2(excerpt.contains(".join("_L1) && excerpt.contains(".lookup("_L1),
                  qPrintable(file));
         QVERIFY2(program.contains(excerpt), qPrintable(file));
@@ -120,6 +121,13 @@ void TestDocs::libraryExampleIsRealCode()
                              .section(u"    return app.exec();"_s, 0, 0);
     QVERIFY2(body.count(u'\n') <= 8, qPrintable(body));
     QVERIFY(DocPage(u"README.md"_s).code.value(u"cpp"_s).simplified().contains(body.simplified()));
+    const QString consumer =
+        sourceText(u"examples/consumer/main.cpp"_s).section(u"\n{\n"_s, 1).section(u"\n}"_s, 0, 0);
+    QVERIFY2(consumer.count(u'\n') < 10, qPrintable(consumer));
+    QVERIFY(DocPage(u"docs/development/library.md"_s)
+                .code.value(u"cpp"_s)
+                .simplified()
+                .contains(consumer.simplified()));
 }
 
 void TestDocs::sourceFolders()

@@ -24,7 +24,10 @@ private Q_SLOTS:
     void shortNames_data();
     void shortNames();
     void expectationsTakePaths();
+    void joinReadsItsAddress();
+    void mistakenNamesWarn();
     void leaveDeletesOnlyItsService();
+    void aBareNameStaysAtItsRoot();
 
 private:
     /// Runs shell words. $E is the address of etcd. Returns the exit status.
@@ -154,6 +157,13 @@ void TestNames::shortNames_data()
     row("leave team/pay --yes", 1, "");
     row("leave greeter -e $E/prod --yes", 1, "");
     row("leave go-zero/cart.rpc --yes", 1, "", "go-zero/aihc/cart.rpc");
+    row("lookup shop", 1, "");
+    row("list shop/eu", 1, "");
+    row("export shop", 1, "");
+    row("lookup web --output url", 0, "10");
+    row("list --output url", 2, "", "only for lookup");
+    row("leave web 127.0.0.1:1 --yes", 2, "", "--url");
+    row("leave web http://127.0.0.1:1 --yes", 2, "", "--url");
     row("-h", 0, "", "--etcd");
     row("join web -h", 2, "", "Missing value");
 }
@@ -168,6 +178,64 @@ void TestNames::shortNames()
     const int found = run(words.mid(isOnTerminal ? 4 : 0), isOnTerminal);
     QVERIFY2(found == status && ports() == selected && m_printed.contains(text),
              qPrintable(m_printed));
+}
+
+void TestNames::joinReadsItsAddress()
+{
+    const QString join = u"join -e $E/typed?ttl=3600 --write-only --output jsonl x "_s;
+    QCOMPARE(run(join + "-h 127.0.0.5:8080 --count 2"_L1), 0);
+    QVERIFY2(m_printed.contains(u"\"url\":\"http://127.0.0.5:8081\""), qPrintable(m_printed));
+    QCOMPARE(run(u"lookup x -e $E/typed --output url --count 40"_s), 0);
+    QCOMPARE(m_printed.count(QRegularExpression(u"(?m)^http://127.0.0.5:808[01]$"_s)), 40);
+    QCOMPARE(m_printed.count(u'\n'), 40);
+    QCOMPARE(run(u"leave x -e $E/typed?heartbeat=0.01 --yes"_s), 0);
+    for (const char *wrong : {"-h 127.0.0.5:80800", "-h a:1 -p 2", "-h 'a b'", "--field port:=-1"})
+        QCOMPARE(run(join + QLatin1StringView(wrong)), 2);
+    QCOMPARE(run(u"list -e $E/typed"_s), 1);
+}
+
+void TestNames::mistakenNamesWarn()
+{
+    QCOMPARE(run(u"expect ordrs --min 2"_s), 2);
+    QVERIFY2(m_printed.contains(u"Did you mean native/shop/eu/orders?"), qPrintable(m_printed));
+    QCOMPARE(run(u"expect kratos/wbe --min 2"_s), 0);
+    QVERIFY2(m_printed.contains(u"No service named kratos/wbe")
+                 && m_printed.contains(u"kratos/web"),
+             qPrintable(m_printed));
+    QCOMPARE(run(u"expect kratos/wbe --clear"_s), 0);
+    QCOMPARE(run(u"join -e $E/typed?ttl=3600 --write-only staging/db"_s), 0);
+    QVERIFY2(m_printed.contains(u"literal name"), qPrintable(m_printed));
+    QCOMPARE(run(u"leave -e $E/typed?heartbeat=0.01 staging/db --yes"_s), 0);
+    QCOMPARE(run("lookup "_L1 + u"a/"_s.repeated(500) + u'b'), 1);
+}
+
+void TestNames::aBareNameStaysAtItsRoot()
+{
+    CommandFixture fixture;
+    QVERIFY(fixture.etcd.start());
+    const QByteArray join = "join --no-ttl --layout kratos -h 127.0.0.1 ";
+    QCOMPARE(fixture.run(join + "--root /staging web -p 2"), 0);
+    QCOMPARE(fixture.run("lookup web --output url"), 0); // the layout's only registry
+    QVERIFY(fixture.putService("db", 1));
+    const auto finds = [&fixture](const QByteArray &line, int status, const QByteArray &text) {
+        return fixture.run(line) == status && fixture.printed.contains(text);
+    };
+    for (const char *line : {"lookup web", "list web", "export web", "copy-as etcdctl web",
+                             "lookup web --output table"})
+        QVERIFY2(finds(line, 1, "Did you mean 'kratos (/staging)/web'?"), fixture.printed);
+    QVERIFY2(finds("wait web --for 0", 0, "Using kratos (/staging)/web."), fixture.printed);
+    QVERIFY2(finds("drain web --dry-run", 0, "Using kratos (/staging)/web."), fixture.printed);
+    QCOMPARE(fixture.run("lookup kratos(/staging)/web"), 0);
+    QCOMPARE(fixture.run("lookup web --layout kratos --root /staging"), 0);
+    QCOMPARE(fixture.run("lookup db"), 0);
+
+    const qint64 lease = RawKeys::grant(fixture.etcd, 600);
+    for (const char *key :
+         {"/prod/svc/cart/1", "/prod/svc/cart/2", "/prod/svc/mail/1", "/prod/svc/mail/2",
+          "/stage/svc/pay/1", "/stage/svc/pay/2", "/stage/svc/cart/1", "/stage/svc/cart/2"})
+        QVERIFY(fixture.put(
+            key, R"({"address":"127.0.0.1","port":8)" + QByteArray(key).right(1) + '}', lease));
+    QVERIFY2(finds("lookup pay", 1, "Did you mean"), fixture.printed);
 }
 
 void TestNames::expectationsTakePaths()

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "base/connectionoptions.h"
-#include "cli/commands/dispatch.h"
+#include "cli/options/nodescript.h"
 #include "cli/usage/help.h"
+#include "cli/usage/invocation.h"
 #include "paths.h"
 #include "testmain.h"
 
@@ -32,9 +33,9 @@ private Q_SLOTS:
     void referenceIsCurrent();
 };
 
-static std::variant<Options, Cli::Message> parsed(const QString &line)
+static std::variant<Invocation, Cli::Message> parsed(const QString &line)
 {
-    return prepareCommand(QProcess::splitCommand(u"etcd-registry "_s + line));
+    return parseCommandLine(QProcess::splitCommand(u"etcd-registry "_s + line));
 }
 
 /// Empty if the line would run a command.
@@ -47,10 +48,8 @@ static QString messageOf(const QString &line)
 
 void TestCommandTable::acceptsAliases()
 {
-    const auto join = std::get<Options>(parsed(u"register web server.js"_s));
-    QCOMPARE(join.command, u"join"_s);
-    QCOMPARE(join.program, (QStringList{u"node"_s, u"server.js"_s}));
-    QCOMPARE(std::get<Options>(parsed(u"deregister web --yes"_s)).command, u"leave"_s);
+    QCOMPARE(messageOf(u"register web server.js"_s), QString());
+    QVERIFY(std::get<Invocation>(parsed(u"deregister web --yes"_s)).options.scope.changesInstances);
     QVERIFY(messageOf(u"deregister --yes"_s).contains(u"NAME or --url"));
     QVERIFY(messageOf(u"register -- true"_s).contains(u"register needs NAME"));
     QCOMPARE(messageOf(u"help deregister"_s), helpText(findCommand(u"leave"_s)));
@@ -63,14 +62,31 @@ void TestCommandTable::takesTheScriptsOfNpm()
 {
     const QTemporaryDir folder;
     const auto restore = qScopeGuard([before = QDir::currentPath()] { QDir::setCurrent(before); });
-    QVERIFY(QDir::setCurrent(folder.path()) && QDir().mkdir(u"app"_s));
-    for (const QString &name : {u"server.js"_s, u"s.cjs"_s, u"inspect.js"_s})
-        QVERIFY(QFile(name).open(QIODevice::WriteOnly));
-    for (const QString &word :
-         {u"server"_s, u"."_s, u"app"_s, u"s.cjs"_s, u"inspect"_s, u"/s.cjs"_s}) {
-        QCOMPARE(std::get<Options>(parsed("join web "_L1 + word)).program,
-                 (QStringList{u"node"_s, "./"_L1 + word}));
+    QVERIFY(QDir::setCurrent(folder.path()));
+    for (const QString &name : {u"app"_s, u"bin"_s, u"empty"_s})
+        QVERIFY(QDir().mkdir(name));
+    const QHash<QString, QByteArray> files{{u"server.js"_s, ""},
+                                           {u"s.cjs"_s, ""},
+                                           {u"inspect.js"_s, ""},
+                                           {u"package.json"_s, "{}"},
+                                           {u"app/index.js"_s, ""},
+                                           {u"bin/www"_s, "#!/usr/bin/env node\n"},
+                                           {u"bin/plain"_s, "require('../app')"},
+                                           {u"bin/compiled"_s, "\177ELF\2\1\1\0\0"_ba},
+                                           {u"bin/run"_s, "#!/bin/sh\nexec node server.js"},
+                                           {u"start.sh"_s, "node server.js"},
+                                           {u"app.py"_s, "import flask"}};
+    for (const auto &[name, content] : files.asKeyValueRange()) {
+        QFile file(name);
+        QVERIFY(file.open(QIODevice::WriteOnly) && file.write(content) == content.size());
     }
+    for (const QString &word : {u"server"_s, u"."_s, u"app"_s, u"s.cjs"_s, u"inspect"_s,
+                                u"/s.cjs"_s, u"bin/www"_s, u"bin/plain"_s})
+        QCOMPARE(nodeScript(word), "./"_L1 + word);
+    for (const QString &word :
+         {u"bin/compiled"_s, u"bin/run"_s, u"./start.sh"_s, u"app.py"_s, u"empty"_s})
+        QVERIFY2(messageOf("join web "_L1 + word).contains(u"Put a command after --"),
+                 qPrintable(word));
     QVERIFY(messageOf(u"join my service"_s).startsWith("Unexpected argument service."_L1));
 }
 
@@ -79,7 +95,7 @@ void TestCommandTable::helpBeginsWithExamples()
     const QStringList first = helpText().section(u"\n\n"_s, 0, 0).split(u'\n');
     QCOMPARE(first.size(), 4);
     for (const QString &example : first.sliced(1))
-        QVERIFY2(std::holds_alternative<Options>(parsed(example.trimmed().section(u' ', 1))),
+        QVERIFY2(std::holds_alternative<Invocation>(parsed(example.trimmed().section(u' ', 1))),
                  qPrintable(example));
 }
 

@@ -108,7 +108,6 @@ void TestHostileTexts::prints()
             QCOMPARE(printed.count(u'\n'), isTree ? 6 : output == Output::Table ? 2 : 1);
         }
     }
-    options.count = 1;
     for (const Output output : {Output::Default, Output::Json}) {
         options.output = output;
         QCOMPARE(

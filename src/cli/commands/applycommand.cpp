@@ -2,6 +2,7 @@
 #include "cli/commands/applycommand.h"
 
 #include "base/continuation.h"
+#include "base/userfile.h"
 #include "cli/commands/transfer.h"
 #include "cli/output/output.h"
 #include "cli/output/resulttable.h"
@@ -14,13 +15,36 @@ using namespace Qt::StringLiterals;
 
 namespace EtcdRegistry::Cli {
 
+CommandFactory ApplyCommand::parse(CommandLine &line)
+{
+    if (!line.readConnection())
+        return {};
+    const QString file = line.options.arguments[0];
+    const Result<QByteArray> text = readUserFile(file, FileKind::Scenario);
+    if (!text) {
+        line.fail(text.error().detail);
+        return {};
+    }
+    const auto parsed = Scenario::parse(*text, line.options.connection);
+    if (const auto *fault = std::get_if<Scenario::Fault>(&parsed)) {
+        line.fail(file + u": "_s + fault->message());
+        return {};
+    }
+    return factoryOf<ApplyCommand>(std::get<Scenario>(parsed));
+}
+
+ApplyCommand::ApplyCommand(const Options &options, Scenario scenario)
+    : Command(options)
+    , m_scenario(std::move(scenario))
+{}
+
 void ApplyCommand::start()
 {
     QList<Service> services;
-    for (const Scenario::Group &group : m_options.scenario.groups)
+    for (const Scenario::Group &group : m_scenario.groups)
         services += group.services(m_options.connection).mid(0, 1);
-    warnAbout(services);
-    const QStringList warnings = m_options.scenario.changeWarnings(m_options.connection);
+    warnAbout({services});
+    const QStringList warnings = m_scenario.changeWarnings(m_options.connection);
     for (const QString &warning : warnings)
         complain(warning);
     if (m_options.dryRun)
@@ -40,7 +64,7 @@ QByteArray ApplyCommand::plan() const
         options.output = Options::Output::JsonLines;
     ResultTable table(options, {u"KEY"_s, u"TTL"_s, u"DOCUMENT"_s});
 
-    for (const Scenario::Group &group : m_options.scenario.groups) {
+    for (const Scenario::Group &group : m_scenario.groups) {
         const ConnectionString connection = connectionFor(group.service, m_options.connection);
 
         for (const Service &service : group.services(m_options.connection)) {
@@ -61,7 +85,7 @@ void ApplyCommand::play()
 {
     auto *termination = new TerminationSignals(this);
     connect(termination, &TerminationSignals::received, this, [this] { stop(Done); });
-    m_runner = std::make_unique<ScenarioRunner>(m_registry, m_options.scenario);
+    m_runner = std::make_unique<ScenarioRunner>(m_registry, m_scenario);
     connect(m_runner.get(), &ScenarioRunner::begun, this, &ApplyCommand::tellJoined);
     connect(m_runner.get(), &ScenarioRunner::failed, this, [this](const Error &error) {
         if (std::exchange(m_told, error.message()) != error.message()) // not for each instance

@@ -13,7 +13,8 @@ class ApplyCommand : public Command
 {
     Q_OBJECT
 public:
-    using Command::Command;
+    static CommandFactory parse(CommandLine &line);
+    ApplyCommand(const Options &options, Scenario scenario);
     void start() override;
 
 private:
@@ -22,6 +23,7 @@ private:
     void tellJoined();
     void stop(ExitStatus status);
 
+    const Scenario m_scenario;
     RegistrationReporter m_reporter{m_registry};
     std::unique_ptr<ScenarioRunner> m_runner;
     QString m_told; ///< the last error that was told

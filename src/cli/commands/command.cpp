@@ -199,11 +199,11 @@ bool Command::tellBroken(const QList<Instance> &instances) const
     return broken > 0;
 }
 
-QFuture<void> Command::warnAbout(const QList<Service> &services)
+QFuture<void> Command::warnAbout(const Registrations &registrations)
 {
     QStringList warnings;
     QHash<RegistryId, QList<Instance>> planned;
-    for (const Service &service : services) {
+    for (const Service &service : registrations.services) {
         warnings += joinWarnings(service, m_options.connection);
         if (m_options.dryRun
             || !hasNeighbourRules(descriptionOf(connectionFor(service, m_options.connection))))
@@ -228,7 +228,7 @@ QFuture<void> Command::warnAbout(const QList<Service> &services)
                       complain(warning);
               });
     }
-    if (m_options.command == "join"_L1 && !m_options.namesLayout && !m_options.dryRun)
+    if (registrations.isNamed && !m_options.namesLayout && !m_options.dryRun)
         checks += warnIfNotNative();
     return whenAll(checks, this);
 }

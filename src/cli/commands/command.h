@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "cli/options/options.h"
+#include "cli/options/commandline.h"
 #include "registry.h"
 
+#include <functional>
 #include <memory>
 
 namespace EtcdRegistry::Cli {
@@ -12,6 +13,13 @@ class NameSearch;
 class RegistrySearch;
 
 constexpr qsizetype writesAtOnce = 64; // etcd commits parallel writes to the disk together
+
+/// What a command is to register.
+struct Registrations
+{
+    QList<Service> services;
+    bool isNamed = false; ///< they are instances of NAME, and not from a file
+};
 
 /// Base class of the commands, which run on an event loop. Call start() once; finished() is emitted
 /// once, possibly during that call.
@@ -40,7 +48,7 @@ protected:
     bool tellBroken(const QList<Instance> &instances) const;
     /// Prints the layouts' warnings about services that are about to be registered. Some need a
     /// listing; the future finishes when they are printed too.
-    QFuture<void> warnAbout(const QList<Service> &services);
+    QFuture<void> warnAbout(const Registrations &registrations);
     /// Unlike a QTimer, it accepts any duration.
     void callAfter(std::chrono::milliseconds time, const std::function<void()> &call);
 
@@ -70,5 +78,15 @@ private:
     bool m_toldLeaderless = false;
     bool m_isEnding = false;
 };
+
+/// Makes a command from the shared options as withScope() has completed them.
+using CommandFactory = std::function<std::unique_ptr<Command>(const Options &)>;
+
+/// The factory of a command whose constructor takes its own options after the shared ones.
+template <typename T, typename... Own>
+CommandFactory factoryOf(Own... own)
+{
+    return [own...](const Options &options) { return std::make_unique<T>(options, own...); };
+}
 
 } // namespace EtcdRegistry::Cli

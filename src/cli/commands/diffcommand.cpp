@@ -12,6 +12,7 @@
 #include "model/compare/comparisontext.h"
 #include "model/rows/registrytitles.h"
 #include "model/session/session.h"
+#include "model/session/settings.h"
 
 using namespace Qt::StringLiterals;
 
@@ -29,7 +30,7 @@ CompareSource DiffCommand::sourceOf(const DiffSide &side)
 /// Two sides of one connection share a session, and so cover the same registries.
 Session &DiffCommand::sessionOf(const ConnectionString &connection)
 {
-    const auto &[a, b] = m_options.diff.sides;
+    const auto &[a, b] = m_request.sides;
     if (m_lastSession && a.connection == b.connection)
         return *m_lastSession;
     m_lastSession = new Session(connection, this);
@@ -39,10 +40,27 @@ Session &DiffCommand::sessionOf(const ConnectionString &connection)
     return *m_lastSession;
 }
 
+CommandFactory DiffCommand::parse(CommandLine &line)
+{
+    line.needsConnection = false;
+    const Result<DiffRequest> request = diffRequestOf(line.options.arguments, line.parser);
+    if (!request) {
+        line.fail(request.error().detail);
+        return {};
+    }
+    line.options.warnings += request->warnings + Settings().problems();
+    return factoryOf<DiffCommand>(*request);
+}
+
+DiffCommand::DiffCommand(const Options &options, DiffRequest request)
+    : Command(options)
+    , m_request(std::move(request))
+{}
+
 void DiffCommand::start()
 {
     QList<QFuture<Result<CompareSide>>> sides;
-    for (const DiffSide &side : m_options.diff.sides)
+    for (const DiffSide &side : m_request.sides)
         sides.append(sourceOf(side)(m_workers));
     whenAll(sides, this)
         | then(this, [this](const QList<Result<CompareSide>> &read) { compareSides(read); });
@@ -59,7 +77,7 @@ void DiffCommand::compareSides(const QList<Result<CompareSide>> &sides)
     }
     if (status != Done)
         return finish(status);
-    const DiffRequest &request = m_options.diff;
+    const DiffRequest &request = m_request;
     CompareSide a = narrowed(*sides[0], request.sides[0].scope);
     CompareSide b = narrowed(*sides[1], request.sides[1].scope);
     const auto isGuessed = [](const PackedInstancePtr &each) { return isInferred(each->registry); };

@@ -3,6 +3,7 @@
 
 #include "base/workers.h"
 #include "cli/commands/command.h"
+#include "cli/options/diffoptions.h"
 #include "model/compare/sources.h"
 
 namespace EtcdRegistry::Cli {
@@ -12,7 +13,8 @@ class DiffCommand : public Command
 {
     Q_OBJECT
 public:
-    using Command::Command;
+    static CommandFactory parse(CommandLine &line);
+    DiffCommand(const Options &options, DiffRequest request);
     void start() override;
 
 private:
@@ -21,6 +23,7 @@ private:
     void compareSides(const QList<Result<CompareSide>> &sides);
     void report(const Comparison &comparison);
 
+    const DiffRequest m_request;
     Session *m_lastSession = nullptr;
     Workers m_workers;
 };

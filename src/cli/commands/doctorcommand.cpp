@@ -14,6 +14,7 @@
 #include "layout/layouts.h"
 #include "model/rows/permanentkeys.h"
 #include "model/rows/registrytitles.h"
+#include "model/session/settings.h"
 
 #include <QMetaEnum>
 
@@ -64,6 +65,13 @@ QByteArray jsonOf(const Finding &finding)
 }
 
 } // namespace
+
+CommandFactory DoctorCommand::parse(CommandLine &line)
+{
+    line.readExpectations();
+    line.options.warnings += layoutFileErrors() + Settings().problems();
+    return factoryOf<DoctorCommand>();
+}
 
 void DoctorCommand::start()
 {

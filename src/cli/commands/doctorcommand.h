@@ -11,6 +11,7 @@ class DoctorCommand : public SurveyCommand
 {
     Q_OBJECT
 public:
+    static CommandFactory parse(CommandLine &line);
     using SurveyCommand::SurveyCommand;
     void start() override;
 

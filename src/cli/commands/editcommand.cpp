@@ -15,6 +15,7 @@
 #include "model/base/linediff.h"
 #include "model/base/savefile.h"
 #include "model/base/valuetext.h"
+#include "model/connections/profiles.h"
 #include "model/edit/edittexts.h"
 #include "model/session/sessionedits.h"
 #include "platform/shell.h"
@@ -65,13 +66,42 @@ void showDiff(const QByteArray &before, const QByteArray &after)
 
 } // namespace
 
-EditCommand::EditCommand(const Options &options)
+CommandFactory EditCommand::parseAction(CommandLine &line, Edit::Action action)
+{
+    EditRequest request{.action = action};
+    if (action == Edit::Action::Weight) {
+        bool isInteger = false;
+        request.weight = line.options.arguments.value(1).toLongLong(&isInteger);
+        if (const Result<void> valid = checkWeight({}, isInteger ? request.weight : -1); !valid)
+            line.fail(valid.error().detail);
+    }
+    for (const QStringList fields = line.parser.values(u"field"_s); const QString &field : fields) {
+        const QString name = field.contains(u'=') ? field.section(u'=', 0, 0) : QString();
+        if (const Result<Json::Field> typed = Json::typedField(name, field.section(u'=', 1)))
+            request.fields.append({typed->name, field.section(u'=', 1), name.endsWith(u':')});
+        else
+            line.fail(u"--field %1: %2"_s.arg(field, typed.error().message()));
+    }
+    if (!line.canConfirm())
+        line.fail(
+            CommandLine::tr("Can't ask for confirmation without a terminal. Add --yes to make the "
+                            "change, or --dry-run to see it."));
+    bool isProduction = false;
+    if (!line.options.profile.isEmpty()) {
+        const Result<Profile> profile = loadProfile(line.options.profile);
+        isProduction = profile && profile->environment == Environment::Production;
+    }
+    return factoryOf<EditCommand>(request, isProduction);
+}
+
+EditCommand::EditCommand(const Options &options, EditRequest request, bool isProduction)
     : SurveyCommand(options)
-    , m_request(options.edit)
+    , m_request(std::move(request))
+    , m_isProduction(isProduction)
 {
     m_request.isPreview = true;
     m_session.storeServicesIn(ServiceFile::defaultFolder(), ServiceFile::Access::ReadOnly);
-    m_session.setGuards({.isProduction = options.isProduction});
+    m_session.setGuards({.isProduction = isProduction});
     connect(&m_session.edits().editor(), &Editor::aboutToMove, this,
             [](const QList<Instance> &instances, const QStringList &newKeys) {
                 noteOwnExits(instances, false, newKeys);
@@ -269,7 +299,7 @@ bool EditCommand::confirm(const EditPlan &plan) const
     const int count = int(plan.count(EditStep::Status::Planned));
     const QString what = actionText(m_request.action, count),
                   where = m_options.connection.toString();
-    if (!m_options.isProduction)
+    if (!m_isProduction)
         return askYesOrNo(tr("%1 on %2?").arg(what, where));
     if (count == 1)
         return askYesOrNo(tr("%1 in production, on %2?").arg(what, where));

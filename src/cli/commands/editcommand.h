@@ -13,9 +13,16 @@ class EditCommand : public SurveyCommand
 {
     Q_OBJECT
 public:
-    explicit EditCommand(const Options &options);
+    template <Edit::Action action>
+    static CommandFactory parse(CommandLine &line)
+    {
+        return parseAction(line, action);
+    }
+    /// `request` has no instances. `isProduction`: by the saved connection.
+    EditCommand(const Options &options, EditRequest request, bool isProduction);
 
 private:
+    static CommandFactory parseAction(CommandLine &line, Edit::Action action);
     void surveyed() override;
     bool readFromEditor();
     void makePlan();
@@ -28,6 +35,7 @@ private:
     void keepDraft();
 
     EditRequest m_request;
+    const bool m_isProduction;
     QDeadlineTimer m_ownerLimit;                ///< for the heartbeats that the plan awaits
     QList<EditStep> m_applied;                  ///< as the last round of writes left them
     std::optional<QTemporaryDir> m_draftFolder; ///< of the file that the user's editor has changed

@@ -16,11 +16,45 @@ using namespace Qt::StringLiterals;
 
 namespace EtcdRegistry::Cli {
 
-ExpectCommand::ExpectCommand(const Options &options)
-    : SurveyCommand(options)
+CommandFactory ExpectCommand::parseExpect(CommandLine &line)
 {
-    readPast(m_session, options.printsExpectations ? ServiceFile::Access::ReadOnly
-                                                   : ServiceFile::Access::ReadWrite);
+    const Request request{.expectation =
+                              Expectation{line.minimum(u"--optional"_s), line.isSet(u"optional"_s)},
+                          .printsFile = line.isSet(u"print"_s)};
+    line.readExpectations(!request.printsFile);
+    const QStringList choices{u"min"_s, u"optional"_s, u"clear"_s, u"print"_s};
+    if (std::ranges::count_if(choices, [&](const QString &each) { return line.isSet(each); }) != 1)
+        line.fail(CommandLine::tr(
+            "expect needs exactly one of --min N, --optional, --clear and --print."));
+    if (!request.printsFile && line.options.name().isEmpty())
+        line.fail(CommandLine::tr("%1 needs %2.").arg(line.command, u"NAME"_s));
+    line.options.scope.acceptsAll = request.printsFile;
+    return factoryOf<ExpectCommand>(request);
+}
+
+CommandFactory ExpectCommand::parseDismiss(CommandLine &line)
+{
+    const Request request{.setsBaseline = line.isSet(u"baseline"_s),
+                          .acceptsPermanent = line.isSet(u"permanent"_s),
+                          .undoes = line.isSet(u"undo"_s)};
+    line.readExpectations();
+    const bool hasName = !line.options.name().isEmpty();
+    if (request.acceptsPermanent && (request.setsBaseline || request.undoes))
+        line.fail(CommandLine::tr("--permanent can't be used with --baseline or --undo. --undo "
+                                  "alone also takes back accepted keys."));
+    if (request.setsBaseline && (request.undoes || hasName))
+        line.fail(CommandLine::tr("--baseline can't be used with NAME or --undo."));
+    if (!request.setsBaseline && !hasName)
+        line.fail(CommandLine::tr("%1 needs %2.").arg(line.command, u"NAME"_s));
+    return factoryOf<ExpectCommand>(request);
+}
+
+ExpectCommand::ExpectCommand(const Options &options, const Request &request)
+    : SurveyCommand(options)
+    , m_request(request)
+{
+    readPast(m_session,
+             request.printsFile ? ServiceFile::Access::ReadOnly : ServiceFile::Access::ReadWrite);
 }
 
 QList<ServiceId> ExpectCommand::namedServices() const
@@ -28,7 +62,7 @@ QList<ServiceId> ExpectCommand::namedServices() const
     QList<ServiceId> named;
     QList<ServiceId> possible; // for a service that is not known yet
     for (const ServiceCounts &service : m_session.services()) {
-        if (isSelected(service.id(), m_options) && (m_options.expectation || canDismiss(service)))
+        if (isSelected(service.id(), m_options) && (m_request.expectation || canDismiss(service)))
             named += service.id();
         if (const ServiceId id{service.registry, service.nameSpace, m_options.name()};
             !possible.contains(id))
@@ -38,11 +72,11 @@ QList<ServiceId> ExpectCommand::namedServices() const
         if (named.isEmpty() && isSelected(service.id(), m_options))
             named += service.id();
     }
-    if (m_options.undoes) {
+    if (m_request.undoes) {
         named = m_session.update()->dismissed;
         named.removeIf([this](const ServiceId &id) { return !isSelected(id, m_options); });
     }
-    if (!m_options.expectation)
+    if (!m_request.expectation)
         return named;
     for (const ServiceId &id : m_session.update()->dormant) {
         if (isSelected(id, m_options))
@@ -68,24 +102,24 @@ void ExpectCommand::surveyed()
 {
     if (!reportGaps())
         return finish(Failed);
-    if (m_options.printsExpectations)
+    if (m_request.printsFile)
         return printFile();
-    if (m_options.setsBaseline)
+    if (m_request.setsBaseline)
         return setBaseline();
     if (hasPattern()
-        && (m_options.hasPath() || m_options.expectation.value_or(Expectation()).minimum > 0)) {
+        && (m_options.hasPath() || m_request.expectation.value_or(Expectation()).minimum > 0)) {
         complain(tr("A pattern can't have a path or a minimum. Select a namespace with the "
                     "connection, and a framework with --layout."));
         return finish(WrongUsage);
     }
-    if (m_options.acceptsPermanent)
+    if (m_request.acceptsPermanent)
         return acceptPermanent();
     if (hasPattern())
         return answerPattern();
     const QList<ServiceId> services = namedServices();
-    if (services.isEmpty() && m_options.expectation) // resolveAmong() has printed the full name
+    if (services.isEmpty() && m_request.expectation) // resolveAmong() has printed the full name
         return finish(WrongUsage);
-    if (services.isEmpty() && m_options.undoes) {
+    if (services.isEmpty() && m_request.undoes) {
         complain(tr("No service named %1 has been dismissed.").arg(m_options.name()));
         return finish(NothingFound);
     }
@@ -97,6 +131,8 @@ void ExpectCommand::surveyed()
             complain(tr("To accept its keys without a TTL, add --permanent."));
         return finish(NothingFound);
     }
+    if (m_request.expectation && !reportUnknownName(services))
+        return finish(WrongUsage);
     const QString name = RegistryTitles(m_session.services()).service(services.first());
     if (services.size() > 1) {
         complain(tr("%1 could mean %2. Use one of these names.")
@@ -107,21 +143,37 @@ void ExpectCommand::surveyed()
         service && service->expectation.isFromFile)
         complain(
             tr("%1 lists this service, and takes precedence.").arg(m_options.expectations.path));
-    if (m_options.undoes) {
+    if (m_request.undoes) {
         m_session.undismiss(services.first());
         return save({{services.first(), undoneText(services.first(), name)}});
     }
-    if (!m_options.expectation) {
+    if (!m_request.expectation) {
         m_session.dismiss(services.first());
         return save({{services.first(), tr("Dismissed the losses of %1.").arg(name)}});
     }
-    const Expectation expectation = *m_options.expectation;
+    const Expectation expectation = *m_request.expectation;
     m_session.expect(services.first(), expectation);
     save({{services.first(), expectation.isOptional ? tr("%1 may be absent.").arg(name)
                              : expectation.minimum > 0
                                  ? tr("%1 is expected to have at least %2.")
                                        .arg(name, instancesText(expectation.minimum))
                                  : tr("%1 has no minimum and is not optional.").arg(name)}});
+}
+
+/// A service may be expected before it exists, but its name may also be mistyped. Returns false if
+/// the registry of such a service is not clear.
+bool ExpectCommand::reportUnknownName(const QList<ServiceId> &places)
+{
+    const QList<ServiceId> known = knownServices();
+    if (std::ranges::any_of(places, [&known](const ServiceId &id) { return known.contains(id); }))
+        return true;
+    complain(tr("No service named %1 has been seen.").arg(plainLine(m_options.name())));
+    for (const QStringList hints = suggestions(resembling(known, m_options), m_options);
+         const QString &hint : hints)
+        complain(hint);
+    if (places.size() > 1)
+        complain(tr("For a new service, write its full name, such as %1.").arg(fullNames(places)));
+    return places.size() == 1;
 }
 
 /// The name of a DNS wildcard is no pattern.
@@ -140,8 +192,8 @@ void ExpectCommand::answerPattern()
     const RowsUpdate &update = *m_session.update();
     const RegistryTitles titles(m_session.services());
     QMap<ServiceId, QString> confirmations;
-    if (m_options.expectation) {
-        const bool isOptional = m_options.expectation->isOptional;
+    if (m_request.expectation) {
+        const bool isOptional = m_request.expectation->isOptional;
         for (const QList<RegistryId> registries = m_session.registries().shown();
              const RegistryId registry : registries)
             confirmations.insert(
@@ -153,9 +205,9 @@ void ExpectCommand::answerPattern()
                          Expectation{.isOptional = isOptional, .isPattern = isOptional});
         return save(confirmations);
     }
-    QList<ServiceId> candidates = m_options.undoes ? update.dismissed : QList<ServiceId>();
+    QList<ServiceId> candidates = m_request.undoes ? update.dismissed : QList<ServiceId>();
     for (const auto all = update.services + update.unlisted; const ServiceCounts &each : all) {
-        if (!m_options.undoes && canDismiss(each))
+        if (!m_request.undoes && canDismiss(each))
             candidates += each.id();
     }
     const QRegularExpression names = namePattern(pattern);
@@ -163,16 +215,16 @@ void ExpectCommand::answerPattern()
         if (!id.name.contains(names) || !isSelected(id, scope))
             continue;
         const QString name = plainLine(titles.service(id));
-        confirmations.insert(id, m_options.undoes ? undoneText(id, name)
+        confirmations.insert(id, m_request.undoes ? undoneText(id, name)
                                                   : tr("Dismissed the losses of %1.").arg(name));
-        if (m_options.undoes)
+        if (m_request.undoes)
             m_session.undismiss(id);
     }
     if (confirmations.isEmpty()) {
         complain(tr("Nothing matches %1. Run status to see the services.").arg(plainLine(pattern)));
         return finish(NothingFound);
     }
-    if (!m_options.undoes)
+    if (!m_request.undoes)
         m_session.answer(confirmations.keys());
     save(confirmations);
 }

@@ -11,11 +11,23 @@ class ExpectCommand : public SurveyCommand
     Q_OBJECT
 
 public:
-    explicit ExpectCommand(const Options &options);
+    struct Request
+    {
+        std::optional<Expectation> expectation{}; ///< no value: the command is dismiss
+        bool printsFile = false;
+        bool setsBaseline = false;
+        bool acceptsPermanent = false;
+        bool undoes = false;
+    };
+
+    static CommandFactory parseExpect(CommandLine &line);
+    static CommandFactory parseDismiss(CommandLine &line);
+    ExpectCommand(const Options &options, const Request &request);
 
 private:
     void surveyed() override;
     QList<ServiceId> namedServices() const;
+    bool reportUnknownName(const QList<ServiceId> &places);
     void printFile();
     void setBaseline();
     bool hasPattern() const;
@@ -24,6 +36,8 @@ private:
     void acceptPermanent();
     QString undoneText(const ServiceId &service, const QString &name) const;
     void save(const QMap<ServiceId, QString> &confirmations);
+
+    const Request m_request;
 };
 
 } // namespace EtcdRegistry::Cli

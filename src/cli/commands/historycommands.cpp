@@ -54,8 +54,15 @@ void readPast(Session &session, ServiceFile::Access services)
     session.history().setOptions({.folder = Settings().historyOptions().folder, .isScratch = true});
 }
 
-HistoryCommand::HistoryCommand(const Options &options)
+CommandFactory HistoryCommand::parse(CommandLine &line)
+{
+    line.readMoment(u"since"_s);
+    return factoryOf<HistoryCommand>(line.isSet(u"full"_s));
+}
+
+HistoryCommand::HistoryCommand(const Options &options, bool replaysAll)
     : SurveyCommand(options)
+    , m_replaysAll(replaysAll)
 {
     recordHistory(m_session);
 }
@@ -68,7 +75,7 @@ void HistoryCommand::surveyed()
         return finish(Failed);
     }
     const QString warning = history.fullReplayWarning();
-    if (!m_options.replaysAll || warning.isEmpty())
+    if (!m_replaysAll || warning.isEmpty())
         return readSpan();
     complain(warning);
     if (!m_options.yes && isTerminal(stdin)
@@ -170,7 +177,7 @@ ExitStatus HistoryCommand::report(HistorySpan span)
     for (const HistoryGap &gap : std::as_const(span.gaps))
         complain(tr("Gap %1. %2").arg(gap.when.text(dateTimeText), gap.text()));
     if (const QString warning = m_session.history().fullReplayWarning();
-        !span.gaps.isEmpty() && !warning.isEmpty() && !m_options.replaysAll)
+        !span.gaps.isEmpty() && !warning.isEmpty() && !m_replaysAll)
         complain(tr("Add --full to read all events that etcd still has. %1").arg(warning));
     span.events.removeIf(
         [this](const HistoryEvent &each) { return !hasUrl(*each.instance, m_options); });

@@ -22,7 +22,8 @@ class HistoryCommand : public SurveyCommand
 {
     Q_OBJECT
 public:
-    explicit HistoryCommand(const Options &options);
+    static CommandFactory parse(CommandLine &line);
+    HistoryCommand(const Options &options, bool replaysAll);
 
 private:
     void surveyed() override;
@@ -32,6 +33,8 @@ private:
     /// Prints the history file as it is, if there is one.
     bool reportStored();
     ExitStatus report(HistorySpan span);
+
+    const bool m_replaysAll;
 };
 
 /// The command `list [NAME] --at TIME`.

@@ -4,6 +4,7 @@
 #include "base/continuation.h"
 #include "base/plaintext.h"
 #include "base/ready.h"
+#include "cli/commands/historycommands.h"
 #include "cli/commands/namesearch.h"
 #include "cli/commands/scope.h"
 #include "cli/output/output.h"
@@ -17,6 +18,7 @@
 #include "model/rows/registrytitles.h"
 #include "model/session/servicefile.h"
 #include "model/session/sessionedits.h"
+#include "process/terminal.h"
 #include "registryaccess.h"
 
 #include <QLocale>
@@ -65,6 +67,16 @@ static QByteArray rowsWithStates(const Rows &rows, const Session &session, const
 }
 
 // ---- list
+
+CommandFactory ListCommand::parse(CommandLine &line)
+{
+    line.readFilter();
+    line.readMoment(u"at"_s);
+    Options &options = line.options;
+    if (options.output == Options::Output::Default && isTerminal(stdout) && !options.verbose)
+        options.output = Options::Output::Table; // for people; scripts get names
+    return options.moment.isNull() ? factoryOf<ListCommand>() : factoryOf<ListAtCommand>();
+}
 
 QFuture<Result<Snapshot>> ListCommand::listOwn()
 {
@@ -199,12 +211,27 @@ QFuture<Result<Snapshot>> ListCommand::withDrainedAddresses(const Result<Snapsho
 
 // ---- lookup
 
+CommandFactory LookupCommand::parse(CommandLine &line)
+{
+    constexpr int maxLookups = 100'000'000; // each is a request: more would take days
+    line.options.secrets = Secrets::Shown;  // programs connect to what it prints
+    return factoryOf<LookupCommand>(line.number(u"count"_s, 1, maxLookups));
+}
+
+LookupCommand::LookupCommand(const Options &options, int count)
+    : SelectingCommand(options)
+    , m_count(count)
+{}
+
 void LookupCommand::selected(const Snapshot &snapshot)
 {
     const QList<Instance> &all = snapshot.instances;
     const bool isPath = !m_isOwnListing && m_options.hasPath() && !all.isEmpty();
-    const QList<Instance> candidates =
+    QList<Instance> candidates =
         lookupCandidates(all, isPath ? all.first().service : m_options.name());
+    const bool printsUrls = m_options.output == Options::Output::Url;
+    candidates.removeIf(
+        [printsUrls](const Instance &each) { return printsUrls && each.url.isEmpty(); });
     if (candidates.isEmpty())
         return tellEmpty(all);
     if (m_search)
@@ -212,13 +239,17 @@ void LookupCommand::selected(const Snapshot &snapshot)
     do { // a search is too costly to repeat
         const Instance &chosen =
             candidates.at(QRandomGenerator::global()->bounded(candidates.size()));
-        if (m_options.count == 1)
+        if (printsUrls && !print(plainText(chosen.url, wholeText, Secrets::Shown).toUtf8() + '\n'))
+            return finish(Failed);
+        if (printsUrls && (m_lookups + 1 == m_count || !hasReader()))
+            return finish(Done);
+        if (m_count == 1)
             return tell(chosen);
         if (m_times[chosen.key]++ == 0)
             m_found += chosen;
-        tellProgress(++m_lookups, m_options.count);
-    } while (!m_isOwnListing && m_lookups < m_options.count);
-    if (m_lookups < m_options.count)
+        tellProgress(++m_lookups, m_count);
+    } while (!m_isOwnListing && m_lookups < m_count);
+    if (m_lookups < m_count)
         return start();
     std::ranges::stable_sort(m_found, std::greater(),
                              [this](const Instance &instance) { return m_times[instance.key]; });
@@ -263,6 +294,18 @@ void LookupCommand::tell(const Instance &instance)
 }
 
 // ---- leave
+
+CommandFactory LeaveCommand::parse(CommandLine &line)
+{
+    if (line.options.name().isEmpty() && line.options.url.isEmpty())
+        line.fail(
+            CommandLine::tr("Select the instances to deregister with a service NAME or --url."));
+    if (!line.canConfirm())
+        line.fail(CommandLine::tr(
+            "Can't ask for confirmation without a terminal. Add --yes to deregister "
+            "the instances."));
+    return factoryOf<LeaveCommand>();
+}
 
 bool LeaveCommand::isNamed(const Instance &instance) const
 {

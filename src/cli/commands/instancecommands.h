@@ -13,12 +13,14 @@ class ListCommand : public SelectingCommand
 {
     Q_OBJECT
 public:
+    static CommandFactory parse(CommandLine &line);
     using SelectingCommand::SelectingCommand;
 
 private:
     QFuture<Result<Snapshot>> listOwn() override;
     bool hasMatch(const Snapshot &own) const override;
     void selected(const Snapshot &snapshot) override;
+    bool showsDrainedAddresses() const override { return true; }
     void printPages();
     void printInstances(const QList<Instance> &all);
     void printRows(const QList<ServiceId> &services);
@@ -34,13 +36,15 @@ class LookupCommand : public SelectingCommand
 {
     Q_OBJECT
 public:
-    using SelectingCommand::SelectingCommand;
+    static CommandFactory parse(CommandLine &line);
+    LookupCommand(const Options &options, int count);
 
 private:
     void selected(const Snapshot &snapshot) override;
     void tell(const Instance &instance);
     void tellEmpty(const QList<Instance> &all);
 
+    const int m_count;
     QList<Instance> m_found;     ///< each instance that was chosen, once
     QHash<QString, int> m_times; ///< how often each was chosen, by key
     int m_lookups = 0;
@@ -52,6 +56,7 @@ class LeaveCommand : public SelectingCommand
 {
     Q_OBJECT
 public:
+    static CommandFactory parse(CommandLine &line);
     using SelectingCommand::SelectingCommand;
 
 private:

@@ -9,6 +9,11 @@
 
 namespace EtcdRegistry::Cli {
 
+JoinCommand::JoinCommand(const Options &options, Registrations registrations)
+    : Command(options)
+    , m_registrations(std::move(registrations))
+{}
+
 void JoinCommand::start()
 {
     auto *termination = new TerminationSignals(this);
@@ -22,19 +27,19 @@ void JoinCommand::start()
         },
         Qt::QueuedConnection);
 
-    warnAbout(m_options.services);
-    m_pending = m_options.services.size();
+    warnAbout(m_registrations);
+    m_pending = m_registrations.services.size();
     const auto count = [this](const auto &registered) {
         if (m_stopping)
             return;
         if (!registered)
             return tellFailure(registered.error());
-        const qsizetype all = m_options.services.size();
+        const qsizetype all = m_registrations.services.size();
         tellProgress(all - --m_pending, all);
         if (m_pending == 0)
             tellJoined();
     };
-    for (const auto &service : m_options.services) {
+    for (const auto &service : m_registrations.services) {
         if (!service.isPermanent) {
             m_registry.join(service)
                 | then(this, [this, count](const Result<Registration> &joined) {
@@ -81,7 +86,7 @@ void JoinCommand::tellFailure(const Error &error)
 void JoinCommand::tellJoined()
 {
     QList<Instance> instances;
-    for (const Service &service : m_options.services) {
+    for (const Service &service : m_registrations.services) {
         if (service.isPermanent)
             instances += RegistrationReporter::encoded(service, m_options.connection);
     }

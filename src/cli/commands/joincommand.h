@@ -13,7 +13,7 @@ class JoinCommand : public Command
 {
     Q_OBJECT
 public:
-    using Command::Command;
+    JoinCommand(const Options &options, Registrations registrations);
     void start() override;
 
 private:
@@ -22,6 +22,7 @@ private:
     void tellJoined();
     void stopHolding(ExitStatus status);
 
+    const Registrations m_registrations;
     RegistrationReporter m_reporter{m_registry};
     std::optional<Standby> m_standby{std::in_place, m_registry}; ///< until it stops
     QMap<QString, Instance> m_skipped; ///< permanent services whose keys were left to their owners

@@ -43,11 +43,23 @@ Message listLayouts(const Options &options)
     return {Done, QString::fromUtf8(table.text()), layoutFileErrors()};
 }
 
+CommandFactory DetectCommand::parse(CommandLine &line)
+{
+    line.options.warnings += layoutFileErrors();
+    return factoryOf<DetectCommand>(
+        Request{line.isSet(u"print"_s), line.value(u"save"_s), line.isSet(u"writable"_s)});
+}
+
+DetectCommand::DetectCommand(const Options &options, Request request)
+    : Command(options)
+    , m_layout(std::move(request))
+{}
+
 void DetectCommand::start()
 {
-    const bool makesLayout = m_options.printsLayout || !m_options.savedLayout.isEmpty();
+    const bool makesLayout = m_layout.prints || !m_layout.savedName.isEmpty();
     const QString prefix = m_options.arguments.value(0);
-    if (!makesLayout && (!prefix.isEmpty() || m_options.isLayoutWritable))
+    if (!makesLayout && (!prefix.isEmpty() || m_layout.isWritable))
         return fail({.code = Error::Code::InvalidArgument,
                      .detail = tr("PREFIX and --writable need --print or --save.")});
     if (!prefix.isEmpty()) {
@@ -99,16 +111,16 @@ void DetectCommand::describeInferred(const Detection::Found &found)
 void DetectCommand::describe(const Entry &sample, Api api, RegistryId inferred)
 {
     LayoutDraft draft = LayoutDraft::guess(sample, api, inferred);
-    const bool saves = !m_options.savedLayout.isEmpty();
+    const bool saves = !m_layout.savedName.isEmpty();
     if (const std::optional<Claim> claim = saves ? bestClaim(sample, api) : std::nullopt;
         claim && claim->about && !claim->about->isBuiltIn && !m_options.yes
-        && claim->about->name != m_options.savedLayout)
+        && claim->about->name != m_layout.savedName)
         return fail({.code = Error::Code::InvalidArgument,
                      .detail = tr("The layout %1 already reads %2. Give a longer PREFIX for other "
                                   "keys, or add --yes to save a second layout.")
                                    .arg(claim->about->name, plainLine(sample.key))});
-    draft.name = saves ? m_options.savedLayout : draft.name;
-    draft.isWritable = m_options.isLayoutWritable;
+    draft.name = saves ? m_layout.savedName : draft.name;
+    draft.isWritable = m_layout.isWritable;
     const Result<QByteArray> file = draft.file();
     if (!file)
         return fail(file.error());
@@ -122,7 +134,7 @@ void DetectCommand::describe(const Entry &sample, Api api, RegistryId inferred)
         complain(tr("Saved %1. It reads %2 as %3 at %4. Select it with --layout %5.")
                      .arg(draft.path(), sample.key, example.service, example.url, draft.name));
     }
-    finishWith(m_options.printsLayout ? plainJson(*file) : QByteArray());
+    finishWith(m_layout.prints ? plainJson(*file) : QByteArray());
 }
 
 void DetectCommand::tell(const Detection::Found &found)

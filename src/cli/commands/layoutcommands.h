@@ -16,7 +16,16 @@ class DetectCommand : public Command
 {
     Q_OBJECT
 public:
-    using Command::Command;
+    /// What to do with the layout of an inferred registry.
+    struct Request
+    {
+        bool prints = false;
+        QString savedName{}; ///< empty: it is not saved
+        bool isWritable = false;
+    };
+
+    static CommandFactory parse(CommandLine &line);
+    DetectCommand(const Options &options, Request request);
     void start() override;
 
 private:
@@ -25,6 +34,7 @@ private:
     void describeInferred(const Detection::Found &found);
     void describe(const Entry &sample, Api api, RegistryId inferred);
 
+    const Request m_layout;
     Connection m_connection{m_options.connection};
     KeyspaceV2 m_v2{m_connection};
     KeyspaceV3 m_v3{m_connection};

@@ -10,6 +10,7 @@ class MembersCommand : public Command
 {
     Q_OBJECT
 public:
+    static CommandFactory parse(CommandLine & /*line*/) { return factoryOf<MembersCommand>(); }
     using Command::Command;
     void start() override;
 

@@ -52,10 +52,16 @@ QList<ServiceId> NameSearch::readingsIn(RegistryId registry) const
     const QString usual = about && own.isEmpty() ? about->usualParts.value(u"namespace"_s) : own;
     consider(usual, typed);
     const QStringList parts = QString(typed).replace(" / "_L1, "/"_L1).split(u'/');
+    // Only the registry's title, with its root, can stand before the namespace.
+    const qsizetype maxTitleParts =
+        2 + layoutOf(registry).prefix({}).count(u'/') + (about ? about->title.count(u'/') : 0);
+    constexpr qsizetype maxParts = 16; // of the shorter one of place and name
     for (qsizetype nameAt = 1; nameAt < parts.size(); ++nameAt) {
+        if (std::min(nameAt, parts.size() - nameAt) > maxParts)
+            continue;
         const QString name = parts.sliced(nameAt).join(u'/');
         consider(own, name);
-        for (qsizetype from = 0; from < nameAt; ++from) {
+        for (qsizetype from = 0; from < std::min(nameAt, maxTitleParts + 1); ++from) {
             const QString nameSpace = parts.sliced(from, nameAt - from).join(u'/');
             consider(nameSpace, name);
             if (!own.isEmpty())
@@ -77,7 +83,7 @@ QFuture<Result<QList<Instance>>> NameSearch::list(const QList<ServiceId> &servic
         const auto decode = [&layout, id](const Result<Listing> &keys) -> Result<QList<Instance>> {
             if (!keys)
                 return keys.error();
-            return instancesIn(*keys, layout, id.registry.api(), id.name);
+            return instancesIn(*keys, layout, id.registry.api(), id.nameSpace, id.name);
         };
         listings += source.withStore<Listing>(read) | then(this, decode);
     }

@@ -14,8 +14,20 @@ using namespace Qt::StringLiterals;
 
 namespace EtcdRegistry::Cli {
 
-ProbeCommand::ProbeCommand(const Options &options)
+CommandFactory ProbeCommand::parse(CommandLine &line)
+{
+    const QString path = line.value(u"path"_s);
+    if (line.isSet(u"grpc"_s) && !path.isEmpty())
+        line.fail(CommandLine::tr("Use either --path or --grpc, not both."));
+    if (!path.isEmpty() && !Probe::isValidPath(path))
+        line.fail(CommandLine::tr("--path must be a URL path that begins with /."));
+    return factoryOf<ProbeCommand>(path, line.isSet(u"grpc"_s));
+}
+
+ProbeCommand::ProbeCommand(const Options &options, QString httpPath, bool usesGrpc)
     : SurveyCommand(options)
+    , m_httpPath(std::move(httpPath))
+    , m_usesGrpc(usesGrpc)
 {
     // The stored drains have the addresses that are no longer in etcd.
     m_session.storeServicesIn(ServiceFile::defaultFolder(), ServiceFile::Access::ReadOnly);
@@ -38,8 +50,8 @@ void ProbeCommand::surveyed()
     if (instances.isEmpty())
         return finishWithoutMatch(!rows.isEmpty());
     m_results.resize(instances.size());
-    auto *probe = new Probe(m_options.connection, instances, m_options.httpPath, this);
-    probe->setGrpc(m_options.probesGrpc);
+    auto *probe = new Probe(m_options.connection, instances, m_httpPath, this);
+    probe->setGrpc(m_usesGrpc);
     connect(probe, &Probe::checked, this,
             [this](qsizetype index, const ProbeResult &result) { m_results[index] = result; });
     connect(probe, &Probe::finished, this, &ProbeCommand::report);
@@ -75,7 +87,7 @@ void ProbeCommand::report()
                                                 : "null"},
                               {u"ms"_s, QByteArray::number(qint64(result.duration.count()))},
                               {u"message"_s, Json::quoted(result.detail)}};
-                      if (m_options.probesGrpc)
+                      if (m_usesGrpc)
                           fields += Json::Fields{{u"grpc"_s, jsonOfHealth(result.grpc)}};
                       return Json::object(fields);
                   });

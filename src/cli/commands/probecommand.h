@@ -11,12 +11,15 @@ class ProbeCommand : public SurveyCommand
 {
     Q_OBJECT
 public:
-    explicit ProbeCommand(const Options &options);
+    static CommandFactory parse(CommandLine &line);
+    ProbeCommand(const Options &options, QString httpPath, bool usesGrpc);
 
 private:
     void surveyed() override;
     void report();
 
+    const QString m_httpPath; ///< empty: a TCP connect
+    const bool m_usesGrpc;
     QList<ProbeResult> m_results;
 };
 

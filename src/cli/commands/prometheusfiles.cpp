@@ -26,14 +26,15 @@ static std::chrono::milliseconds pauseAfter(const QElapsedTimer &work, qsizetype
                                                  30s);
 }
 
-PrometheusFiles::PrometheusFiles(Session &session, const Options &options)
+PrometheusFiles::PrometheusFiles(Session &session, const Options &options, Paths paths)
     : m_session(session)
     , m_options(options)
+    , m_paths(std::move(paths))
     , m_startLimit(firstVerdictPatience)
     , m_silenceLimit(firstVerdictPatience)
 {
     constexpr qint64 maxMetricsBytes = 256 << 20;
-    if (QFile file(options.metricsFile);
+    if (QFile file(m_paths.metrics);
         QFileInfo(file).isFile() && file.size() < maxMetricsBytes && file.open(QFile::ReadOnly))
         m_earlierMetrics = file.readAll();
     connect(&session.model(), &RegistryModel::updated, this, [this](const RowsUpdatePtr &update) {
@@ -80,7 +81,7 @@ void PrometheusFiles::write()
 
 void PrometheusFiles::writeMetrics()
 {
-    if (m_options.metricsFile.isEmpty())
+    if (m_paths.metrics.isEmpty())
         return;
     // An early verdict would lack the past, and so end the alerts of the previous run.
     const std::optional<Error> error = m_session.status().error;
@@ -99,7 +100,7 @@ void PrometheusFiles::writeMetrics()
     QByteArray metrics = lastKnownMetrics(m_earlierMetrics, m_session, m_options);
     if (metrics.isEmpty())
         metrics = prometheusMetrics(services(), m_session, m_options);
-    save(m_options.metricsFile, metrics);
+    save(m_paths.metrics, metrics);
     m_hasNews = false;
     m_metricsPause.setRemainingTime(pauseAfter(work, metrics.size(), metricsRefresh));
     m_refresh.setRemainingTime(metricsRefresh);
@@ -139,7 +140,7 @@ void PrometheusFiles::writeTargets()
     // Once a registry is listed, its rows outlast an outage. Until then, the previous run's list is
     // better than a part.
     const RegistryList &registries = m_session.registries();
-    if (m_options.targetsFile.isEmpty()
+    if (m_paths.targets.isEmpty()
         || (m_targets.text().isEmpty()
             && !(registries.isCurrent() && registries.errors().isEmpty()))
         || (!registries.isComplete() && isEtcdUp(m_session)))
@@ -156,8 +157,8 @@ void PrometheusFiles::writeTargets()
     const bool hasChanged = hasOtherRows && m_targets.update(rows, m_options);
     QElapsedTimer work;
     work.start();
-    if (hasChanged || !QFile::exists(m_options.targetsFile))
-        save(m_options.targetsFile, m_targets.text());
+    if (hasChanged || !QFile::exists(m_paths.targets))
+        save(m_paths.targets, m_targets.text());
     m_targetsPause.setRemainingTime(
         pauseAfter(work, hasOtherRows ? m_targets.text().size() : 0, 2300ms));
 }

@@ -14,7 +14,15 @@ class PrometheusFiles : public QObject
 {
     Q_OBJECT
 public:
-    PrometheusFiles(Session &session, const Options &options);
+    struct Paths ///< each may be empty
+    {
+        QString metrics;
+        QString targets;
+
+        bool isEmpty() const { return metrics.isEmpty() && targets.isEmpty(); }
+    };
+
+    PrometheusFiles(Session &session, const Options &options, Paths paths);
 
     void write(); ///< now; it also happens by itself
 
@@ -30,6 +38,7 @@ private:
 
     Session &m_session;
     const Options &m_options;
+    const Paths m_paths;
     QHash<ServiceId, QDeadlineTimer> m_seen; ///< until when a vanished service is kept at 0
     QByteArray m_earlierMetrics;             ///< of the previous run, until there is a verdict
     PrometheusTargets m_targets;

@@ -25,9 +25,14 @@ namespace EtcdRegistry::Cli {
 constexpr std::chrono::milliseconds longestRetry = 30s;
 constexpr auto silence = 5s; ///< of the server, until the user is told that its port is closed
 
+RunCommand::RunCommand(const Options &options, Service service, Request request)
+    : Command(options)
+    , m_request(std::move(request))
+    , m_service(std::move(service))
+{}
+
 void RunCommand::start()
 {
-    m_service = m_options.services.constFirst();
     Result<Layout::Record> record = layoutOf(m_options.connection).encode(m_service);
     if (!record ? m_service.port == 0 // some layouts need one
                 : RegistrationReporter::instanceOf(*record, m_options.connection).port.toUShort()
@@ -45,7 +50,7 @@ void RunCommand::start()
                 .arg(port));
         return finish(WrongUsage);
     }
-    warnAbout({m_service});
+    warnAbout({{m_service}, true});
     m_name = m_service.name + u' ' + instance.url;
     prepare(instance.hostname, port);
     startServer(instance.hostname, port);
@@ -107,7 +112,7 @@ void RunCommand::update()
     if (!m_port->isOpen())
         return leaveMeanwhile();
     m_silenceTimer.stop();
-    if (!m_options.check)
+    if (!m_request.checksPort)
         m_port->stop();
     join();
 }
@@ -199,7 +204,7 @@ void RunCommand::nextStage()
     case Stage::Waiting:
         m_stage = Stage::Terminating;
         m_server.requestStop();
-        return m_stageTimer.start(m_options.slack);
+        return m_stageTimer.start(m_request.slack);
     case Stage::Terminating:
         m_stage = Stage::Killing;
         m_stageTimer.stop();

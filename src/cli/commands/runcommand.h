@@ -14,7 +14,15 @@ class RunCommand : public Command
 {
     Q_OBJECT
 public:
-    using Command::Command;
+    struct Request
+    {
+        QStringList program; ///< and its arguments
+        bool checksPort = false;
+        std::chrono::milliseconds wait{0};
+        std::chrono::milliseconds slack{0};
+    };
+
+    RunCommand(const Options &options, Service service, Request request);
     void start() override;
 
 private:
@@ -34,8 +42,9 @@ private:
     void leave();
     void serverEnded();
 
+    const Request m_request;
     RegistrationReporter m_reporter{m_registry};
-    ChildProcess m_server{m_options.program};
+    ChildProcess m_server{m_request.program};
     std::unique_ptr<PortWatch> m_port;
     Service m_service;
     QString m_name; ///< name and URL of the service, for messages
@@ -49,7 +58,7 @@ private:
     QTimer m_silenceTimer; ///< from the server's start until its port opens
     Stage m_stage = Stage::Running;
     bool m_hasLeft = false; ///< at the end of the command
-    std::chrono::milliseconds m_wait = m_options.wait;
+    std::chrono::milliseconds m_wait = m_request.wait;
     QTimer m_stageTimer;
 };
 

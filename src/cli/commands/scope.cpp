@@ -6,7 +6,7 @@
 #include "cli/commands/command.h"
 #include "cli/commands/registrysearch.h"
 #include "cli/commands/survey.h"
-#include "cli/options/healthoptions.h"
+#include "cli/options/waitresult.h"
 #include "cli/output/output.h"
 #include "layout/layouts.h"
 #include "layout/succession.h"

@@ -44,7 +44,11 @@ void SelectingCommand::searchByName(const Result<Snapshot> &own)
         Snapshot snapshot{.instances = *found, .hasLeader = own->hasLeader};
         snapshot.instances.removeIf(
             [this](const Instance &each) { return !isSelected(each, m_options); });
-        if (!select(snapshot))
+        QList<RegistryId> registries;
+        for (const FoundRegistries all = nameSearch().registries().result();
+             const FoundRegistry &each : all.all)
+            registries += each.id();
+        if (!select(snapshot, registries))
             selected(*own);
     });
 }
@@ -70,7 +74,7 @@ void SelectingCommand::survey(const Result<Snapshot> &own)
     connect(m_search, &Command::finished, this, &SelectingCommand::finish);
     // For drained instances; finding the cluster's file costs a round trip.
     if (const QString folder = ServiceFile::defaultFolder();
-        m_options.command == "list"_L1 && m_options.coversAll()
+        showsDrainedAddresses() && m_options.coversAll()
         && QFile::exists(SessionEdits::folderIn(folder)))
         m_search->session().storeServicesIn(folder, ServiceFile::Access::ReadOnly);
     m_search->run() | then(this, [this, own](const Result<void> &result) {
@@ -92,14 +96,14 @@ void SelectingCommand::surveyed(const Result<Snapshot> &own)
         if (takesNamesakes || !isNamesakeElsewhere(instance, m_options))
             found.instances += instance;
     }
-    if (select(found))
+    if (select(found, m_search->session().registries().shown()))
         return;
     std::exchange(m_search, nullptr)->deleteLater();
     own ? selected(*own) : fail(own.error());
 }
 
 /// Goes on with what a search has found. Returns false if none of that counts.
-bool SelectingCommand::select(Snapshot found)
+bool SelectingCommand::select(Snapshot found, const QList<RegistryId> &registries)
 {
     m_isOwnListing = false;
     found.instances.removeIf([this](const Instance &each) { return !accepts(each); });
@@ -113,6 +117,11 @@ bool SelectingCommand::select(Snapshot found)
     const QList<ServiceId> services = servicesOf(found.instances);
     if (m_isOwnListing || refuse(ambiguity(services, m_options)))
         return !m_isOwnListing;
+    if (searchRangeOf(m_options) != SearchRange::Anywhere
+        && isBelowOtherRoot(services.constFirst(), registries, m_options)) {
+        m_isOwnListing = true;
+        return false;
+    }
     if (const QString names = fullNames(services); names != m_options.name())
         complain(tr("Using %1.").arg(names));
     selected(found);

@@ -19,6 +19,7 @@ protected:
     virtual QFuture<Result<Snapshot>> listOwn() { return m_registry.list(m_options.name()); }
     virtual bool hasMatch(const Snapshot &own) const { return !own.instances.isEmpty(); }
     virtual bool accepts(const Instance &found) const { return hasUrl(found, m_options); }
+    virtual bool showsDrainedAddresses() const { return false; }
     virtual void selected(const Snapshot &snapshot) = 0; ///< it may be empty
 
     /// Calls `next` with the TTLs added, unless there are more leases; or fails the command.
@@ -38,7 +39,7 @@ private:
     void missed(const Result<Snapshot> &own);
     void survey(const Result<Snapshot> &own);
     void surveyed(const Result<Snapshot> &own);
-    bool select(Snapshot found);
+    bool select(Snapshot found, const QList<RegistryId> &registries);
 };
 
 } // namespace EtcdRegistry::Cli

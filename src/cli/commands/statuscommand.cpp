@@ -18,10 +18,18 @@
 using namespace Qt::StringLiterals;
 
 namespace EtcdRegistry::Cli {
-StatusCommand::StatusCommand(const Options &options)
-    : SurveyCommand(options)
+
+CommandFactory StatusCommand::parse(CommandLine &line)
 {
-    options.records ? recordHistory(m_session) : readPast(m_session);
+    line.readExpectations();
+    return factoryOf<StatusCommand>(line.isSet(u"record"_s));
+}
+
+StatusCommand::StatusCommand(const Options &options, bool records)
+    : SurveyCommand(options)
+    , m_records(records)
+{
+    records ? recordHistory(m_session) : readPast(m_session);
 }
 
 void StatusCommand::surveyed()
@@ -48,8 +56,7 @@ void StatusCommand::explainGaps(const QList<HistoryGap> &gaps) const
     if (isSampled)
         complain(tr("Earlier losses may be missing, because etcd's past is too large to replay and "
                     "was only sampled."));
-    if (hasNoPast && !m_options.records && m_options.expectations.path.isEmpty()
-        && isTerminal(stderr))
+    if (hasNoPast && !m_records && m_options.expectations.path.isEmpty() && isTerminal(stderr))
         complain(tr("A service that has already gone may have left no trace. Add --record to "
                     "remember what is registered, or list what must run with --expect."));
 }
@@ -57,7 +64,7 @@ void StatusCommand::explainGaps(const QList<HistoryGap> &gaps) const
 /// With --record, ends only when what it saw is on disk.
 void StatusCommand::finishStored(ExitStatus status)
 {
-    if (!m_options.records)
+    if (!m_records)
         return finish(status);
     const auto conclude = [this, status, reported = m_session.errors() + m_session.pastProblems()](
                               const QString &error) {

@@ -12,7 +12,8 @@ class StatusCommand : public SurveyCommand
 {
     Q_OBJECT
 public:
-    explicit StatusCommand(const Options &options);
+    static CommandFactory parse(CommandLine &line);
+    StatusCommand(const Options &options, bool records);
 
 private:
     void surveyed() override;
@@ -23,6 +24,7 @@ private:
     void explain(const std::vector<ServiceStatus> &rows) const;
     bool printMetrics(const std::vector<ServiceStatus> &services) const;
 
+    const bool m_records;
     const QDateTime m_started = QDateTime::currentDateTimeUtc();
 };
 

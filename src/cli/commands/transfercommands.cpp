@@ -3,6 +3,7 @@
 
 #include "base/continuation.h"
 #include "base/plaintext.h"
+#include "cli/commands/exportatcommand.h"
 #include "cli/commands/survey.h"
 #include "cli/commands/transfer.h"
 #include "cli/output/output.h"
@@ -56,6 +57,12 @@ QByteArray exportLines(const Snapshot &snapshot, const ConnectionString &connect
     return toLines(instances, connection);
 }
 
+CommandFactory ExportCommand::parse(CommandLine &line)
+{
+    line.readMoment(u"at"_s);
+    return line.options.moment.isNull() ? factoryOf<ExportCommand>() : factoryOf<ExportAtCommand>();
+}
+
 void ExportCommand::selected(const Snapshot &listed)
 {
     readTtls(listed, [this](const Snapshot &snapshot) {
@@ -74,17 +81,22 @@ void ExportCommand::selected(const Snapshot &listed)
     });
 }
 
+WriteCommand::WriteCommand(const Options &options, Registrations registrations)
+    : Command(options)
+    , m_registrations(std::move(registrations))
+{}
+
 void WriteCommand::start()
 {
-    warnAbout(m_options.services) | then(this, [this] {
-        for (qsizetype i = 0; i < std::min(writesAtOnce, m_options.services.size()); ++i)
+    warnAbout(m_registrations) | then(this, [this] {
+        for (qsizetype i = 0; i < std::min(writesAtOnce, m_registrations.services.size()); ++i)
             writeNext();
     });
 }
 
 void WriteCommand::writeNext()
 {
-    const Service &service = m_options.services[m_next++];
+    const Service &service = m_registrations.services[m_next++];
     m_registry.write(service)
         | then(this, [this, service](const Result<Registry::WrittenOnce> &written) {
               if (isEnding())
@@ -92,7 +104,7 @@ void WriteCommand::writeNext()
               if (!written) {
                   complain(tr("Wrote %1 of %2 keys.")
                                .arg(m_done - m_skipped)
-                               .arg(m_options.services.size()));
+                               .arg(m_registrations.services.size()));
                   return fail(written.error());
               }
               RegistrationReporter::reportWrite(service.name, *written);
@@ -106,7 +118,7 @@ void WriteCommand::writeNext()
               if (isInPlace && !m_options.isJson()
                   && !print(plainText(written->key, wholeText, Secrets::Shown).toUtf8() + '\n'))
                   return finish(Failed);
-              const qsizetype all = m_options.services.size();
+              const qsizetype all = m_registrations.services.size();
               tellProgress(++m_done, all);
               if (m_done == all)
                   finishWriting();
@@ -119,7 +131,7 @@ void WriteCommand::finishWriting()
 {
     if (m_options.isJson()) { // only join has this option, and it skips no key
         QList<Instance> instances;
-        for (const Service &service : std::as_const(m_options.services))
+        for (const Service &service : std::as_const(m_registrations.services))
             instances += RegistrationReporter::encoded(service, m_options.connection);
         if (!print(text(instances, m_options, Options::Output::Default)))
             return finish(Failed);
@@ -132,12 +144,22 @@ void WriteCommand::finishWriting()
     finish(m_unwritten > 0 ? Failed : Done);
 }
 
+CommandFactory CopyAsCommand::parse(CommandLine &line)
+{
+    return factoryOf<CopyAsCommand>(line.options.arguments.takeFirst());
+}
+
+CopyAsCommand::CopyAsCommand(const Options &options, QString format)
+    : SelectingCommand(options)
+    , m_format(std::move(format))
+{}
+
 void CopyAsCommand::selected(const Snapshot &listed)
 {
     readTtls(listed, [this](const Snapshot &snapshot) {
         tellUnknownTtls(snapshot, m_options.connection);
         const QList<CopyFormat> formats = copyFormats();
-        const auto format = std::ranges::find(formats, m_options.format, &CopyFormat::name);
+        const auto format = std::ranges::find(formats, m_format, &CopyFormat::name);
         QByteArray text;
         int without = 0;
         QList<Instance> copied;

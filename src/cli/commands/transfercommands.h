@@ -13,6 +13,7 @@ class ExportCommand : public SelectingCommand
 {
     Q_OBJECT
 public:
+    static CommandFactory parse(CommandLine &line);
     using SelectingCommand::SelectingCommand;
 
 private:
@@ -24,13 +25,14 @@ class WriteCommand : public Command
 {
     Q_OBJECT
 public:
-    using Command::Command;
+    WriteCommand(const Options &options, Registrations registrations);
     void start() override;
 
 private:
     void writeNext();
     void finishWriting();
 
+    const Registrations m_registrations;
     qsizetype m_next = 0;
     qsizetype m_done = 0; ///< written or skipped
     qsizetype m_skipped = 0;
@@ -44,10 +46,13 @@ class CopyAsCommand : public SelectingCommand
 {
     Q_OBJECT
 public:
-    using SelectingCommand::SelectingCommand;
+    static CommandFactory parse(CommandLine &line);
+    CopyAsCommand(const Options &options, QString format);
 
 private:
     void selected(const Snapshot &listed) override;
+
+    const QString m_format; ///< a name in copyFormats()
 };
 
 } // namespace EtcdRegistry::Cli

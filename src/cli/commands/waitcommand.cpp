@@ -3,8 +3,8 @@
 
 #include "base/continuation.h"
 #include "base/plaintext.h"
-#include "cli/options/healthoptions.h"
 #include "cli/options/selection.h"
+#include "cli/options/waitresult.h"
 #include "cli/output/output.h"
 #include "cli/output/resulttable.h"
 #include "cli/output/servicestatus.h"
@@ -20,8 +20,24 @@ using namespace std::chrono_literals;
 
 namespace EtcdRegistry::Cli {
 
-WaitCommand::WaitCommand(const Options &options)
+CommandFactory WaitCommand::parse(CommandLine &line)
+{
+    const Condition condition{std::max(line.minimum(u"--gone"_s), 1), line.isSet(u"only"_s),
+                              line.isSet(u"gone"_s), line.isSet(u"renewed"_s), line.timeLimit()};
+    line.readFilter();
+    if (condition.isGone
+        && (condition.isExclusive || condition.needsRenewal || line.isSet(u"min"_s)))
+        line.fail(CommandLine::tr("--gone can't be used with --min, --only or --renewed."));
+    // A misunderstood filter matches nothing, which would open the gate.
+    if (const QStringList hints = line.options.filter.hints({});
+        condition.isGone && !hints.isEmpty())
+        line.fail(u"--where: "_s + hints.join(u' '));
+    return factoryOf<WaitCommand>(condition);
+}
+
+WaitCommand::WaitCommand(const Options &options, const Condition &condition)
     : Command(options)
+    , m_condition(condition)
     , m_session(scopeOf(options))
 {
     connect(&m_session.model(), &RegistryModel::updated, this, &WaitCommand::update);
@@ -43,7 +59,7 @@ WaitCommand::WaitCommand(const Options &options)
 void WaitCommand::start()
 {
     m_elapsed.start();
-    if (const auto limit = m_options.lasts) {
+    if (const auto limit = m_condition.timeLimit) {
         // A limit that is too short to read the cluster still allows one look.
         const auto lookTime = *limit < 1s ? 3 * m_options.connection.deadline : 0ms;
         callAfter(*limit, [this] {
@@ -84,6 +100,9 @@ void WaitCommand::update()
         timeOut();
     else if (hasResult())
         m_session.flush() | then(this, [this] { decide(); });
+    else if (m_session.isComplete() && !m_isLastLook && !isMet()
+             && !m_hasUnchecked) // it has to wait
+        m_session.learnSpares();
 }
 
 void WaitCommand::select()
@@ -96,7 +115,7 @@ void WaitCommand::select()
     }
     m_bestFit = std::max(m_bestFit, resolveName(m_services, m_options));
     // A name that omits its namespace or root can keep the gate closed, but never open it.
-    if (m_bestFit >= (m_options.condition.isGone ? NameFit::AnyRoot : NameFit::AnyLayout))
+    if (m_bestFit >= (m_condition.isGone ? NameFit::AnyRoot : NameFit::AnyLayout))
         m_options.fit = m_bestFit;
     m_services.removeIf([this](const ServiceId &id) { return !isSelected(id, m_options); });
     for (const ServiceId &id : std::as_const(m_services)) {
@@ -121,7 +140,7 @@ void WaitCommand::count()
 {
     constexpr qsizetype maxUrgent = 50;
     select();
-    const WaitCondition &condition = m_options.condition;
+    const Condition &condition = m_condition;
     Rows candidates;
     QList<InstanceId> undecided;
     m_others.clear();
@@ -174,7 +193,7 @@ bool WaitCommand::isCurrent() const
 
 bool WaitCommand::isMet() const
 {
-    const WaitCondition &condition = m_options.condition;
+    const Condition &condition = m_condition;
     return condition.isGone
                ? m_matching == 0
                : m_matching >= condition.minimum && (!condition.isExclusive || m_others.isEmpty());
@@ -184,7 +203,7 @@ bool WaitCommand::checkDecidable()
 {
     if (isEnding())
         return false;
-    const bool isGone = m_options.condition.isGone;
+    const bool isGone = m_condition.isGone;
     QString refusal = m_options.filter.fault();
     if (refusal.isEmpty())
         refusal = isGone ? goneDoubt() : ambiguity(m_services, m_options);
@@ -284,11 +303,11 @@ QString WaitCommand::summary() const
     const QString matching = QString::number(m_matching);
     if (m_rows.isEmpty())
         return tr("%1 is not registered.").arg(name);
-    if (m_options.condition.isGone)
+    if (m_condition.isGone)
         return tr("%1: %2 matching, %3 not matching.")
             .arg(name, matching, QString::number(m_others.size()));
     const QString counts = tr("%1: %2 matching in traffic (%3 needed), %4 not matching.")
-                               .arg(name, matching, QString::number(m_options.condition.minimum),
+                               .arg(name, matching, QString::number(m_condition.minimum),
                                     QString::number(m_others.size()));
     return m_unproven == 0 ? counts
                            : tr("%1 Not counted without a heartbeat: %2.")
@@ -305,7 +324,7 @@ void WaitCommand::report(ExitStatus status)
         notes += tr("Timed out. %1").arg(summary());
         Rows rows = m_rows; // those that keep the gate closed come first
         std::stable_partition(rows.begin(), rows.end(), [this](const Row &row) {
-            return m_options.filter.matches(row) == m_options.condition.isGone;
+            return m_options.filter.matches(row) == m_condition.isGone;
         });
         for (const Rows listed = rows.mid(0, maxListed); const Row &row : listed)
             notes += u"  %1: %2  %3  %4"_s.arg(

@@ -9,12 +9,22 @@
 
 namespace EtcdRegistry::Cli {
 
-/// The command `wait NAME`: ends when the service's instances meet Options::condition.
+/// The command `wait NAME`: ends when the service's instances meet a condition.
 class WaitCommand : public Command
 {
     Q_OBJECT
 public:
-    explicit WaitCommand(const Options &options);
+    struct Condition
+    {
+        int minimum = 1;          ///< matching processes in traffic
+        bool isExclusive = false; ///< --only
+        bool isGone = false;
+        bool needsRenewal = false;
+        std::optional<std::chrono::milliseconds> timeLimit;
+    };
+
+    static CommandFactory parse(CommandLine &line);
+    WaitCommand(const Options &options, const Condition &condition);
     void start() override;
 
 private:
@@ -34,6 +44,7 @@ private:
     void abandon(ExitStatus status, const QString &reason);
     bool printResult(bool isMet, const QString &message) const;
 
+    const Condition m_condition;
     Session m_session;
     RenewalCheck m_renewals{m_session.registry()};
     NameFit m_bestFit =

@@ -5,6 +5,7 @@
 #include "base/duration.h"
 #include "base/json.h"
 #include "base/plaintext.h"
+#include "base/userfile.h"
 #include "cli/commands/historycommands.h"
 #include "cli/options/selection.h"
 #include "cli/output/eventoutput.h"
@@ -21,6 +22,7 @@
 #include "platform/terminationsignals.h"
 
 #include <QDateTime>
+#include <QFileInfo>
 
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
@@ -32,8 +34,33 @@ constexpr auto uncheckedPatience = 10s;
 constexpr auto recorderPatience = 10s;
 constexpr auto reconnectPatience = 1s; ///< a move to another node takes less, and is not reported
 
-WatchCommand::WatchCommand(const Options &options)
+CommandFactory WatchCommand::parse(CommandLine &line)
+{
+    line.readExpectations();
+    const Request request{
+        .timeLimit = line.timeLimit(),
+        .until = line.value(u"until"_s),
+        .replaysAll = line.isSet(u"full"_s),
+        .records = line.isSet(u"record"_s),
+        .files = {expandedPath(line.value(u"metrics"_s)), expandedPath(line.value(u"targets"_s))}};
+    if (request.files.metrics == u'-' || request.files.targets == u'-')
+        line.fail(CommandLine::tr("--metrics and --targets need a file name, not -. To print the "
+                                  "metrics, use status --output prometheus."));
+    QStringList files;
+    for (const QString &file : {expandedPath(line.options.expectations.path), request.files.metrics,
+                                request.files.targets}) {
+        if (!file.isEmpty())
+            files += QFileInfo(file).absoluteFilePath();
+    }
+    if (files.removeDuplicates() > 0)
+        line.fail(CommandLine::tr("--expect, --metrics and --targets need different files."));
+    line.options.scope.isMonitor = request.records || !request.files.isEmpty();
+    return factoryOf<WatchCommand>(request);
+}
+
+WatchCommand::WatchCommand(const Options &options, Request request)
     : Command(options)
+    , m_request(std::move(request))
     , m_session(options.detectsRegistries() ? std::make_unique<Session>(scopeOf(options)) : nullptr)
     , m_ownLive(m_session ? nullptr : std::make_unique<LiveCluster>(scopeOf(options)))
     , m_live(m_session ? m_session->live() : *m_ownLive)
@@ -50,7 +77,7 @@ WatchCommand::WatchCommand(const Options &options)
                 m_relisted.insert(id.key);
         }
     });
-    if (options.replaysAll)
+    if (m_request.replaysAll)
         QMetaObject::invokeMethod(&m_live, [live = &m_live] { live->setReplaysAll(true); });
     connect(&m_live, &LiveCluster::observed, this, &WatchCommand::reportSkippedEvents);
     connect(&m_live, &LiveCluster::changed, this, &WatchCommand::apply);
@@ -80,21 +107,22 @@ void WatchCommand::start()
 {
     auto *termination = new TerminationSignals(this);
     connect(termination, &TerminationSignals::received, this,
-            [this] { finishStored(m_options.until.isEmpty() ? Done : NothingFound); });
-    if (m_options.lasts)
-        callAfter(*m_options.lasts, [this] { end(); });
+            [this] { finishStored(m_request.until.isEmpty() ? Done : NothingFound); });
+    if (m_request.timeLimit)
+        callAfter(*m_request.timeLimit, [this] { end(); });
+    m_session ? m_session->learnSpares() : m_live.learnSpares();
     if (!m_session)
         return m_registries.start({});
-    if (m_options.records) {
+    if (m_request.records) {
         recordHistory(*m_session);
         connect(&m_session->history(), &History::statusChanged, this, &WatchCommand::checkRecorder);
-    } else if (!m_options.metricsFile.isEmpty() || !m_options.expectations.path.isEmpty()) {
+    } else if (!m_request.files.metrics.isEmpty() || !m_options.expectations.path.isEmpty()) {
         readPast(*m_session);
     }
     if (m_options.isDevelopment)
         m_session->setDevelopment(*m_options.isDevelopment);
-    if (m_options.publishes()) {
-        m_files = std::make_unique<PrometheusFiles>(*m_session, m_options);
+    if (!m_request.files.isEmpty()) {
+        m_files = std::make_unique<PrometheusFiles>(*m_session, m_options, m_request.files);
         connect(m_files.get(), &PrometheusFiles::failed, this, [this](const QString &error) {
             complain(error);
             finish(Failed);
@@ -129,9 +157,9 @@ void WatchCommand::finishStored(ExitStatus status)
     m_session->flush() | then(this, [this, status] {
         if (m_files)
             m_files->write();
-        m_options.records ? checkRecorder() : finish(status);
+        m_request.records ? checkRecorder() : finish(status);
     });
-    if (!m_options.records)
+    if (!m_request.records)
         return;
     QTimer::singleShot(recorderPatience, this, [this, status] {
         if (!m_session->history().isOpen())
@@ -144,7 +172,7 @@ void WatchCommand::finishStored(ExitStatus status)
 void WatchCommand::end()
 {
     if (m_begun)
-        return finishStored(m_options.until.isEmpty() ? Done : NothingFound);
+        return finishStored(m_request.until.isEmpty() ? Done : NothingFound);
     if (m_outage.isEmpty())
         complain(tr("%1 has not responded yet.").arg(m_options.connection.toString()));
     finish(Failed);
@@ -155,7 +183,7 @@ bool WatchCommand::isWanted(const Instance &instance) const
     if (!isSelected(instance, m_options))
         return false;
     // Nobody can use what is no document: see lookup.
-    return m_options.until != "joined"_L1 || instance.problem != Instance::Problem::NotAnObject;
+    return m_request.until != "joined"_L1 || instance.problem != Instance::Problem::NotAnObject;
 }
 
 void WatchCommand::begin(RegistryId registry, const QList<PackedLiveInstance> &instances)
@@ -175,7 +203,7 @@ void WatchCommand::begin(RegistryId registry, const QList<PackedLiveInstance> &i
         if (!isWanted(*live.instance))
             continue;
         m_instances.insert(live.instance->id(), live);
-        if ((m_hasListedAll || m_options.until == "joined"_L1)
+        if ((m_hasListedAll || m_request.until == "joined"_L1)
             && !m_relisted.remove(live.instance->key()))
             tell(u"joined"_s, *live.instance);
     }
@@ -285,7 +313,7 @@ void WatchCommand::reportSkippedEvents(RegistryId registry, const Observation &o
         tr("Gap in the %1 registry, revisions %2 to %3: only the net changes were printed.")
             .arg(registry.layout(), QString::number(observation.from + 1),
                  QString::number(observation.revision));
-    if (!m_options.replaysAll)
+    if (!m_request.replaysAll)
         text += u' ' + tr("With --full, watch replays the events that etcd still has.");
     complain(text);
 }
@@ -351,7 +379,7 @@ void WatchCommand::tellEvent(const LiveEvent &event)
 /// True if this is the event of --until. "gone" counts as both left and expired: it is one of them.
 bool WatchCommand::ends(const QString &event) const
 {
-    const QString &until = m_options.until;
+    const QString &until = m_request.until;
     return event == until || (event == "gone"_L1 && (until == "left"_L1 || until == "expired"_L1));
 }
 

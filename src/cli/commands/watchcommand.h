@@ -20,7 +20,17 @@ class WatchCommand : public Command
 {
     Q_OBJECT
 public:
-    explicit WatchCommand(const Options &options);
+    struct Request
+    {
+        std::optional<std::chrono::milliseconds> timeLimit;
+        QString until; ///< the event that ends it; empty: none
+        bool replaysAll = false;
+        bool records = false;
+        PrometheusFiles::Paths files;
+    };
+
+    static CommandFactory parse(CommandLine &line);
+    WatchCommand(const Options &options, Request request);
     void start() override;
 
 private:
@@ -45,6 +55,7 @@ private:
     bool isWanted(const Instance &instance) const;
     void lookAtLeases();
 
+    const Request m_request;
     // For a history or a verdict, a session has the cluster, in another thread, and its registries.
     std::unique_ptr<Session> m_session;
     std::unique_ptr<LiveCluster> m_ownLive;

@@ -2,11 +2,11 @@
 #include "cli/options/selection.h"
 
 #include "base/plaintext.h"
-#include "cli/usage/unknowncommand.h"
 #include "layout/layoutdescription.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
 #include "layout/servicenames.h"
+#include "layout/succession.h"
 #include "layout/titledlayout.h"
 #include "model/join/copyas.h"
 #include "model/rows/registrytitles.h"
@@ -83,6 +83,15 @@ static QStringList pathsOf(const QList<ServiceId> &services)
 QString fullNames(const QList<ServiceId> &services)
 {
     return plainText(pathsOf(services).join(u", "), 1000);
+}
+
+bool isTypoOf(QStringView word, QStringView name)
+{
+    const qsizetype same = std::ranges::mismatch(word, name).in1 - word.begin();
+    const QStringView a = word.sliced(same), b = name.sliced(same);
+    return a.mid(1) == b || a == b.mid(1) || a.mid(1) == b.mid(1)
+           || (a.size() > 1 && b.size() > 1 && a[0] == b[1] && a[1] == b[0]
+               && a.mid(2) == b.mid(2));
 }
 
 static bool fitsName(const ServiceId &id, const Options &options)
@@ -198,20 +207,48 @@ bool isInOwnNamespace(const Instance &instance, const Options &options)
                && instance.nameSpace == about->usualParts.value(u"namespace"_s));
 }
 
-bool isNamesakeElsewhere(const Instance &instance, const Options &options)
+static bool isBareName(const Instance &instance, const Options &options)
 {
     // A service's own name may contain slashes, and is still a bare name.
-    const bool isBare = !options.hasPath() || hasName(instance, options.name());
-    return !options.name().isEmpty() && isBare && !isInOwnNamespace(instance, options);
+    return !options.name().isEmpty() && (!options.hasPath() || hasName(instance, options.name()));
+}
+
+bool isNamesakeElsewhere(const Instance &instance, const Options &options)
+{
+    return isBareName(instance, options) && !isInOwnNamespace(instance, options);
+}
+
+static bool hasUnchosenRoot(const ServiceId &service, const Options &options)
+{
+    const RegistryId registry = service.registry;
+    return isBareName(sampleOf(service), options) && !registry.root().isEmpty()
+           && registry != layoutOf(options.connection).id(registry.api());
+}
+
+bool isBelowOtherRoot(const ServiceId &service, const QList<RegistryId> &registries,
+                      const Options &options)
+{
+    const RegistryId own = service.registry;
+    return hasUnchosenRoot(service, options)
+           && std::ranges::any_of(registries, [own](RegistryId other) {
+                  return other.layout() == own.layout() ? other.root() != own.root()
+                                                        : wasSavedFrom(other, own.layout());
+              });
 }
 
 QString namesakeNote(QList<ServiceId> services, const Options &options)
 {
+    const auto isElsewhere = [&options](const ServiceId &id) {
+        return isNamesakeElsewhere(sampleOf(id), options);
+    };
     services.removeIf(
-        [&options](const ServiceId &id) { return !isNamesakeElsewhere(sampleOf(id), options); });
+        [&](const ServiceId &id) { return !isElsewhere(id) && !hasUnchosenRoot(id, options); });
     if (services.isEmpty())
         return {};
-    return SelectionText::tr("Using %1, which is in another namespace.").arg(fullNames(services));
+    return (std::ranges::any_of(services, isElsewhere)
+                ? SelectionText::tr("Using %1, which is in another namespace.")
+                : SelectionText::tr("Using %1."))
+        .arg(fullNames(services));
 }
 
 QList<Instance> preferOwnNamespace(QList<Instance> instances, const Options &options)

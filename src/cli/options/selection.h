@@ -18,6 +18,8 @@ QString fullNames(const QList<ServiceId> &services);
 QString ambiguity(const QList<ServiceId> &services, const Options &options);
 QList<ServiceId> servicesOf(const QList<Instance> &instances); ///< each once, if they are sorted
 
+/// Whether at most one letter is added, missing, wrong or swapped with its neighbour.
+bool isTypoOf(QStringView word, QStringView name);
 /// For a NAME that selected nothing: a few of these services that it fits in any way, or else
 /// those whose name differs by one typing mistake. Sorted.
 QList<ServiceId> resembling(QList<ServiceId> services, const Options &options);
@@ -36,7 +38,12 @@ bool isNamedExactly(const Instance &instance, const Options &options);
 bool isInOwnNamespace(const Instance &instance, const Options &options);
 /// Whether NAME is only its bare name, and it is in another namespace than the connection's.
 bool isNamesakeElsewhere(const Instance &instance, const Options &options);
-/// A sentence that names those of the services that are such namesakes; empty for none.
+/// Whether NAME is only its bare name, and its registry has a key prefix of its own while another
+/// of `registries` has the same layout, as a staging copy does.
+bool isBelowOtherRoot(const ServiceId &service, const QList<RegistryId> &registries,
+                      const Options &options);
+/// A sentence that names those of the services that a bare NAME found in another namespace, or
+/// below a key prefix that the user did not choose; empty for none.
 QString namesakeNote(QList<ServiceId> services, const Options &options);
 /// Drops those of other namespaces, unless the connection has none and their registry has no
 /// choice, or NAME is a path to them.

@@ -19,6 +19,7 @@
 #include <cerrno>
 #include <cstdio>
 #include <iostream>
+#include <numeric>
 #include <utility>
 
 using namespace Qt::StringLiterals;
@@ -249,13 +250,13 @@ static QByteArray table(const QList<Instance> &instances, const Options &options
     for (const QString &field : fields)
         titles.append((titles.contains(field.toUpper()) ? u"DOCUMENT."_s : QString())
                       + field.toUpper());
-    Table table(titles, 2, options.secrets());
+    Table table(titles, 2, options.secrets);
     for (const Row &each : rowsOf(instances)) {
         const Instance &instance = *each.instance;
         QStringList row{instance.nameSpace, instance.service, instance.url, stateText(each),
                         timeLeft(instance)};
         const QByteArray exact = fieldsOf(instance);
-        const QByteArray shown = options.secrets() == Secrets::Shown ? exact : maskValue(exact);
+        const QByteArray shown = options.secrets == Secrets::Shown ? exact : maskValue(exact);
         for (const QString &field : fields)
             row.append(cellText(shown, field));
         table.add(row);
@@ -280,6 +281,7 @@ QByteArray text(const QList<Instance> &instances, const Options &options, Option
         return jsonLines(instances);
     case Output::Default:
     case Output::Prometheus:
+    case Output::Url:
         break;
     }
     return urls(instances, options.color);
@@ -291,12 +293,12 @@ QByteArray lookups(const QList<Instance> &instances, const QHash<QString, int> &
     using Output = Options::Output;
     if (options.output == Output::Names)
         return text(instances, options, Output::Names);
+    const int total = std::accumulate(times.cbegin(), times.cend(), 0);
     ResultTable table(options, {u"TIMES"_s, u"SHARE"_s, u"NAME"_s, u"URL"_s}, 3);
     for (const Instance &instance : instances) {
         const int count = times[instance.key];
         table.add(instance.service,
-                  {QString::number(count),
-                   QString::number(100.0 * count / options.count, 'f', 1) + u" %"_s,
+                  {QString::number(count), QString::number(100.0 * count / total, 'f', 1) + u" %"_s,
                    instance.service, instance.url},
                   [&] {
                       return Json::object({{u"times"_s, QByteArray::number(count)},

@@ -8,7 +8,7 @@ namespace EtcdRegistry::Cli {
 
 ResultTable::ResultTable(const Options &options, const QStringList &header, int wide)
     : m_options(options)
-    , m_table(header, wide, options.secrets())
+    , m_table(header, wide, options.secrets)
 {}
 
 void ResultTable::add(const QString &name, const QStringList &cells,

@@ -3,6 +3,23 @@
 
 #include "base/connectionoptions.h"
 #include "base/sentence.h"
+#include "cli/commands/applycommand.h"
+#include "cli/commands/diffcommand.h"
+#include "cli/commands/doctorcommand.h"
+#include "cli/commands/editcommand.h"
+#include "cli/commands/expectcommand.h"
+#include "cli/commands/historycommands.h"
+#include "cli/commands/instancecommands.h"
+#include "cli/commands/joinoptions.h"
+#include "cli/commands/layoutcommands.h"
+#include "cli/commands/memberscommand.h"
+#include "cli/commands/probecommand.h"
+#include "cli/commands/profilelist.h"
+#include "cli/commands/statuscommand.h"
+#include "cli/commands/transfercommands.h"
+#include "cli/commands/waitcommand.h"
+#include "cli/commands/watchcommand.h"
+#include "cli/usage/help.h"
 #include "cli/usage/tabletexts.h"
 #include "model/base/translation.h"
 #include "model/join/copyas.h"
@@ -65,6 +82,21 @@ constexpr CommandScope gate{
 
 } // namespace Scopes
 
+Message printCompletion(const Options &options)
+{
+    return {Done, completionScript(options.arguments[0])};
+}
+
+Message printManual(const Options & /*options*/)
+{
+    return {Done, manualPage()};
+}
+
+Message printHelp(const Options &options)
+{
+    return {Done, helpText(findCommand(options.name()))};
+}
+
 QStringList copyFormatNames()
 {
     QStringList names;
@@ -101,7 +133,9 @@ QList<CommandInfo> CommandTable::commands()
          2,
          service + QStringList{u"wait"_s, u"slack"_s, u"check"_s, u"write-only"_s, u"no-ttl"_s}
              + output + QStringList{u"verbose"_s},
+         parseJoin,
          Scopes::own,
+         CommandInfo::RunsProgram,
          {},
          false,
          u"register"_s},
@@ -116,7 +150,9 @@ QList<CommandInfo> CommandTable::commands()
          1,
          1,
          QStringList{u"dry-run"_s} + output,
+         ApplyCommand::parse,
          Scopes::own,
+         {},
          {},
          true},
         {u"leave"_s,
@@ -131,7 +167,9 @@ QList<CommandInfo> CommandTable::commands()
          0,
          1,
          QStringList{u"url"_s, u"dry-run"_s, u"yes"_s, u"verbose"_s} + output,
+         LeaveCommand::parse,
          Scopes::removal,
+         {},
          {},
          false,
          u"deregister"_s},
@@ -149,25 +187,28 @@ QList<CommandInfo> CommandTable::commands()
             "the change is refused, and 3 on a conflict.\n"
             "JSON fields: layout, namespace, name, url, key, action, result, message, writtenKey, "
             "before and after."),
-         1, 1, QStringList{u"field"_s} + edit, Scopes::change},
+         1, 1, QStringList{u"field"_s} + edit, &EditCommand::parse<Edit::Action::Edit>,
+         Scopes::change},
         {u"weight"_s, u"NAME N"_s, tr("set the weight of a service's instances"),
          tr("Writes N as the framework expects it. Weight 0 is refused where it means the default "
             "weight. Output and exit statuses are those of edit."),
-         2, 2, edit, Scopes::change},
+         2, 2, edit, &EditCommand::parse<Edit::Action::Weight>, Scopes::change,
+         CommandInfo::TakesWeight},
         {u"drain"_s, u"NAME"_s, tr("take a service's instances out of traffic"),
          tr("Without --url, drains all instances of NAME. The previous value is stored on this "
             "machine first, for undrain and etcd-registry-browser. Output and exit statuses are "
             "those of edit."),
-         1, 1, edit, Scopes::change},
+         1, 1, edit, &EditCommand::parse<Edit::Action::Drain>, Scopes::change},
         {u"undrain"_s, u"NAME"_s, tr("put drained instances back into traffic"),
          tr("Restores what drain changed. Output and exit statuses are those of edit."), 1, 1, edit,
-         Scopes::change},
+         &EditCommand::parse<Edit::Action::Undrain>, Scopes::change},
         {u"probe"_s, u"NAME"_s, tr("check whether a service's instances are reachable"),
          tr("Opens a TCP connection to each instance, or requests --path, through the connection's "
             "proxy or tunnel. Checks 20 at a time, for up to 3 s each, without following redirects "
             "or sending credentials. The exit status is 0 if all are reachable, else 1.\n"
             "JSON fields: layout, namespace, name, url, key, reachable, status, ms and message."),
-         1, 1, QStringList{u"url"_s, u"path"_s, u"grpc"_s} + output, Scopes::survey},
+         1, 1, QStringList{u"url"_s, u"path"_s, u"grpc"_s} + output, ProbeCommand::parse,
+         Scopes::survey},
         {u"status"_s, u"[NAME]"_s, tr("show the state of each service, worst first"),
          tr("Covers all detected registries, unless a layout or a namespace is given. A service is "
             "down if no instance is in traffic. It is degraded if it has lost instances, is "
@@ -183,7 +224,8 @@ QList<CommandInfo> CommandTable::commands()
             "unchecked, broken, drained, versions (a count per version), root, expected, "
             "reasons (an array) and confirmed (false if nothing shows that a change is a "
             "failure)."),
-         0, 1, QStringList{u"expect"_s, u"record"_s, u"verbose"_s} + output, Scopes::survey},
+         0, 1, QStringList{u"expect"_s, u"record"_s, u"verbose"_s} + output, StatusCommand::parse,
+         Scopes::survey, CommandInfo::PrintsMetrics},
         {u"wait"_s, u"NAME"_s, tr("wait until a service has the wanted instances"),
          tr("Finds the service in any detected registry, even if neither exists yet, and continues "
             "through a failover. Late instances do not count. Without --for, there is no time "
@@ -194,19 +236,20 @@ QList<CommandInfo> CommandTable::commands()
             "JSON fields, at every exit status: name, met, matching, others and message."),
          1, 1,
          QStringList{u"min"_s, u"where"_s, u"only"_s, u"renewed"_s, u"gone"_s, u"for"_s} + output,
-         Scopes::gate},
+         WaitCommand::parse, Scopes::gate, CommandInfo::PrintsFailure},
         {u"dismiss"_s, u"[NAME]"_s, tr("accept a service's losses, or that it is gone"),
          tr("Ends the alarm for the instances that it has lost so far, here and in the window. "
             "Later losses count again. An absent service also loses its minimum. Nothing is "
             "written to etcd. In NAME, * stands for any text. The exit status is 1 if there is "
             "nothing to dismiss."),
-         0, 1, QStringList{u"baseline"_s, u"permanent"_s, u"undo"_s} + output, Scopes::answer},
+         0, 1, QStringList{u"baseline"_s, u"permanent"_s, u"undo"_s} + output,
+         ExpectCommand::parseDismiss, Scopes::answer},
         {u"expect"_s, u"[NAME]"_s, tr("set a service's minimum, or mark it as optional"),
          tr("The choice is stored on this machine, and applies to status, doctor and the window. "
             "Nothing is written to etcd. With --optional and --clear, * in NAME stands for any "
             "text, and also covers future services."),
          0, 1, QStringList{u"min"_s, u"optional"_s, u"clear"_s, u"print"_s} + output,
-         Scopes::answer},
+         ExpectCommand::parseExpect, Scopes::answer},
         {u"list"_s, u"[NAME]"_s, tr("list registered instances"),
          tr("Prints the service name of each instance in or under the connection's namespace. NAME "
             "selects one service. On a terminal, prints a table with URLs and, for up to 1,000 "
@@ -218,15 +261,19 @@ QList<CommandInfo> CommandTable::commands()
             "compacted, from the history. A time must have been recorded. If a registry's "
             "instances are not known for that "
             "moment, the exit status is 3."),
-         0, 1, QStringList{u"where"_s, u"at"_s, u"verbose"_s} + output, Scopes::listing},
+         0, 1, QStringList{u"where"_s, u"at"_s, u"verbose"_s} + output, ListCommand::parse,
+         Scopes::listing},
         {u"lookup"_s, u"NAME"_s, tr("print a random instance of a service"),
          tr("A bare NAME is searched only in the connection's namespace: in the native registry, "
             "then in the others. "
-            "To look in another namespace, write a path such as native/staging/db.\n"
+            "To look in another namespace or below another key prefix, write a path such as "
+            "native/staging/db.\n"
             "Instances that are out of traffic are skipped. In the native layout, names that "
             "differ only in punctuation share a key prefix; an exact match of NAME is preferred.\n"
-            "With --layout all, the JSON object has the same fields as in list."),
-         1, 1, QStringList{u"count"_s} + output, Scopes::lookup},
+            "--output url prints only the URL. With --layout all, the JSON object has the same "
+            "fields as in list."),
+         1, 1, QStringList{u"count"_s} + output, LookupCommand::parse, Scopes::lookup,
+         CommandInfo::PrintsUrl},
         {u"watch"_s, u"[NAME]"_s, tr("print registry events as they happen"),
          tr("Prints one line per event until SIGINT or SIGTERM. The event \"gone\" means that an "
             "instance either left or expired; --until accepts it for both.\n"
@@ -244,7 +291,7 @@ QList<CommandInfo> CommandTable::commands()
          QStringList{u"for"_s, u"until"_s, u"full"_s, u"record"_s, u"expect"_s, u"metrics"_s,
                      u"targets"_s, u"verbose"_s}
              + output,
-         Scopes::events},
+         WatchCommand::parse, Scopes::events},
         {u"history"_s, u"[NAME]"_s, tr("print past registry events"),
          tr("First adds to the history what happened since the last recording, as far as etcd can "
             "replay it without a long delay to writes. Then prints one line per event, the oldest "
@@ -254,19 +301,20 @@ QList<CommandInfo> CommandTable::commands()
             "an event that was not "
             "observed; earliest and latest then give its bounds, if known. Inside a gap, the "
             "revision of a departure is null too."),
-         0, 1, QStringList{u"since"_s, u"url"_s, u"full"_s, u"yes"_s} + output, Scopes::survey},
+         0, 1, QStringList{u"since"_s, u"url"_s, u"full"_s, u"yes"_s} + output,
+         HistoryCommand::parse, Scopes::survey},
         {u"members"_s, u""_s, tr("list cluster members and their health"),
          tr("Prints a row for each advertised client URL, and for any other host in the connection "
             "string. An unreachable member is reported under STATUS and does not fail the "
             "command."),
-         0, 0, output, Scopes::cluster},
+         0, 0, output, MembersCommand::parse, Scopes::cluster},
         {u"detect"_s, u"[PREFIX]"_s, tr("detect the service registries in a cluster"),
          tr("Samples keys from across the cluster. With --json, prints the values to pass to "
             "--layout and --root.\n"
             "--print and --save make a layout file for the inferred registry, or for the keys "
             "under PREFIX."),
          0, 1, QStringList{u"print"_s, u"save"_s, u"writable"_s, u"yes"_s} + output,
-         Scopes::cluster},
+         DetectCommand::parse, Scopes::cluster},
         {u"layouts"_s,
          {},
          tr("list the supported registry layouts"),
@@ -274,20 +322,22 @@ QList<CommandInfo> CommandTable::commands()
             "as files in ~/.local/share/etcd-registry-browser/layouts."),
          0,
          0,
-         output},
+         output,
+         listLayouts},
         {u"doctor"_s, u""_s, tr("diagnose registry, cluster and connection problems"),
          tr("Prints one line per finding. No data is changed: write access is tested with writes "
             "that cannot succeed.\n"
             "In a pipe, examines only the native registry, unless that is empty.\n"
             "The exit status is 0 if no problem is found, 1 if there are warnings or errors, and 3 "
             "if no node is reachable."),
-         0, 0, QStringList{u"expect"_s, u"verbose"_s} + output, Scopes::diagnosis},
+         0, 0, QStringList{u"expect"_s, u"verbose"_s} + output, DoctorCommand::parse,
+         Scopes::diagnosis},
         {u"export"_s, u"[NAME]"_s, tr("export instances as JSON lines"),
          tr("Prints one JSON object per instance, with its key, TTL in seconds and document, and "
             "its layout unless that is native. The v2 API does not report the original TTL, so the "
             "remaining TTL or the connection's is used, whichever is longer. Invalid values, and "
             "keys that are not UTF-8, are skipped and counted on stderr."),
-         0, 1, QStringList{u"at"_s}, Scopes::backup},
+         0, 1, QStringList{u"at"_s}, ExportCommand::parse, Scopes::backup},
         {u"import"_s,
          u"FILE"_s,
          tr("register exported instances and keep them alive"),
@@ -301,7 +351,9 @@ QList<CommandInfo> CommandTable::commands()
          1,
          1,
          QStringList{u"write-only"_s, u"let-go"_s, u"no-take-over"_s},
+         parseImport,
          Scopes::own,
+         {},
          {},
          true},
         {u"diff"_s,
@@ -321,13 +373,23 @@ QList<CommandInfo> CommandTable::commands()
          2,
          2,
          QStringList{u"addresses"_s, u"namespace"_s, u"ignore"_s} + output,
+         DiffCommand::parse,
          Scopes::own,
+         CommandInfo::TakesConnections,
          {},
          true},
-        {u"copy-as"_s, u"FORMAT NAME"_s, tr("print commands that recreate a service's instances"),
+        {u"copy-as"_s,
+         u"FORMAT NAME"_s,
+         tr("print commands that recreate a service's instances"),
          tr("FORMAT is one of %1. Passwords are omitted: set PASSWORD before running the commands.")
              .arg(copyFormatNames().join(u", "_s)),
-         2, 2, QStringList{u"url"_s}, Scopes::copy, copyFormatNames()},
+         2,
+         2,
+         QStringList{u"url"_s},
+         CopyAsCommand::parse,
+         Scopes::copy,
+         {},
+         copyFormatNames()},
         {u"profiles"_s,
          {},
          tr("list saved connections"),
@@ -335,7 +397,8 @@ QList<CommandInfo> CommandTable::commands()
             "passwords are in the system keychain."),
          0,
          0,
-         output},
+         output,
+         listProfiles},
         {u"completion"_s,
          u"SHELL"_s,
          tr("generate shell completion"),
@@ -344,10 +407,28 @@ QList<CommandInfo> CommandTable::commands()
          1,
          1,
          {},
+         printCompletion,
          {},
+         CommandInfo::PrintsCode,
          {u"bash"_s, u"zsh"_s, u"fish"_s}},
-        {u"manual"_s, {}, tr("generate the manual page (view it with man -l -)"), {}, 0, 0, {}},
-        {u"help"_s, u"[COMMAND]"_s, tr("show general help, or help for a command"), {}, 0, 1, {}},
+        {u"manual"_s,
+         {},
+         tr("generate the manual page (view it with man -l -)"),
+         {},
+         0,
+         0,
+         {},
+         printManual,
+         {},
+         CommandInfo::PrintsCode},
+        {u"help"_s,
+         u"[COMMAND]"_s,
+         tr("show general help, or help for a command"),
+         {},
+         0,
+         1,
+         {},
+         printHelp},
     };
     return table;
 }

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "cli/usage/commandscope.h"
+#include "cli/commands/command.h"
 
 #include <QHash>
 #include <QList>
 #include <QString>
 #include <QStringList>
+
+#include <variant>
 
 namespace EtcdRegistry::Cli {
 
@@ -29,13 +31,30 @@ struct OptionInfo
 
 struct CommandInfo
 {
+    /// Reads the command's own options, and returns how to make the command.
+    using Parse = CommandFactory (*)(CommandLine &);
+    using Print = Message (*)(const Options &); ///< for a command that needs no cluster
+
+    /// What has to be known before the command's parser is called.
+    enum Trait : std::uint8_t {
+        RunsProgram = 0x01,      ///< that follows --
+        TakesConnections = 0x02, ///< as arguments
+        TakesWeight = 0x04,      ///< which looks like an option if it is negative
+        PrintsCode = 0x08,       ///< so it is never translated
+        PrintsFailure = 0x10,    ///< see failedWaitOutput()
+        PrintsMetrics = 0x20,    ///< --output prometheus
+        PrintsUrl = 0x40,        ///< --output url
+    };
+
     QString name;
     QString arguments; ///< "NAME [-- COMMAND...]"
     QString summary;   ///< one line
     QString text;      ///< further sentences; a line break begins a paragraph
     int least, most;   ///< number of arguments
     QStringList options;
+    std::variant<Parse, Print> handler;
     CommandScope scope = {};
+    QFlags<Trait> traits = {};
     QStringList choices = {}; ///< all allowed values of the first argument; empty: any
     bool file = false;        ///< the arguments may be names of files
     QString alias = {};       ///< a second name; empty: none

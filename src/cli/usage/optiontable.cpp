@@ -43,7 +43,7 @@ QList<OptionInfo> CommandTable::options()
          {},
          u"0"_s},
         {u"hostname"_s, u"h"_s, u"HOST"_s,
-         tr("Host of the instance (default: this machine's address).")},
+         tr("Host of the instance, HOST:PORT or a URL (default: this machine's address).")},
         {.name = u"count"_s,
          .value = u"N"_s,
          .text = tr("Register N instances on consecutive ports."),
@@ -122,8 +122,9 @@ QList<OptionInfo> CommandTable::options()
          {},
          u"FORMAT"_s,
          tr("Output format: table, json, jsonl (one value per line), names, or names0 "
-            "(NUL-terminated; omits unprintable names). status also has prometheus."),
-         {u"table"_s, u"json"_s, u"jsonl"_s, u"names"_s, u"names0"_s, u"prometheus"_s}},
+            "(NUL-terminated; omits unprintable names). status also has prometheus, and lookup has "
+            "url."),
+         {u"table"_s, u"json"_s, u"jsonl"_s, u"names"_s, u"names0"_s, u"prometheus"_s, u"url"_s}},
         {u"for"_s,
          {},
          u"TIME"_s,

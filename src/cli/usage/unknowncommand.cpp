@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "cli/usage/unknowncommand.h"
 
+#include "cli/options/selection.h"
 #include "cli/usage/commandtable.h"
 
 #include <QCoreApplication>
@@ -52,15 +53,6 @@ QString suggestedCommand(const QString &word)
 }
 
 } // namespace
-
-bool isTypoOf(QStringView word, QStringView name)
-{
-    const qsizetype same = std::ranges::mismatch(word, name).in1 - word.begin();
-    const QStringView a = word.sliced(same), b = name.sliced(same);
-    return a.mid(1) == b || a == b.mid(1) || a.mid(1) == b.mid(1)
-           || (a.size() > 1 && b.size() > 1 && a[0] == b[1] && a[1] == b[0]
-               && a.mid(2) == b.mid(2));
-}
 
 QString unknownCommandText(const QString &word)
 {

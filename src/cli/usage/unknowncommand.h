@@ -9,7 +9,4 @@ namespace EtcdRegistry::Cli {
 /// string is not quoted, because it may contain a password.
 QString unknownCommandText(const QString &word);
 
-/// Whether at most one letter is added, missing, wrong or swapped with its neighbour.
-bool isTypoOf(QStringView word, QStringView name);
-
 } // namespace EtcdRegistry::Cli

@@ -34,6 +34,7 @@ struct CommandScope
     bool fallsBackToV2 = false;    ///< if only that store has the layout's registry
     bool changesInstances = false; ///< so NAME must mean one service in one store
     bool isBackup = false;         ///< so it reports all that it leaves out, even in a script
+    bool isMonitor = false;        ///< it records or publishes, and so detects all registries
     /// How long the search for skipped registries may delay it.
     std::chrono::seconds maxSearchTime{2};
 };
