@@ -972,6 +972,14 @@
         <source>The losses of %1 and its keys without a TTL count again.</source>
         <translation>%1 的丢失记录及其没有 TTL 的键将重新计入。</translation>
     </message>
+    <message>
+        <source>No service named %1 has been seen.</source>
+        <translation>尚未见过名为 %1 的服务。</translation>
+    </message>
+    <message>
+        <source>For a new service, write its full name, such as %1.</source>
+        <translation>如果是新服务，请写出完整名称，例如 %1。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Cli::ExportAtCommand</name>
@@ -2014,6 +2022,22 @@
         <source>--permanent can&apos;t be used with --baseline or --undo. --undo alone also takes back accepted keys.</source>
         <translation>--permanent 不能与 --baseline 或 --undo 同时使用。单独使用 --undo 也会撤回已接受的键。</translation>
     </message>
+    <message>
+        <source>%1 is registered under that literal name. For a namespace, end the connection string with it, as in HOST:PORT/%2.</source>
+        <translation>%1 将按字面名称注册。如需使用命名空间，请将其写在连接字符串末尾，例如 HOST:PORT/%2。</translation>
+    </message>
+    <message>
+        <source>Using %1.</source>
+        <translation>使用 %1。</translation>
+    </message>
+    <message>
+        <source>Unexpected address. Select an instance with --url, and a cluster with --etcd.</source>
+        <translation>多余的地址。请用 --url 选择实例，用 --etcd 选择集群。</translation>
+    </message>
+    <message>
+        <source>--output url is only for lookup.</source>
+        <translation>--output url 仅适用于 lookup。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::CommandTable</name>
@@ -2188,10 +2212,6 @@ JSON 字段：layout、namespace、name、url、key、reachable、status、ms �
     <message>
         <source>Port of the instance (default: none; with COMMAND, a free port).</source>
         <translation>实例的端口（默认：无；带 COMMAND 时为一个空闲端口）。</translation>
-    </message>
-    <message>
-        <source>Host of the instance (default: this machine&apos;s address).</source>
-        <translation>实例的主机（默认：本机地址）。</translation>
     </message>
     <message>
         <source>Register N instances on consecutive ports.</source>
@@ -2478,10 +2498,6 @@ JSON 字段：time、event、namespace、name、url、key 和 document。变更�
         <translation>调用 gRPC 健康检查服务；仅正在服务的实例视为可达。JSON 中增加 grpc 字段：serving、not-serving、no-health-service、no-answer 或 null。</translation>
     </message>
     <message>
-        <source>Output format: table, json, jsonl (one value per line), names, or names0 (NUL-terminated; omits unprintable names). status also has prometheus.</source>
-        <translation>输出格式：table、json、jsonl（每行一个值）、names 或 names0（以 NUL 结尾；省略不可打印的名称）。status 还支持 prometheus。</translation>
-    </message>
-    <message>
         <source>Wait for N matching instances in traffic (default: 1).</source>
         <translation>等待 N 个匹配且接收流量的实例（默认：1）。</translation>
     </message>
@@ -2570,14 +2586,6 @@ SCRIPT is short for -- node SCRIPT. It is a file, with or without its extension,
 SCRIPT 是 -- node SCRIPT 的简写。它可以是文件（可省略扩展名），也可以是软件包的文件夹。</translation>
     </message>
     <message>
-        <source>A bare NAME is searched only in the connection&apos;s namespace: in the native registry, then in the others. To look in another namespace, write a path such as native/staging/db.
-Instances that are out of traffic are skipped. In the native layout, names that differ only in punctuation share a key prefix; an exact match of NAME is preferred.
-With --layout all, the JSON object has the same fields as in list.</source>
-        <translation>单独的 NAME 只在连接的命名空间中查找：先查原生注册中心，再查其他注册中心。要在另一个命名空间中查找，请写出路径，例如 native/staging/db。
-跳过不接收流量的实例。在原生布局中，仅标点不同的名称共用一个键前缀；优先选择与 NAME 完全匹配的实例。
-使用 --layout all 时，JSON 对象的字段与 list 相同。</translation>
-    </message>
-    <message>
         <source>Covers all detected registries, unless a layout or a namespace is given. A service is down if no instance is in traffic. It is degraded if it has lost instances, is restarting, has late or broken instances, or has fewer than expected. It is unknown if some leases could not be checked.
 It finds earlier losses in the stored history and in etcd&apos;s past revisions, and stores nothing without --record. What they have in common, such as a host, is printed on stderr.
 The exit status is 0 if all services are healthy. It is 1 if a service is not healthy, none is found or the search for registries was incomplete, and 3 if the cluster can&apos;t be read.
@@ -2620,6 +2628,22 @@ JSON fields: layout, namespace, name, url, key, action, result, message, written
 修改地址会移动永久条目：其他地址字段和键会随之更改，writtenKey 是新的键。对于带 TTL 的实例，如果键或其他字段会不一致，则拒绝修改。
 与 weight、drain 和 undrain 一样，它会在所有检测到的注册中心中查找服务，显示更改并请求确认。实例已消失时退出状态为 1，更改被拒绝时为 2，发生冲突时为 3。
 JSON 字段：layout、namespace、name、url、key、action、result、message、writtenKey、before 和 after。</translation>
+    </message>
+    <message>
+        <source>A bare NAME is searched only in the connection&apos;s namespace: in the native registry, then in the others. To look in another namespace or below another key prefix, write a path such as native/staging/db.
+Instances that are out of traffic are skipped. In the native layout, names that differ only in punctuation share a key prefix; an exact match of NAME is preferred.
+--output url prints only the URL. With --layout all, the JSON object has the same fields as in list.</source>
+        <translation>不带路径的 NAME 只在连接的命名空间中查找：先查原生注册中心，再查其他注册中心。要在其他命名空间或其他键前缀下查找，请写出路径，例如 native/staging/db。
+不接收流量的实例会被跳过。在原生布局中，仅标点不同的名称共用一个键前缀；优先选择与 NAME 完全匹配的实例。
+--output url 只输出 URL。使用 --layout all 时，JSON 对象的字段与 list 相同。</translation>
+    </message>
+    <message>
+        <source>Host of the instance, HOST:PORT or a URL (default: this machine&apos;s address).</source>
+        <translation>实例的主机、HOST:PORT 或 URL（默认：本机地址）。</translation>
+    </message>
+    <message>
+        <source>Output format: table, json, jsonl (one value per line), names, or names0 (NUL-terminated; omits unprintable names). status also has prometheus, and lookup has url.</source>
+        <translation>输出格式：table、json、jsonl（每行一个值）、names 或 names0（以 NUL 结尾；省略无法打印的名称）。status 还支持 prometheus，lookup 还支持 url。</translation>
     </message>
 </context>
 <context>
@@ -3291,10 +3315,6 @@ JSON 字段：layout、namespace、name、url、key、action、result、message�
         <translation>v3 的传输方式。默认值 auto 优先使用 gRPC。</translation>
     </message>
     <message>
-        <source>Follow changes in cluster membership (default: false).</source>
-        <translation>跟随集群成员的变化（默认：false）。</translation>
-    </message>
-    <message>
         <source>Registry layout (default: native).</source>
         <translation>注册中心布局（默认：native）。</translation>
     </message>
@@ -3541,6 +3561,10 @@ JSON 字段：layout、namespace、name、url、key、action、result、message�
     <message>
         <source>svc/NAME or pod/NAME. Required with kubecontext.</source>
         <translation>svc/NAME 或 pod/NAME。使用 kubecontext 时必填。</translation>
+    </message>
+    <message>
+        <source>Use all members of the cluster, or only the named hosts. By default, other members are used while no named host works.</source>
+        <translation>使用集群的所有成员，或只使用指定的主机。默认仅在指定的主机都不可用时使用其他成员。</translation>
     </message>
 </context>
 <context>
@@ -10602,10 +10626,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>最近一次请求的往返时间。</translation>
     </message>
     <message>
-        <source>Writes go through the leader. A learner replicates them but does not vote.</source>
-        <translation>写入都经由 Leader。Learner 复制数据但不参与投票。</translation>
-    </message>
-    <message>
         <source>Size of the v3 database. etcd rejects writes above the quota. If the node does not report its quota, the etcd default is assumed.</source>
         <translation>v3 数据库的大小。超出配额后 etcd 会拒绝写入。若节点未报告配额，则假定为 etcd 的默认值。</translation>
     </message>
@@ -10660,6 +10680,18 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Not reachable from here</source>
         <translation>从本机不可达</translation>
+    </message>
+    <message>
+        <source>Spare</source>
+        <translation>备用</translation>
+    </message>
+    <message>
+        <source>%1, spare</source>
+        <translation>%1，备用</translation>
+    </message>
+    <message>
+        <source>Writes go through the leader. A learner replicates them but does not vote. This app uses a spare only while no host of the connection works.</source>
+        <translation>写入都经过 Leader。Learner 复制写入，但不参与投票。仅当连接中的主机都不可用时，本应用才使用备用成员。</translation>
     </message>
 </context>
 <context>
@@ -12389,6 +12421,25 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
 </context>
 <context>
+    <name>EtcdRegistry::Resolver</name>
+    <message>
+        <source>A service name is required.</source>
+        <translation>必须提供服务名。</translation>
+    </message>
+    <message>
+        <source>the watch did not start in time</source>
+        <translation>监听未能及时开始</translation>
+    </message>
+    <message>
+        <source>The instances of %1 may be out of date. %2</source>
+        <translation>%1 的实例可能已过时。%2</translation>
+    </message>
+    <message>
+        <source>The instances of %1 are not known yet. %2</source>
+        <translation>尚未获取到 %1 的实例。%2</translation>
+    </message>
+</context>
+<context>
     <name>EtcdRegistry::SaveFile</name>
     <message>
         <source>%1 can&apos;t be written: %2. Nothing was overwritten. Check the folder, its permissions and the free space.</source>
@@ -12941,6 +12992,33 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>The field %1 is not stored: a value of %2 is only an address.</source>
         <translation>字段 %1 不会被存储：%2 的值只是一个地址。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::ServiceAddress</name>
+    <message>
+        <source>Invalid port &quot;%1&quot;: use a number from 1 to 65535.</source>
+        <translation>端口“%1”无效：请使用 1 到 65535 之间的数字。</translation>
+    </message>
+    <message>
+        <source>Invalid protocol &quot;%1&quot;: use a name such as http, https or grpc.</source>
+        <translation>协议“%1”无效：请使用 http、https 或 grpc 等名称。</translation>
+    </message>
+    <message>
+        <source>A host name can&apos;t have a user, a password or a path. Give the host and port alone, or put the whole URL in the field url.</source>
+        <translation>主机名不能包含用户、密码或路径。请只提供主机和端口，或将完整的 URL 写入 url 字段。</translation>
+    </message>
+    <message>
+        <source>Invalid host &quot;%1&quot;: use a host name, an IPv4 address or an IPv6 address in brackets.</source>
+        <translation>主机“%1”无效：请使用主机名、IPv4 地址或带方括号的 IPv6 地址。</translation>
+    </message>
+    <message>
+        <source>The host name has the port %1, but the port is %2. Give only one of them.</source>
+        <translation>主机名中的端口为 %1，但指定的端口为 %2。请只提供其中一个。</translation>
+    </message>
+    <message>
+        <source>The host name has the protocol %1, but the protocol is %2. Give only one of them.</source>
+        <translation>主机名中的协议为 %1，但指定的协议为 %2。请只提供其中一个。</translation>
     </message>
 </context>
 <context>
@@ -14082,6 +14160,10 @@ Production clusters always require confirmation.</source>
     <message>
         <source>The services cannot be read at present. Showing data from %1.</source>
         <translation>目前无法读取服务。显示的是 %1 的数据。</translation>
+    </message>
+    <message>
+        <source>Using spare member %1</source>
+        <translation>正在使用备用成员 %1</translation>
     </message>
 </context>
 <context>
