@@ -15,8 +15,8 @@ namespace {
 
 constexpr auto maxSearchTime = 4s; ///< covers two elections
 constexpr auto maxCatchUpTime = 1s;
-constexpr auto pollInterval = 150ms;
-constexpr auto searchPause = 1s;
+constexpr auto voteInterval = 150ms;
+constexpr auto pauseAfterFailure = 1s;
 constexpr auto returnInterval = 2s;
 /// A named host that fails again this soon after its return has to wait twice as long next time.
 constexpr auto flapTime = 10s;
@@ -139,9 +139,9 @@ void SpareFailover::decide(Poll &poll)
     if (usable != poll.votes.end()) {
         use(usable->address);
     } else if (!poll.votes.isEmpty() && since(m_searchBegan) < maxSearchTime) {
-        QTimer::singleShot(pollInterval, this, &SpareFailover::poll);
+        QTimer::singleShot(voteInterval, this, &SpareFailover::poll);
     } else {
-        m_nextSearch = BootClock::now() + searchPause;
+        m_nextSearch = BootClock::now() + pauseAfterFailure;
         m_transport.endSpareSearch();
     }
 }
