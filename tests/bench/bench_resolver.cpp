@@ -102,21 +102,21 @@ static bool measureIdleCalls(EtcdCluster &etcd, int others)
     return isMet;
 }
 
-/// The fewest of five runs, because a busy machine adds retries.
-static qsizetype requestsOf(const QString &program, const QStringList &arguments,
-                            RecordingRelay &relay, int port)
+/// The median of nine runs: a busy machine adds retries, and an early exit cuts probes short.
+static double requestsOf(const QString &program, const QStringList &arguments,
+                         RecordingRelay &relay, int port)
 {
-    qsizetype fewest = std::numeric_limits<qsizetype>::max();
-    for (int i = 0; i < 5; ++i) {
+    std::vector<double> runs(9);
+    for (double &requests : runs) {
         const QTemporaryDir home;
         qputenv("XDG_DATA_HOME", home.path().toUtf8());
         relay.setTarget(port);
         Cli cli(arguments);
         cli.setProgram(program);
         cli.runAside();
-        fewest = std::min(fewest, requestsThrough(relay));
+        requests = double(requestsThrough(relay));
     }
-    return fewest;
+    return median(runs);
 }
 
 static bool measureCommands(const QString &baseline)
@@ -134,11 +134,11 @@ static bool measureCommands(const QString &baseline)
                 QStringList{u"-e"_s, u"localhost:%1"_s.arg(relay.serverPort()) + options}
                 + line.split(u' ');
             const int port = etcd.endpoints().constFirst().port();
-            const qsizetype ours = requestsOf(programPath("etcd-registry"), arguments, relay, port);
-            const qsizetype theirs = requestsOf(baseline, arguments, relay, port);
+            const double ours = requestsOf(programPath("etcd-registry"), arguments, relay, port);
+            const double theirs = requestsOf(baseline, arguments, relay, port);
             Line(u"one-shot-requests"_s)
                 .add("command", line + u' ' + options)
-                .value(double(ours), "requests", u"baseline"_s, double(theirs))
+                .value(ours, "requests", u"baseline"_s, theirs)
                 .print();
             isMet &= ours <= theirs;
         }
