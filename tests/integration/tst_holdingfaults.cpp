@@ -26,6 +26,7 @@ class TestHoldingFaults : public ApiTest
 
 private Q_SLOTS:
     void leavesTheLeaseOfAFormerLeader();
+    void keepsAnEditThroughElections();
     void joinsAClusterThatBeganAnew_data() { stores(); }
     void joinsAClusterThatBeganAnew();
     void outlivesALeaderThatHangs_data() { onlyV2(); }
@@ -80,6 +81,30 @@ void TestHoldingFaults::leavesTheLeaseOfAFormerLeader()
     QVERIFY(await(registry.leaveAll()));
     for (const QString &key : keys)
         QVERIFY(!etcd.get(Api::V3, key).has_value());
+}
+
+/// A drain or a weight is such an edit.
+void TestHoldingFaults::keepsAnEditThroughElections()
+{
+    EtcdCluster etcd({.members = 3});
+    QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+    Registry owner(etcd.connectionString(u"?api=v3&heartbeat=0.5"_s));
+    Registry editor(etcd.connectionString(u"?api=v3"_s));
+    const Result<Registration> joined = await(owner.join("web", {{u"port"_s, 1}}));
+    QVERIFY(joined);
+    const auto instance = [&editor] { return await(editor.list())->instances.value(0); };
+    const QByteArray edited = instance().document.replace("{", R"({"weight":0,)");
+    QVERIFY(await(editor.replace(instance(), edited)));
+    for (int election = 0; election < 2; ++election) {
+        const qint64 lease = instance().lease;
+        const int leader = etcd.waitForLeader();
+        QVERIFY(etcd.moveLeader(leader, (leader + 1) % 3));
+        QTRY_VERIFY(instance().lease != lease);
+        QCOMPARE(instance().document, edited);
+    }
+    QVERIFY(etcd.remove(Api::V3, joined->key));
+    QTRY_VERIFY(etcd.get(Api::V3, joined->key));
+    QVERIFY(!instance().document.contains("weight"));
 }
 
 /// All its data are lost, and raft's terms begin at the first again.

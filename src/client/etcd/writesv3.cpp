@@ -26,6 +26,7 @@ struct WritesV3::Write
     QPromise<Result<Written>> promise{};
     Written written{};
     int rounds = 0;
+    bool keepsValue = false; ///< the put changes only the lease
 
     qsizetype size() const { return 2 * key.size() + own.value.size(); }
 
@@ -39,13 +40,22 @@ struct WritesV3::Write
             {puts ? V3::Compare::modRevision : V3::Compare::lease, puts ? own.revision : lease.id}};
     }
 
-    Message operation() const
+    /// Without a guard the key may be missing, and then has no value to keep.
+    Message operation(bool guarded) const
     {
         if (!puts)
             return {{V3::Txn::deleteRange, Message{{V3::DeleteRange::key, key.toUtf8()}}}};
-        return {{V3::Txn::put, Message{{V3::Put::key, key.toUtf8()},
-                                       {V3::Put::value, own.value},
-                                       {V3::Put::lease, lease.id}}}};
+        const Message value = keepsValue && guarded ? Message(V3::Put::ignoreValue, true)
+                                                    : Message(V3::Put::value, own.value);
+        return {{V3::Txn::put,
+                 Message{{V3::Put::key, key.toUtf8()}, value, {V3::Put::lease, lease.id}}}};
+    }
+
+    /// Whether the key only moves to our next lease, which must not undo another client's edit.
+    bool isMove() const
+    {
+        return own.lease != 0 && lease.id != 0 && own.lease != lease.id
+               && own.value == own.confirmed;
     }
 
     bool isOnOurLease(const Entry &entry) const
@@ -75,12 +85,13 @@ struct WritesV3::Write
             return !written.refused;
         }
         own.revision = entry ? entry->modRevision : 0;
+        keepsValue = entry && isMove() && isOnOurLease(*entry) && !own.isOurs(entry->value);
         const bool hasOwner = entry && !isOnOurLease(*entry) && markOf(entry->lease).isRenewed();
         written.takenLease = hasOwner ? entry->lease : 0;
         if (entry && own.restores() && !mayRestoreOver(*entry)) {
             written.found = entry;
             written.refused = true;
-        } else if (entry && (lease.id == 0 || entry->lease != lease.id)
+        } else if (entry && !keepsValue && (lease.id == 0 || entry->lease != lease.id)
                    && !own.isOurs(entry->value)) {
             written.found = entry;
             written.refused = whenThere == WhenThere::Refuse;
@@ -123,6 +134,7 @@ QFuture<Result<bool>> WritesV3::removeOwn(const QString &key, const Lease &lease
 
 QFuture<Result<Written>> WritesV3::write(Write &&write)
 {
+    write.keepsValue = write.isMove() && write.own.revision != 0;
     write.promise.start();
     const QFuture<Result<Written>> future = write.promise.future();
     m_waiting.push_back(std::move(write));
@@ -156,7 +168,7 @@ void WritesV3::sendTogether(const Writes &writes, bool guarded)
     for (const Write &write : *writes) {
         if (guarded)
             guards.append(write.guard());
-        operations.append(write.operation());
+        operations.append(write.operation(guarded));
     }
     HttpRequest request =
         m_calls.requestOf(V3::txn, {{V3::Txn::compare, guards}, {V3::Txn::success, operations}});
