@@ -1855,10 +1855,6 @@
         <translation>--%1 必须是 %2 到 %3 之间的数字。</translation>
     </message>
     <message>
-        <source>%1 Pass etcdctl&apos;s flags as one argument: -e &apos;--endpoints=HOSTS --cacert=FILE&apos;.</source>
-        <translation>%1 请将 etcdctl 的标志作为一个参数传入：-e &apos;--endpoints=HOSTS --cacert=FILE&apos;。</translation>
-    </message>
-    <message>
         <source>See %1.</source>
         <translation>参见 %1。</translation>
     </message>
@@ -2037,6 +2033,26 @@
     <message>
         <source>--output url is only for lookup.</source>
         <translation>--output url 仅适用于 lookup。</translation>
+    </message>
+    <message>
+        <source>%1 fits services in different namespaces. End the connection string with the namespace, and give the name alone.</source>
+        <translation>%1 匹配不同命名空间中的服务。请在连接字符串末尾写上命名空间，并只给出名称。</translation>
+    </message>
+    <message>
+        <source>Unexpected address. Pass the instance&apos;s address with -h, and a cluster with --etcd.</source>
+        <translation>此处不应有地址。请用 -h 传入实例的地址，用 --etcd 传入集群。</translation>
+    </message>
+    <message>
+        <source>Pass etcdctl&apos;s flags as one argument: -e &apos;--endpoints=HOSTS --cacert=FILE&apos;.</source>
+        <translation>请把 etcdctl 的参数作为一个整体传入：-e '--endpoints=HOSTS --cacert=FILE'。</translation>
+    </message>
+    <message>
+        <source>Put it in the connection string, as in HOST:PORT?%1=%2.</source>
+        <translation>请把它写在连接字符串中，例如 HOST:PORT?%1=%2。</translation>
+    </message>
+    <message>
+        <source>Did you mean --%1?</source>
+        <translation>是否指 --%1？</translation>
     </message>
 </context>
 <context>

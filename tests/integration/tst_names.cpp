@@ -225,6 +225,7 @@ void TestNames::aBareNameStaysAtItsRoot()
         QVERIFY2(finds(line, 1, "Did you mean 'kratos (/staging)/web'?"), fixture.printed);
     QVERIFY2(finds("wait web --for 0", 0, "Using kratos (/staging)/web."), fixture.printed);
     QVERIFY2(finds("drain web --dry-run", 0, "Using kratos (/staging)/web."), fixture.printed);
+    QVERIFY2(finds("lookup web --layout all", 0, "Using kratos (/staging)/web."), fixture.printed);
     QCOMPARE(fixture.run("lookup kratos(/staging)/web"), 0);
     QCOMPARE(fixture.run("lookup web --layout kratos --root /staging"), 0);
     QCOMPARE(fixture.run("lookup db"), 0);

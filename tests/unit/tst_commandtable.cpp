@@ -115,6 +115,12 @@ void TestCommandTable::suggestsACommand_data()
     QTest::newRow("x y") << u"Unknown command \"x\". See"_s;
     QTest::newRow("ops:secret@host list") << u"Expected a command."_s;
     QTest::newRow("list http://ops:secret@host") << u"Unexpected URL argument."_s;
+    for (const char *line : {"join web http://ops:secret@host", "join web host:80 --write-only"})
+        QTest::newRow(line) << u"Unexpected address. Pass the instance's address with -h"_s;
+    QTest::newRow("join web --host h") << u"Unknown option 'host'. Did you mean --hostname?"_s;
+    QTest::newRow("join web --prot 1") << u"Unknown option 'prot'. Did you mean --port?"_s;
+    QTest::newRow("join web --ttl 5")
+        << u"Unknown option 'ttl'. Put it in the connection string, as in HOST:PORT?ttl="_s;
 }
 
 void TestCommandTable::suggestsACommand()

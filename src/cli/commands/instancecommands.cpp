@@ -236,6 +236,9 @@ void LookupCommand::selected(const Snapshot &snapshot)
         return tellEmpty(all);
     if (m_search)
         m_search->reportGaps();
+    if (const QString note = namesakeNote(servicesOf(candidates), m_options);
+        m_options.coversAll() && !note.isEmpty())
+        complain(note);
     do { // a search is too costly to repeat
         const Instance &chosen =
             candidates.at(QRandomGenerator::global()->bounded(candidates.size()));

@@ -148,6 +148,11 @@ QString ambiguity(const QList<ServiceId> &services, const Options &options)
     };
     if (options.name().isEmpty() || std::ranges::all_of(services, isFirst))
         return {};
+    if (pathsOf(services).size() == 1) { // they divide it differently into namespace and name
+        return SelectionText::tr("%1 fits services in different namespaces. End the connection "
+                                 "string with the namespace, and give the name alone.")
+            .arg(options.name());
+    }
     return SelectionText::tr("%1 could mean %2. Use one of these names.")
         .arg(options.name(), fullNames(services));
 }

@@ -141,6 +141,10 @@ private:
             arguments.mid(row.traits.testFlag(CommandInfo::TakesConnections) ? row.most : 0),
             isUrl);
         const QString extra = arguments.value(row.most);
+        const bool hasAddress = hasUrl || isValidPort(Address::split(arguments.value(1)).port);
+        if (hasAddress && row.options.contains("hostname"_L1))
+            return fail(tr("Unexpected address. Pass the instance's address with -h, and a cluster "
+                           "with --etcd."));
         if (row.options.contains("url"_L1) && (hasUrl || isValidPort(Address::split(extra).port)))
             return fail(tr("Unexpected address. Select an instance with --url, and a cluster with "
                            "--etcd."));
@@ -209,7 +213,7 @@ private:
         return true;
     }
 
-    /// Qt's text, and for a flag of etcdctl how to pass it.
+    /// Qt's text, with advice for an unknown option.
     QString parserError(const QStringList &words) const
     {
         const QString unknown = parser.unknownOptionNames().value(0);
@@ -217,12 +221,8 @@ private:
         if (has(words, CommandInfo::TakesWeight)
             && isNumber) // a negative weight looks like an option
             return checkWeight({}, -1).error().detail;
-        const QStringList etcdctls{u"endpoints"_s, u"cacert"_s, u"cert"_s,
-                                   u"key"_s,       u"user"_s,   u"password"_s};
-        if (!etcdctls.contains(unknown))
-            return parser.errorText();
-        return tr("%1 Pass etcdctl's flags as one argument: -e '--endpoints=HOSTS --cacert=FILE'.")
-            .arg(parser.errorText());
+        return parser.errorText() + u' '
+               + unknownOptionAdvice(unknown, findCommand(words.value(0)));
     }
 };
 

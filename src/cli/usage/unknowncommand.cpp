@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "cli/usage/unknowncommand.h"
 
+#include "base/connectionoptions.h"
 #include "cli/options/selection.h"
 #include "cli/usage/commandtable.h"
 
@@ -17,6 +18,11 @@ struct UnknownCommandText
 {
     Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::CommandLine)
 };
+
+bool resembles(const QString &word, const QString &name)
+{
+    return isTypoOf(word, name) || (word.size() > 2 && name.startsWith(word));
+}
 
 QString suggestedCommand(const QString &word)
 {
@@ -45,7 +51,7 @@ QString suggestedCommand(const QString &word)
     for (const CommandInfo &command : commandTable()) {
         const QStringList names = command.names();
         for (const QString &name : names) {
-            if (isTypoOf(word, name) || (word.size() > 2 && name.startsWith(word)))
+            if (resembles(word, name))
                 return name;
         }
     }
@@ -63,6 +69,25 @@ QString unknownCommandText(const QString &word)
                ? UnknownCommandText::tr("Unknown command \"%1\".").arg(word)
                : UnknownCommandText::tr("Unknown command \"%1\". Did you mean \"%2\"?")
                      .arg(word, suggestion);
+}
+
+QString unknownOptionAdvice(const QString &option, const CommandInfo *command)
+{
+    const QStringList etcdctlFlags{u"endpoints"_s, u"cacert"_s, u"cert"_s,
+                                   u"key"_s,       u"user"_s,   u"password"_s};
+    if (etcdctlFlags.contains(option))
+        return UnknownCommandText::tr(
+            "Pass etcdctl's flags as one argument: -e '--endpoints=HOSTS --cacert=FILE'.");
+    for (const QList<ConnectionOption> all = connectionOptions(); const auto &each : all) {
+        if (each.name == option)
+            return UnknownCommandText::tr("Put it in the connection string, as in HOST:PORT?%1=%2.")
+                .arg(each.name, each.value);
+    }
+    for (const QList<OptionInfo> all = optionsOf(command); const OptionInfo &each : all) {
+        if (option.size() > 1 && resembles(option, each.name))
+            return UnknownCommandText::tr("Did you mean --%1?").arg(each.name);
+    }
+    return {};
 }
 
 } // namespace EtcdRegistry::Cli
