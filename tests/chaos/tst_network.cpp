@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "await.h"
 #include "cli.h"
+#include "closedport.h"
 #include "conditions.h"
 #include "fakeserver.h"
 #include "http/transport.h"
@@ -273,10 +274,7 @@ private Q_SLOTS:
 
     void forwardedPortIsNoFault()
     {
-        // Bound but not listening: the advertised addresses refuse.
-        QTcpSocket closed;
-        QVERIFY(closed.bind(QHostAddress::LocalHost));
-        const QString advertised = u"http://127.0.0.1:%1"_s.arg(closed.localPort());
+        const QString advertised = QString::fromLatin1(closedUrl());
         EtcdCluster etcd(
             {.members = 3, .v2 = false, .arguments = {u"--advertise-client-urls"_s, advertised}});
         QVERIFY2(etcd.start(), qPrintable(etcd.error()));

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "closedport.h"
 #include "doctor/connectiontest.h"
 #include "fill.h"
 #include "gui/browser/nodespanel.h"
@@ -271,9 +272,7 @@ void TestProblems::restsWhenIdleOrHidden()
 
 void TestProblems::listsMembersBehindForwardedPort()
 {
-    QTcpSocket closed; // bound but not listening: the advertised addresses refuse
-    QVERIFY(closed.bind(QHostAddress::LocalHost));
-    const QString advertised = u"http://127.0.0.1:%1"_s.arg(closed.localPort());
+    const QString advertised = QString::fromLatin1(closedUrl());
     EtcdCluster etcd(
         {.members = 3, .v2 = false, .arguments = {u"--advertise-client-urls"_s, advertised}});
     QVERIFY2(etcd.start(), qPrintable(etcd.error()));

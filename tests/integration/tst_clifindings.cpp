@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "cli.h"
+#include "closedport.h"
 #include "conditions.h"
 #include "doctor/nodechecks.h"
 #include "etcdcluster.h"
@@ -127,7 +128,7 @@ void TestCliFindings::reportsMisshapenKeysAndKeylessLeases()
 
 void TestCliFindings::reportsAnAdvertisedUrl()
 {
-    const QByteArray closed = m_etcd->endpoints().constFirst().toEncoded();
+    const QByteArray closed = closedUrl();
     QVERIFY(start(
         {.v2 = false, .arguments = {u"--advertise-client-urls"_s, QString::fromUtf8(closed)}}));
     QVERIFY(run(u"members"_s).contains(closed));

@@ -2,6 +2,7 @@
 #include "apitest.h"
 #include "base/connectionstring.h"
 #include "cli.h"
+#include "closedport.h"
 #include "etcdcluster.h"
 #include "fakeserver.h"
 #include "layout/nativelayout.h"
@@ -327,7 +328,7 @@ void TestDoctor::alarmWithBothStores()
 
 void TestDoctor::addressOfAMember()
 {
-    const QString nowhere = u"http://127.0.0.1:%1"_s.arg(LocalEtcd::freePort());
+    const QString nowhere = QString::fromLatin1(closedUrl());
     EtcdCluster etcd({.arguments = {u"--advertise-client-urls"_s, nowhere}});
     QVERIFY2(etcd.start(), qPrintable(etcd.error()));
     const Visit visit(etcd.connectionString());

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "hostile.h"
 
+#include "closedport.h"
+
 #include <limits>
 
 namespace EtcdRegistry {
@@ -489,17 +491,19 @@ static void rowsOfTheCluster()
     members("no URLs", with(R"("","x","http://","//","http:///x","::::")"));
     members("URLs of other kinds", with(R"("file:///etc/passwd","data:,x","qrc:/x","unix://a:1")"));
     members("rude URLs", with("\"http://\\u001b[31m\",\"http://" + filler('h', 100'000) + "/\""));
-    members("nobody's", with(R"("http://127.0.0.1:1","http://127.0.0.1:1","https://127.0.0.1:1")"));
-    members("with a password", with(R"("http://a:b@127.0.0.1:1/c?d#e")"));
-    members("a hundred thousand", with(R"("http://127.0.0.1:1")" + [] {
+    const QByteArray port = QByteArray::number(closedPort());
+    const QByteArray nobody = '"' + closedUrl() + '"';
+    members("nobody's", with(nobody + ',' + nobody + ",\"https://127.0.0.1:" + port + '"'));
+    members("with a password", with("\"http://a:b@127.0.0.1:" + port + "/c?d#e\""));
+    members("a hundred thousand", with(nobody + [&port] {
                 QByteArray more;
                 for (int i = 0; i < 100'000; ++i)
                     more += R"(,"http://127.1.)" + QByteArray::number(i / 250) + '.'
-                            + QByteArray::number(i % 250 + 1) + ":1\"";
+                            + QByteArray::number(i % 250 + 1) + ':' + port + '"';
                 return more;
             }()));
-    members("endless", endless(R"({"members":[{"clientURLs":[)",
-                               QByteArray(R"("http://127.0.0.1:1",)").repeated(1000)));
+    members("endless",
+            endless(R"({"members":[{"clientURLs":[)", QByteArray(nobody + ',').repeated(1000)));
     members("hangs", FakeServer::hang());
 
     row("node version", "HTML", FakeServer::reply(200, "<html></html>"), "Protocol");
@@ -520,15 +524,14 @@ static void rowsOfTheCluster()
     discovered("URLs of other kinds", R"({"value":"a=file:///etc/passwd,b=data:,c=qrc:/x"})",
                "Unreachable");
     discovered("many that are not there",
-               R"({"value":")" + QByteArray("a=http://127.0.0.1:1,").repeated(100'000) + "\"}",
+               R"({"value":")" + QByteArray("a=" + closedUrl() + ',').repeated(100'000) + "\"}",
                "Unreachable");
     row("discovery", "a byte a while", andThen(openHead, "x", 50ms), "Timeout");
     row("discovery", "endless", endless(), "Protocol");
     row("discovered peer", "hangs", FakeServer::hang(), "Unreachable");
     row("discovered peer", "URLs of other kinds",
         ok(R"([{"clientURLs":["file:///x","","http://"]}])"), "Unreachable");
-    row("discovered peer", "nobody's", ok(R"([{"clientURLs":["http://127.0.0.1:1"]}])"),
-        "Unreachable");
+    row("discovered peer", "nobody's", ok(R"([{"clientURLs":[)" + nobody + "]}]"), "Unreachable");
 }
 
 QList<HostileAnswer> hostileAnswers()
