@@ -12,6 +12,7 @@
 #include "model/rows/servicestate.h"
 #include "testmain.h"
 
+#include <QLayout>
 #include <QMenuBar>
 #include <QRadioButton>
 #include <QSpinBox>

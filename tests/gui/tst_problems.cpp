@@ -15,6 +15,7 @@
 #include "widgets.h"
 
 #include <QApplication>
+#include <QHeaderView>
 #include <QScrollBar>
 #include <QSignalSpy>
 #include <QTcpSocket>

@@ -13,6 +13,7 @@
 #include "waiting.h"
 
 #include <QFile>
+#include <QSignalSpy>
 #include <QSslKey>
 #include <QSslServer>
 #include <QTest>

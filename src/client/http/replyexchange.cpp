@@ -7,6 +7,8 @@
 #include "http/dialer.h"
 #include "http/http1request.h"
 
+#include <QCoreApplication>
+
 #include <algorithm>
 
 using namespace Qt::StringLiterals;

@@ -9,6 +9,7 @@
 #include "model/session/settings.h"
 
 #include <QAction>
+#include <QMenu>
 
 namespace EtcdRegistry {
 

@@ -6,6 +6,7 @@
 #include "gui/style/icons.h"
 #include "gui/style/measures.h"
 #include "gui/widgets/scrollview.h"
+#include "gui/widgets/writeguards.h"
 #include "ui_confirmdialog.h"
 
 #include <QAction>

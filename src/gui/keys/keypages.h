@@ -2,6 +2,7 @@
 #pragma once
 
 #include "gui/keys/parts.h"
+#include "layout/instance.h"
 #include "layout/registryid.h"
 
 #include <QObject>

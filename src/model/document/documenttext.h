@@ -3,6 +3,8 @@
 
 #include "model/document/jsonoutline.h"
 
+#include <QList>
+
 #include <memory>
 
 namespace EtcdRegistry {

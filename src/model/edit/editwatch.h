@@ -5,6 +5,7 @@
 #include "model/edit/editplan.h"
 #include "model/rows/rowoverlay.h"
 
+#include <QFuture>
 #include <QObject>
 #include <QTimer>
 
