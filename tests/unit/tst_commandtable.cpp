@@ -25,6 +25,7 @@ class TestCommandTable : public QObject
     Q_OBJECT
 private Q_SLOTS:
     void acceptsAliases();
+    void offlineCommandsIgnoreWhatTheyDoNotUse();
     void takesTheScriptsOfNpm();
     void helpBeginsWithExamples();
     void suggestsACommand_data();
@@ -56,6 +57,18 @@ void TestCommandTable::acceptsAliases()
     QVERIFY(helpText().contains(u"(alias: register)"));
     QVERIFY(manualPage().contains(u"Alias: deregister."));
     QVERIFY(completionScript(u"zsh"_s).contains(u" deregister)\n"));
+}
+
+void TestCommandTable::offlineCommandsIgnoreWhatTheyDoNotUse()
+{
+    for (const QString &options : {u"--json"_s, u"--output url"_s, u"--color x"_s, u"-- true"_s})
+        QCOMPARE(messageOf(u"manual "_s + options), manualPage());
+    QCOMPARE(messageOf(u"completion zsh --color x"_s), completionScript(u"zsh"_s));
+    for (const QString &line : {u"manual"_s, u"completion zsh"_s, u"layouts"_s, u"profiles"_s})
+        QCOMPARE(messageOf(line + u" --"_s), messageOf(line));
+    QVERIFY(messageOf(u"join web --"_s).contains(u"missing after --"));
+    QVERIFY(messageOf(u"manual --nothing"_s).contains(u"Unknown option"));
+    QVERIFY(messageOf(u"manual web"_s).contains(u"Unexpected argument"));
 }
 
 void TestCommandTable::takesTheScriptsOfNpm()

@@ -420,7 +420,7 @@ QList<CommandInfo> CommandTable::commands()
          {},
          printManual,
          {},
-         CommandInfo::PrintsCode},
+         {CommandInfo::PrintsCode, CommandInfo::IgnoresOptions}},
         {u"help"_s,
          u"[COMMAND]"_s,
          tr("show general help, or help for a command"),

@@ -44,6 +44,7 @@ struct CommandInfo
         PrintsFailure = 0x10,    ///< see failedWaitOutput()
         PrintsMetrics = 0x20,    ///< --output prometheus
         PrintsUrl = 0x40,        ///< --output url
+        IgnoresOptions = 0x80,   ///< those of other commands too, as in earlier releases
     };
 
     QString name;

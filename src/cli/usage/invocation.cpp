@@ -26,11 +26,11 @@ class InvocationReader : CommandLine
 public:
     std::variant<Invocation, Message> read(QStringList arguments)
     {
-        if (const qsizetype dashes = arguments.indexOf(u"--"_s); dashes >= 0) {
+        const qsizetype dashes = arguments.indexOf(u"--"_s);
+        const bool endsWithDashes = dashes >= 0 && dashes == arguments.size() - 1;
+        if (dashes >= 0) {
             program = arguments.mid(dashes + 1);
             arguments.resize(dashes);
-            if (program.isEmpty())
-                fail(tr("A command is missing after --."));
         }
         addOptions();
         const bool understood = parser.parse(arguments);
@@ -51,6 +51,10 @@ public:
                 || (!understood && arguments.endsWith(u"-h"_s) && words.size() == 1));
         if (isSet(u"help"_s) || isShortHelp || (asksForHelp && (row || words.size() == 1)))
             return Message{Done, helpText(row)};
+        if (understood && words.size() == 1 && has(words, CommandInfo::IgnoresOptions))
+            return prepare(*row, words);
+        if (endsWithDashes && !(row && std::holds_alternative<CommandInfo::Print>(row->handler)))
+            fail(tr("A command is missing after --."));
         // An unknown command explains its unknown options.
         if (!understood && (words.isEmpty() || std::ranges::any_of(words, findCommand)))
             fail(parserError(words));
@@ -175,7 +179,8 @@ private:
             if (!option->value.isEmpty() && option->name != "etcd"_L1
                 && parser.values(name).contains(QString()))
                 return fail(tr("--%1 is empty: omit it or give a value.").arg(option->name));
-            if (!option->choices.isEmpty() && !option->choices.contains(value(name)))
+            const bool isUnused = row.traits.testFlag(CommandInfo::PrintsCode);
+            if (!isUnused && !option->choices.isEmpty() && !option->choices.contains(value(name)))
                 return fail(tr("--%1 must be one of %2, not %3.")
                                 .arg(option->name, option->choices.join(u", "_s), value(name)));
         }
