@@ -50,6 +50,7 @@ void Attempt::beLarge(QDeadlineTimer deadline, QDeadlineTimer begun,
         m_timeout = m_stallTimer.intervalAsDuration();
         abortTimedOut();
     });
+    m_stallTimer.setTimerType(Qt::PreciseTimer);
     m_stallTimer.start(std::min<std::chrono::milliseconds>(maxStall, longestTime));
     m_deadline = deadline;
     m_begun = begun;
