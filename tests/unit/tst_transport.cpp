@@ -657,7 +657,9 @@ void TestTransport::closesSurplusConnections()
 {
     constexpr int burst = 20;
     FakeServer server;
-    server.on(path, FakeServer::reply(200, "fine"));
+    FakeServer::Answer late = FakeServer::reply(200, "fine");
+    late.delay = 200ms; // so that no request finds the connection of an earlier one free
+    server.on(path, late);
     Transport transport(*ConnectionString::parse(server.url().toString()));
     QList<QFuture<Result<HttpReply>>> replies;
     for (int i = 0; i < burst; ++i)
