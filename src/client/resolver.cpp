@@ -106,6 +106,7 @@ void Resolver::Private::takeStatus(const LiveStatus &status)
 {
     if (status.freshness == LiveStatus::Freshness::CatchingUp) {
         latest.error = status.error ? status.error : latest.error;
+        latest.isStale |= status.error && !hasListed; // a first listing without a leader
         if (!failoverTimer.isActive())
             failoverTimer.start(maxFailoverTime);
         return;

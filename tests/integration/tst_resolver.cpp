@@ -191,6 +191,33 @@ private Q_SLOTS:
         QTRY_VERIFY(!resolver.isStale() && !resolver.error() && !reports.constLast());
     }
 
+    void startsStaleWithoutQuorum_data() { stores(); }
+    void startsStaleWithoutQuorum()
+    {
+        QFETCH(Api, api);
+        const QString options = api == Api::V2 ? u"?api=v2"_s : u"?api=v3"_s;
+        EtcdCluster etcd({.members = 2});
+        QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+        const QString connection = etcd.endpoints().constFirst().authority() + options;
+        Registry registry(connection + "&ttl=600"_L1);
+        QVERIFY(await(registry.join("web", {{u"port"_s, 1}})));
+        etcd.kill(1);
+        QVERIFY(eventually([&] { // the other member takes a moment to notice
+            const Result<Snapshot> listed = await(registry.list());
+            return listed && !listed->hasLeader;
+        }));
+
+        QTest::ignoreMessage(QtWarningMsg, QRegularExpression(u"instances of web"_s));
+        const Resolver resolver(connection, "web");
+        bool seemedCurrent = false;
+        for (const auto signal : {&Resolver::changed, &Resolver::statusChanged})
+            connect(&resolver, signal, this, [&] { seemedCurrent |= !resolver.isStale(); });
+        QTRY_VERIFY(resolver.pick() && resolver.error());
+        QVERIFY(!seemedCurrent);
+        etcd.restart(1);
+        QTRY_VERIFY(!resolver.isStale());
+    }
+
     /// etcd ends a v2 stream silently if over 100 keys expire at once.
     void survivesAMassExpiry()
     {
