@@ -104,8 +104,7 @@ QStringList programToRun(CommandLine &line)
         line.fail(
             CommandLine::tr(
                 "Unexpected argument %1. After the name, join takes one existing node script. Put "
-                "a "
-                "command after --, a port after --port, and quote a name that contains spaces.")
+                "a command after --, a port after --port, and quote a name that contains spaces.")
                 .arg(arguments.value(2, arguments[1])));
     }
     return {u"node"_s, script};
