@@ -26,8 +26,10 @@ QFuture<Result<Registry::WrittenOnce>> writeOnce(Connection &connection, const S
             return connection.store().revoke(*lease)
                    | then(context, [written](const Result<void> &) { return written; });
         };
-        return connection.store().put(record->key, {.value = record->value, .mode = mode}, *lease,
-                                      service.whenThere)
+        return connection.store().put(
+                   record->key,
+                   {.value = record->value, .mode = mode, .yields = service.yieldsToOwner}, *lease,
+                   service.whenThere)
                | then(context, revokeIfUnused);
     };
     const auto describe = [=, &connection](const Result<Written> &written) -> Result<WrittenOnce> {

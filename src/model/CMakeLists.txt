@@ -152,7 +152,7 @@ etcd_registry_library(model
         session/clusterguard.cpp session/clusterguard.h
         session/clusteridentity.cpp session/clusteridentity.h
         session/expectationsfile.cpp session/expectationsfile.h
-        session/ownexits.cpp session/ownexits.h
+        session/ownrecords.cpp session/ownrecords.h
         session/previousregistrations.cpp session/previousregistrations.h
         session/registrylist.cpp session/registrylist.h
         session/registrymodel.cpp session/registrymodel.h
@@ -161,7 +161,7 @@ etcd_registry_library(model
         session/servicefile.cpp session/servicefile.h
         session/session.cpp session/session.h
         session/sessionedits.cpp session/sessionedits.h
-        session/sessionpast.cpp
+        session/sessionhealth.cpp session/sessionhealth.h
         session/settings.cpp session/settings.h
         session/settingsfile.h
         session/settingsstore.cpp session/settingsstore.h

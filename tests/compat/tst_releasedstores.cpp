@@ -12,7 +12,7 @@
 #include "model/history/report.h"
 #include "model/items/instanceexport.h"
 #include "model/rows/instancecolumn.h"
-#include "model/session/ownexits.h"
+#include "model/session/ownrecords.h"
 #include "model/session/previousregistrations.h"
 #include "model/session/session.h"
 #include "model/session/settings.h"

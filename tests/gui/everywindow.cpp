@@ -411,7 +411,7 @@ const QList<Step> &laterSteps()
          [](MainWindow &window) {
              Session &session = *window.session();
              const ServiceId absent{session.registries().own(), u"platform"_s, u"orders"_s};
-             session.expect(absent, {2});
+             session.health().answer({absent}, Expectation{2});
              if (!eventually([&] { return session.counts().downServices > 0; }))
                  qFatal("nothing is down");
              window.findChild<ServiceTree *>()->setScope(Scope::of(absent));

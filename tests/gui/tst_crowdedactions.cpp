@@ -182,7 +182,8 @@ void TestCrowdedActions::noKeyChangesAVerdict()
 {
     const CrowdedWindow &window = *m_window;
     Session &session = window.session();
-    session.expect(window.idOf(u"shop/eu/ledger"_s), {.minimum = 5}); // which Undo would remove
+    session.health().answer({window.idOf(u"shop/eu/ledger"_s)},
+                            Expectation{.minimum = 5}); // which Undo would remove
     QTRY_COMPARE(stateOf(service(u"shop/eu/ledger"_s)), ServiceState::Degraded);
     const auto verdicts = [&session] {
         QStringList all;
@@ -329,7 +330,7 @@ void TestCrowdedActions::offersWhatTheFrameworkCanDo()
     }
 
     const auto *toolBar = child<QToolBar>(*window.operator->(), u"toolBar"_s);
-    window.session().expect(window.idOf(u"pricing"_s), {.minimum = 6});
+    window.session().health().answer({window.idOf(u"pricing"_s)}, Expectation{.minimum = 6});
     QTRY_COMPARE(service(u"pricing"_s).expectation.minimum, 6);
     window.browser().setScope(Scope::of(window.idOf(u"pricing"_s)));
     window.trigger("drain");

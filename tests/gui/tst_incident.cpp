@@ -94,7 +94,7 @@ bool TestIncident::open(const QString &connection)
     m_window->connectTo(connection);
     if (!eventually([this] { return m_window->session() != nullptr; }))
         return false;
-    session().setDevelopment(false); // although the instances are on this machine
+    session().health().setDevelopment(false); // although the instances are on this machine
     const QFuture<void> applied = session().flush();
     return eventually(
         [&] { return applied.isFinished() && session().isComplete() && session().knowsPast(); });

@@ -372,7 +372,7 @@ void TestMainWindow::followsTheUserOnly()
     QVERIFY(waitForRows(0));
     QCOMPARE(tree->scope(), (Scope{u"a"_s, u"one"_s, m_window->session()->registries().own()}));
     QVERIFY(textIn(the<InstancePanel>()).contains(u"No instance of a / one"_s));
-    m_window->session()->dismiss(tree->scope().serviceId());
+    m_window->session()->health().answer({tree->scope().serviceId()});
     QTRY_VERIFY(!tree->selectionModel()->hasSelection());
 
     QVERIFY(m_cluster.put(Api::V3, u"services/a/one/1"_s, "{}"));

@@ -52,7 +52,7 @@ void TestOverview::answersWithoutAClick()
     const TestWindow window;
     window->resize(1440, 900);
     QVERIFY(window.open(cluster.connectionString()));
-    window->session()->setDevelopment(false); // although its instances are on this machine
+    window->session()->health().setDevelopment(false); // although its instances are on this machine
     InstancePanel &panel = *window.page().browser()->instances();
     SummaryView &overview = *panel.overview();
     const QAbstractItemModelTester tester(overview.model());
@@ -195,7 +195,7 @@ void TestOverview::explainsAHostWithoutRows()
     QVERIFY2(etcd.start(), qPrintable(etcd.error()));
     const TestWindow window;
     QVERIFY(window.open(etcd.connectionString(u"?api=v3"_s)));
-    window->session()->setDevelopment(true); // losses are questions, which have no rows
+    window->session()->health().setDevelopment(true); // losses are questions, which have no rows
     for (const auto &[name, host, ttl] : {std::tuple(u"db"_s, u"10.0.0.1"_s, 600),
                                           {u"api"_s, u"10.0.0.7"_s, 15},
                                           {u"web"_s, u"10.0.0.7"_s, 15}}) {

@@ -89,7 +89,7 @@ void TestProblems::incidentOnTheReferenceCluster()
     NodesPanel nodes(session);
     showPage(nodes);
     showPage(view);
-    session.setDevelopment(false); // although its instances are on this machine
+    session.health().setDevelopment(false); // although its instances are on this machine
     session.start();
     TRY_SHOWS(view, u"No problems");
     TRY_SHOWS(nodes, u"Alarms\nNone");
@@ -242,7 +242,7 @@ void TestProblems::omitsAcceptedKeys()
     showPage(view);
     session.start();
     TRY_SHOWS(view, u"Missing or unsafe TTLs");
-    session.acceptPermanent({session.rows().constFirst().instance->id()});
+    session.health().acceptPermanent({session.rows().constFirst().instance->id()});
     TRY_SHOWS(view, u"No problems");
     QVERIFY(etcd.put(Api::V3, recordOf(u"db"_s, 81).key, recordOf(u"db"_s, 81).value));
     TRY_SHOWS(view, u"Missing or unsafe TTLs");

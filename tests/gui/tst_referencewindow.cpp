@@ -129,7 +129,7 @@ void TestReferenceWindow::mainJob()
     QTRY_COMPARE(rows(), usual + 1);
     const QString ours = selectPort(panel, 8080);
 
-    window.session()->setDevelopment(false); // although its instances are on this machine
+    window.session()->health().setDevelopment(false); // although its instances are on this machine
     // The leader dies. Then another instance crashes, whose lease would outlast ours.
     QVERIFY(cluster.killLeader() >= 0);
     QVERIFY(cluster.stopInstance(first));

@@ -471,7 +471,8 @@ void TestTabs::advisesWithItsOwnActions()
 {
     const TestWindow window;
     QVERIFY(put(m_first, u"web"_s) && window.open(at(m_first)));
-    window->session()->expect(window->session()->services().constFirst().id(), {.minimum = 2});
+    window->session()->health().answer({window->session()->services().constFirst().id()},
+                                       Expectation{.minimum = 2});
     QTRY_COMPARE(window->session()->counts().shortServices, 1);
     QCOMPARE(serviceFinding(window->session()->services().constFirst())->advice,
              u"Start more instances, or lower the minimum with \"Must run\"."_s);

@@ -207,7 +207,7 @@ void TestUndo::perform(Kind kind, const QList<Instance> &targets, int serial)
         commands().leave(targets);
         return kind == Leave ? confirm() : void();
     case Minimum:
-        return session().expect(ServiceId::of(first), {.minimum = serial});
+        return session().health().answer({ServiceId::of(first)}, Expectation{.minimum = serial});
     case NewKey:
         QVERIFY(await(m_keys->write(Api::V3, {.key = u"raw"_s + number}, "1", Consent::Ordinary)));
         return;
@@ -395,7 +395,8 @@ void TestUndo::asksBeforeItRemovesAMinimum()
     undo();
     QTRY_VERIFY(!snapshot().contains(u"minimum 5"));
 
-    session().expect(ServiceId::of(instances().constFirst()), {.isOptional = true});
+    session().health().answer({ServiceId::of(instances().constFirst())},
+                              Expectation{.isOptional = true});
     session().edits().undoStack().undo(); // this can only bring alarms back
     QVERIFY(!dialog() && !session().edits().undoStack().last());
 }

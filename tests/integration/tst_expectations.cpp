@@ -163,7 +163,7 @@ void TestExpectations::reportsWhatAHiddenRegistryMayHold()
     QVERIFY(f.putService("pay", 1)
             && expectServices(f, "{'name':'pay'},{'name':'never'},{'name':'job','optional':true}"));
     Session session(*ConnectionString::parse(f.etcd.connectionString(u"?api=v3"_s)));
-    session.setExpectations({f.data.filePath(u"e.json"_s), session.connection()});
+    session.health().setExpectations({f.data.filePath(u"e.json"_s), session.connection()});
     session.start();
     QTRY_COMPARE(session.counts().downServices, 1);
 

@@ -146,7 +146,7 @@ private Q_SLOTS:
                      u"10 instances of Kratos/payment left or expired; Kratos/payment went down"_s);
             QCOMPARE(span.summaries[1].text, u"checkout went from v1.41.3 to v1.42.0"_s);
             QVERIFY(span.gaps.isEmpty() && !span.events.last().when.isExact());
-            session.dismiss(down.id());
+            session.health().answer({down.id()});
         }
         Recording again(cluster.connectionString(), known);
         QVERIFY(again.settle());

@@ -4,7 +4,7 @@
 #include "layout/editrules.h"
 #include "model/health/review.h"
 #include "model/join/joinlike.h"
-#include "model/session/ownexits.h"
+#include "model/session/ownrecords.h"
 #include "testmain.h"
 
 #include <QJsonDocument>

@@ -135,12 +135,12 @@ private Q_SLOTS:
         QTRY_VERIFY(session.isComplete() && flagged() == 2);
 
         const InstanceId first = session.rows().constFirst().instance->id();
-        session.acceptPermanent({first});
+        session.health().acceptPermanent({first});
         QTRY_COMPARE(flagged(), 1);
         QCOMPARE(acceptedPermanent(session.rows()), QSet{first});
         QCOMPARE(session.services().constFirst().counts[InstanceState::Alive], 1);
         QTRY_COMPARE(entries(JournalEntry::What::PermanentAccepted), 1);
-        const QFuture<QString> saved = session.saveServices();
+        const QFuture<QString> saved = session.health().save();
         QTRY_VERIFY(saved.isFinished());
         QVERIFY2(run(u"doctor"_s) == 1 && !m_output.contains(first.key)
                      && !m_output.contains(u"(2 instances)"),
@@ -149,7 +149,7 @@ private Q_SLOTS:
         session.edits().undoStack().last()->undoAnswer();
         QTRY_COMPARE(flagged(), 2);
         QTRY_COMPARE(entries(JournalEntry::What::AnswerUndone), 1);
-        const QFuture<QString> undone = session.saveServices();
+        const QFuture<QString> undone = session.health().save();
         QTRY_VERIFY(undone.isFinished());
 
         QCOMPARE(run(u"dismiss db --permanent"_s), 0);

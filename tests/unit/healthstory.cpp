@@ -157,7 +157,9 @@ void HealthStory::change(char letter, int n)
         tracker.restore({.ownExits = file.ownExits});
     }
     const Stamp when{revision, isWatched ? time : lastWatched, time + (isWatched ? 0 : 1)};
-    tracker.record(change, when, 0, row.ours);
+    if (letter == 'o')
+        tracker.addClaims({{row.instance->key(), {row.instance->lease, 0, time}}});
+    tracker.record(change, when);
     if (!row.ours)
         history.append({change, when});
     if (isGone(change.kind))

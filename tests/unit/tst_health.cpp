@@ -4,7 +4,7 @@
 #include "model/health/ownership.h"
 #include "model/health/samples.h"
 #include "model/rows/servicestate.h"
-#include "model/session/ownexits.h"
+#include "model/session/ownrecords.h"
 #include "model/session/servicefile.h"
 #include "model/session/settings.h"
 #include "paths.h"
@@ -305,23 +305,27 @@ private Q_SLOTS:
         const PackedInstancePtr instance = Story(u"j1"_s).update.rows.at(0).instance;
         const ClusterPast cluster{.testJoins = {{instance->id(), 5000}}};
         const auto ownership = [&](const Stamp &began) {
-            return ownershipOf({instance, began, {9, 90'000, 99'000}, Exit::Unknown}, cluster);
+            return ownershipOf({instance, began, {9, 90'000, 99'000}, Exit::Unknown}, cluster)
+                .isTest;
         };
-        QCOMPARE(ownership({2, 5001, 5001}), Ownership::Test);
-        QCOMPARE(ownership({2, 1000, 1000}), Ownership::Test); // it was late on a new lease
-        QCOMPARE(ownership({4, 5001, 60'000}), Ownership::Other);
-        QCOMPARE(ownership({4, 60'000, 60'000}), Ownership::Other);
+        QVERIFY(ownership({2, 5001, 5001}));
+        QVERIFY(ownership({2, 1000, 1000})); // it was late on a new lease
+        QVERIFY(!ownership({4, 5001, 60'000}));
+        QVERIFY(!ownership({4, 60'000, 60'000}));
     }
 
     void findsNumberedServices_data()
     {
         QTest::addColumn<QString>("events"); // + starts a process, and - ends it
         QTest::addColumn<int>("count");
-        QTest::newRow("previews") << "+pr1 -pr1 +pr2 +pr30 -pr2" << 3;
+        QTest::newRow("previews") << "+pr1 -pr1 +pr2 +pr30 -pr2 +pr4 -pr4 +pr5" << 5;
+        QTest::newRow("three generations") << "+pr1 -pr1 +pr2 -pr2 +pr3 +pr4 -pr3 -pr4" << 0;
+        QTest::newRow("no original shard lives") << "+s1 +s2 +s3 -s3 +s4 +s5 -s1 -s2" << 0;
+        QTest::newRow("a member returns") << "+s1 -s1 +s2 -s2 +s3 -s3 +s4 +s1 -s4" << 0;
         QTest::newRow("one successor") << "+pr1 -pr1 +pr2 -pr2" << 0;
         QTest::newRow("shards") << "+s1 +s2 +s3 -s1 -s2 -s3" << 0;
         QTest::newRow("added shards") << "+s1 +s2 -s1 +s3 +s4 -s4" << 0;
-        QTest::newRow("versions") << "+a-v1 -a-v1 +a-v2 -a-v2 +a-v3 -a-v3" << 0;
+        QTest::newRow("versions") << "+a-v1 -a-v1 +a-v2 -a-v2 +a-v3 -a-v3 +a-v4 -a-v4" << 0;
     }
 
     void findsNumberedServices()

@@ -29,6 +29,7 @@ LiveInstance live(const QString &service, int id, const QByteArray &document = "
     instance.service = service;
     instance.key = u"services/a/%1/%2"_s.arg(service).arg(id, 3, 10, '0'_L1);
     instance.document = document;
+    instance.createRevision = id;
     instance.hasTtl = true;
     instance.ttl = 10s;
     instance.expires = Clock::now() + left;
@@ -200,8 +201,13 @@ void TestRowKeeper::knowsOurs()
     Registration ours, paused;
     ours.key = one.instance->key;
     paused.key = two.instance->key;
+    ours.createRevision = 1;
+    paused.createRevision = 2;
+    ours.lastBeat = paused.lastBeat = QDateTime::currentDateTimeUtc().addSecs(-2);
+    ours.state = Registration::State::Alive;
     paused.state = Registration::State::Paused;
-    keeper.setOurs({ours, paused});
+    keeper.setRegistrations({ours, paused});
+    keeper.updateStates();
     QTRY_COMPARE(updated.size(), 2);
     const auto update = updated[1][0].value<RowsUpdatePtr>();
     QVERIFY(update->rows[0].ours && update->rows[1].ours);
@@ -210,7 +216,8 @@ void TestRowKeeper::knowsOurs()
 
     keeper.taken();
     ours.lastBeat = QDateTime::currentDateTimeUtc().addMSecs(1);
-    keeper.setOurs({ours, paused});
+    keeper.setRegistrations({ours, paused});
+    keeper.updateStates();
     QTRY_COMPARE(updated.size(), 3); // before the store was asked again
     const auto renewed = updated[2][0].value<RowsUpdatePtr>();
     QVERIFY(*renewed->rows[0].instance->expires > *one.instance->expires + 1900ms);

@@ -15,7 +15,7 @@
 #include "layout/servicenames.h"
 #include "layout/valuerules.h"
 #include "model/facts/detectionnotes.h"
-#include "model/session/ownexits.h"
+#include "model/session/ownrecords.h"
 #include "model/session/servicefile.h"
 
 #include <QTimer>
@@ -155,6 +155,18 @@ void Command::noteOwnExits(const QList<Instance> &instances, bool wereHeld,
     // Without a writable home folder they become questions, which is no reason to fail or warn.
     std::ignore = addOwnExits(ServiceFile::defaultFolder(), instances,
                               QDateTime::currentMSecsSinceEpoch(), wereHeld, movedTo);
+}
+
+void Command::noteClaims(KeyClaim::Kind kind) const
+{
+    KeyClaims keys;
+    const EpochMs now = QDateTime::currentMSecsSinceEpoch();
+    for (const QList<Registration> all = m_registry.registrations();
+         const Registration &each : all) {
+        if (each.lastBeat.isValid())
+            keys.insert(each.key, {each.lease, each.createRevision, now, kind});
+    }
+    std::ignore = addClaims(ServiceFile::defaultFolder(), keys);
 }
 
 void Command::noteOwnExits() const

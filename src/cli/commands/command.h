@@ -2,6 +2,7 @@
 #pragma once
 
 #include "cli/options/commandline.h"
+#include "model/rows/past.h"
 #include "registry.h"
 
 #include <functional>
@@ -61,7 +62,8 @@ protected:
     /// Call it before ending these instances, so that their departure raises no alarm here.
     static void noteOwnExits(const QList<Instance> &instances, bool wereHeld = false,
                              const QStringList &movedTo = {});
-    void noteOwnExits() const; ///< of the registrations that it holds
+    void noteOwnExits() const;                  ///< of the registrations that it holds
+    void noteClaims(KeyClaim::Kind kind) const; ///< likewise
     static QSet<QString> keysOf(const QList<Instance> &instances);
     static ExitStatus statusOf(const Error &error);
 

@@ -8,6 +8,7 @@
 #include "cli/output/resulttable.h"
 #include "cli/output/servicestatus.h"
 #include "layout/layouts.h"
+#include "layout/semantics.h"
 #include "model/base/translation.h"
 #include "model/compare/comparisontext.h"
 #include "model/rows/registrytitles.h"
@@ -80,10 +81,16 @@ void DiffCommand::compareSides(const QList<Result<CompareSide>> &sides)
     const DiffRequest &request = m_request;
     CompareSide a = narrowed(*sides[0], request.sides[0].scope);
     CompareSide b = narrowed(*sides[1], request.sides[1].scope);
-    const auto isGuessed = [](const PackedInstancePtr &each) { return isInferred(each->registry); };
-    if (!(std::ranges::all_of(a.instances, isGuessed)
-          && std::ranges::all_of(b.instances, isGuessed))
-        && a.instances.removeIf(isGuessed) + b.instances.removeIf(isGuessed) > 0)
+    QSet<RegistryId> counted; // see RegistryList::isAdvisory()
+    bool hasKnown = false;
+    for (const auto all = a.instances + b.instances; const PackedInstancePtr &each : all) {
+        hasKnown |= !isInferred(each->registry);
+        if (!counted.contains(each->registry)
+            && (!isInferred(each->registry) || namesItsService(*each)))
+            counted += each->registry;
+    }
+    const auto isGuessed = [&](const auto &each) { return !counted.contains(each->registry); };
+    if (hasKnown && a.instances.removeIf(isGuessed) + b.instances.removeIf(isGuessed) > 0)
         complain(advisoryNote());
     report(compare(std::move(a), std::move(b), request.options));
 }

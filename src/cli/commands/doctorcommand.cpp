@@ -251,7 +251,8 @@ void DoctorCommand::reportServices()
     const QString where = m_options.connection.toString();
     // With all layouts, the check Registries has reported the session's errors.
     const QStringList errors = m_options.coversAll() ? QStringList() : m_session.errors();
-    if (const QString gaps = (errors + QStringList{m_session.pastWarning()}).join(u' ').trimmed();
+    if (const QString gaps =
+            (errors + QStringList{m_session.health().pastWarning()}).join(u' ').trimmed();
         !gaps.isEmpty())
         found += Finding{Finding::Check::Down, Severity::Unknown, gaps, where, {}};
     else if (found.isEmpty() && !m_session.status().error)

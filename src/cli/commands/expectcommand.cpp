@@ -144,15 +144,15 @@ void ExpectCommand::surveyed()
         complain(
             tr("%1 lists this service, and takes precedence.").arg(m_options.expectations.path));
     if (m_request.undoes) {
-        m_session.undismiss(services.first());
+        m_session.health().undismiss(services.first());
         return save({{services.first(), undoneText(services.first(), name)}});
     }
     if (!m_request.expectation) {
-        m_session.dismiss(services.first());
+        m_session.health().answer({services.first()});
         return save({{services.first(), tr("Dismissed the losses of %1.").arg(name)}});
     }
     const Expectation expectation = *m_request.expectation;
-    m_session.expect(services.first(), expectation);
+    m_session.health().answer({services.first()}, expectation);
     save({{services.first(), expectation.isOptional ? tr("%1 may be absent.").arg(name)
                              : expectation.minimum > 0
                                  ? tr("%1 is expected to have at least %2.")
@@ -201,8 +201,8 @@ void ExpectCommand::answerPattern()
                 (isOptional ? tr("Services named %1 may be absent from %2.")
                             : tr("Services named %1 are no longer optional in %2."))
                     .arg(plainLine(pattern), plainLine(titles.registry(registry))));
-        m_session.answer(confirmations.keys(),
-                         Expectation{.isOptional = isOptional, .isPattern = isOptional});
+        m_session.health().answer(confirmations.keys(),
+                                  Expectation{.isOptional = isOptional, .isPattern = isOptional});
         return save(confirmations);
     }
     QList<ServiceId> candidates = m_request.undoes ? update.dismissed : QList<ServiceId>();
@@ -218,14 +218,14 @@ void ExpectCommand::answerPattern()
         confirmations.insert(id, m_request.undoes ? undoneText(id, name)
                                                   : tr("Dismissed the losses of %1.").arg(name));
         if (m_request.undoes)
-            m_session.undismiss(id);
+            m_session.health().undismiss(id);
     }
     if (confirmations.isEmpty()) {
         complain(tr("Nothing matches %1. Run status to see the services.").arg(plainLine(pattern)));
         return finish(NothingFound);
     }
     if (!m_request.undoes)
-        m_session.answer(confirmations.keys());
+        m_session.health().answer(confirmations.keys());
     save(confirmations);
 }
 
@@ -271,7 +271,7 @@ void ExpectCommand::acceptPermanent()
         confirmations.insert(each.key(),
                              tr("Accepted %1 of %2 as permanent.")
                                  .arg(instancesText(*each), plainLine(titles.service(each.key()))));
-    m_session.acceptPermanent(instances);
+    m_session.health().acceptPermanent(instances);
     save(confirmations);
 }
 
@@ -299,7 +299,7 @@ void ExpectCommand::setBaseline()
         complain(tr("There is no question or note to dismiss."));
         return finish(NothingFound);
     }
-    m_session.answer(confirmations.keys());
+    m_session.health().answer(confirmations.keys());
     save(confirmations);
 }
 
@@ -339,7 +339,7 @@ void ExpectCommand::save(const QMap<ServiceId, QString> &confirmations)
         m_options.output == Options::Output::Default
             ? QStringList(confirmations.cbegin(), confirmations.cend()).join(u'\n').toUtf8() + '\n'
             : table.text();
-    m_session.saveServices() | then(this, [this, output](const QString &error) {
+    m_session.health().save() | then(this, [this, output](const QString &error) {
         if (!error.isEmpty())
             complain(error);
         finish(error.isEmpty() && print(output) ? Done : Failed);

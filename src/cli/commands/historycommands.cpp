@@ -13,6 +13,7 @@
 #include "model/history/historyfile.h"
 #include "model/history/report.h"
 #include "model/session/clusteridentity.h"
+#include "model/session/ownrecords.h"
 #include "model/session/settings.h"
 #include "model/session/settingsfile.h"
 #include "process/terminal.h"
@@ -122,12 +123,17 @@ bool HistoryCommand::reportStored()
         folder.isEmpty() ? QStringList() : historyFilesAt(folder, addressesOf(connection));
     if (paths.isEmpty())
         return false;
+    HistoryQuery stored = query();
+    if (const Result<KeyClaims> claims = readClaims(ServiceFile::defaultFolder()))
+        stored.cluster.claims = *claims;
+    if (const Result<OwnExits> exits = readOwnExits(ServiceFile::defaultFolder()))
+        stored.cluster.ownExits = *exits;
     HistorySpan span;
     const auto file = openHistory(paths.first(), Database::Mode::ReadOnly, {});
     const auto read = [&] {
         span = HistoryReader(
                    **file, storedSources(**file, connection, m_session.registries().isAutomatic()))
-                   .span(query());
+                   .span(stored);
     };
     if (!file || !(*file)->read(read))
         return false;
@@ -205,12 +211,13 @@ ListAtCommand::ListAtCommand(const Options &options)
 /// A registry whose keys were all deleted since can be found only at that revision.
 void ListAtCommand::detectPastRegistries()
 {
-    m_session.detectAt(m_options.moment.revision) | then(this, [this](const Result<void> &found) {
-        if (!found)
-            complain(
-                tr("Registries that have no keys now may be missing. Select one with --layout."));
-        surveyAgain();
-    });
+    m_session.health().detectAt(m_options.moment.revision)
+        | then(this, [this](const Result<void> &found) {
+              if (!found)
+                  complain(tr("Registries that have no keys now may be missing. Select one with "
+                              "--layout."));
+              surveyAgain();
+          });
 }
 
 void ListAtCommand::surveyed()

@@ -97,6 +97,7 @@ void JoinCommand::tellJoined()
     for (const Instance &skipped : std::as_const(m_skipped))
         instances += skipped;
     instances += m_reporter.instances();
+    noteClaims(KeyClaim::Kind::Join);
     if (!print(text(instances, m_options, Options::Output::Default)))
         stopHolding(Failed);
 }

@@ -87,7 +87,7 @@ void PrometheusFiles::writeMetrics()
     const std::optional<Error> error = m_session.status().error;
     if (error && (error->retryable() || error->code == Error::Code::NoLeader))
         m_startLimit.setRemainingTime(firstVerdictPatience);
-    else if ((m_session.isComplete() && m_session.knowsPast())
+    else if ((m_session.knowsPast())
              || (m_startLimit.hasExpired()
                  && m_session.freshness() != Session::Freshness::Connecting))
         m_hasVerdict = true;
@@ -142,7 +142,7 @@ void PrometheusFiles::writeTargets()
     const RegistryList &registries = m_session.registries();
     if (m_paths.targets.isEmpty()
         || (m_targets.text().isEmpty()
-            && !(registries.isCurrent() && registries.errors().isEmpty()))
+            && !(registries.isCurrent() && registries.errors().isEmpty() && m_session.knowsPast()))
         || (!registries.isComplete() && isEtcdUp(m_session)))
         return;
     QList<RegistryId> advisory = registries.shown();

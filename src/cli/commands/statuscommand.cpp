@@ -66,8 +66,9 @@ void StatusCommand::finishStored(ExitStatus status)
 {
     if (!m_records)
         return finish(status);
-    const auto conclude = [this, status, reported = m_session.errors() + m_session.pastProblems()](
-                              const QString &error) {
+    const auto conclude = [this, status,
+                           reported = m_session.errors()
+                                      + m_session.health().pastProblems()](const QString &error) {
         const History &history = m_session.history();
         // The survey does not wait for the history during an outage.
         const bool isSkipped = m_session.status().error && !history.isSettled();
@@ -82,7 +83,7 @@ void StatusCommand::finishStored(ExitStatus status)
     };
     // A query comes after the changes that are still waiting.
     m_session.history().lastVersion({})
-        | then(this, [this](const std::optional<Instance> &) { return m_session.saveServices(); })
+        | then(this, [this](const std::optional<Instance> &) { return m_session.health().save(); })
         | then(this, conclude);
 }
 

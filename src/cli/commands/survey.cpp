@@ -33,9 +33,9 @@ void SurveyCommand::start()
 {
     m_totalLimit.setRemainingTime(30s);
     m_historyLimit.setRemainingTime(2 * m_options.connection.deadline);
-    m_session.setExpectations(m_options.expectations);
+    m_session.health().setExpectations(m_options.expectations);
     if (m_options.isDevelopment)
-        m_session.setDevelopment(*m_options.isDevelopment);
+        m_session.health().setDevelopment(*m_options.isDevelopment);
     m_session.start();
 }
 
@@ -147,8 +147,8 @@ bool SurveyCommand::reportGaps() const
 {
     QStringList errors = m_session.errors();
     if (!m_session.history().isScratch()) {
-        errors += m_session.pastProblems();
-    } else if (const QString warning = m_session.pastWarning(); !warning.isEmpty()) {
+        errors += m_session.health().pastProblems();
+    } else if (const QString warning = m_session.health().pastWarning(); !warning.isEmpty()) {
         complain(warning);
     }
     if (const auto &error = m_session.status().error)

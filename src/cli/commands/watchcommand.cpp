@@ -116,11 +116,11 @@ void WatchCommand::start()
     if (m_request.records) {
         recordHistory(*m_session);
         connect(&m_session->history(), &History::statusChanged, this, &WatchCommand::checkRecorder);
-    } else if (!m_request.files.metrics.isEmpty() || !m_options.expectations.path.isEmpty()) {
+    } else if (!m_request.files.isEmpty() || !m_options.expectations.path.isEmpty()) {
         readPast(*m_session);
     }
     if (m_options.isDevelopment)
-        m_session->setDevelopment(*m_options.isDevelopment);
+        m_session->health().setDevelopment(*m_options.isDevelopment);
     if (!m_request.files.isEmpty()) {
         m_files = std::make_unique<PrometheusFiles>(*m_session, m_options, m_request.files);
         connect(m_files.get(), &PrometheusFiles::failed, this, [this](const QString &error) {
@@ -131,7 +131,7 @@ void WatchCommand::start()
     connect(m_session.get(), &Session::freshnessChanged, this, &WatchCommand::reportGaps);
     if (!m_options.expectations.path.isEmpty())
         connect(m_session.get(), &Session::ticked, this, &WatchCommand::reportStates);
-    m_session->setExpectations(m_options.expectations);
+    m_session->health().setExpectations(m_options.expectations);
     m_session->start();
 }
 
@@ -320,10 +320,10 @@ void WatchCommand::reportSkippedEvents(RegistryId registry, const Observation &o
 
 void WatchCommand::reportGaps()
 {
-    const QStringList before =
-        std::exchange(m_reportedGaps, (m_session ? m_session->errors() + m_session->pastProblems()
-                                                 : m_registries.errors())
-                                          + m_registries.gaps() + m_registries.limits());
+    const QStringList before = std::exchange(
+        m_reportedGaps, (m_session ? m_session->errors() + m_session->health().pastProblems()
+                                   : m_registries.errors())
+                            + m_registries.gaps() + m_registries.limits());
     for (const QString &gap : std::as_const(m_reportedGaps)) {
         if (!before.contains(gap))
             complain(gap);
@@ -416,7 +416,7 @@ void WatchCommand::tell(const QString &event, const Instance &instance, const Ch
 
 void WatchCommand::reportStates()
 {
-    if (isEnding() || m_result || !m_session->isComplete() || !m_session->knowsPast())
+    if (isEnding() || m_result || !m_session->knowsPast())
         return;
     m_states.removeIf([this](QHash<ServiceId, ServiceState>::iterator each) {
         return !findService(m_session->services(), each.key());

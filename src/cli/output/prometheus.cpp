@@ -111,7 +111,7 @@ QByteArray prometheusMetrics(const std::vector<ServiceStatus> &services, const S
     sample(isUp ? 1 : 0);
     gauge("complete", "Whether all registries, expectations and past losses could be read.");
     sample(isUp && session.isComplete() && session.errors().isEmpty() && isSearchComplete(session)
-                   && session.pastWarning().isEmpty()
+                   && session.health().pastWarning().isEmpty()
                ? 1
                : 0);
     gauge("last_update_timestamp_seconds", "When these metrics were written.");

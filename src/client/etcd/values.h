@@ -119,8 +119,13 @@ struct Kept
     /// gone.
     qint64 revision = 0;
     WriteMode mode = WriteMode::Join;
-    qint64 lease = 0; ///< v3: of our last successful write
+    qint64 lease = 0;          ///< v3: of our last successful write
+    qint64 createRevision = 0; ///< v2: of the key, as of that write
+    bool yields = false;       ///< see Service::yieldsToOwner
 
+    bool wasWritten() const { return lease != 0 || createRevision != 0; }
+    /// Whether a write must leave a key alone that another client keeps alive.
+    bool sparesOwner() const { return restores() || (yields && wasWritten()); }
     bool restores() const { return mode == WriteMode::Restore || mode == WriteMode::RestoreOnce; }
     bool isOurs(const QByteArray &found) const
     {
@@ -167,6 +172,7 @@ struct Written
     bool wasThere = false;        ///< v2: our value was, so that only its TTL was renewed
     BootClock::time_point sent{}; ///< see Renewal
     qint64 takenLease = 0;        ///< v3: another client's lease that the key was moved from
+    qint64 createRevision = 0;    ///< v2: of the key after the write
 };
 
 } // namespace EtcdRegistry

@@ -100,9 +100,42 @@ QFuture<Result<std::optional<Entry>>> WritesV2::find(const QString &key,
              });
 }
 
+void WritesV2::noteSending(const QString &key)
+{
+    if (const auto own = m_ownWrites.find(key); own != m_ownWrites.end())
+        ++own->underWay;
+}
+
+void WritesV2::noteReply(const QString &key, const Result<HttpReply> &reply)
+{
+    const auto own = m_ownWrites.find(key);
+    if (own == m_ownWrites.end())
+        return;
+    own->underWay = std::max(own->underWay - 1, 0);
+    if (reply && !errorIn(*reply)) {
+        own->last = std::max(own->last, Json::integer(reply->etcdIndex));
+        own->isUncertain = false;
+    } else if (!reply || reply->uncertain) {
+        own->isUncertain = true;
+    }
+}
+
+QFuture<Result<HttpReply>> WritesV2::sendWrite(const QString &key, const HttpRequest &request)
+{
+    noteSending(key);
+    return send(request) | then(this, [this, key](const Result<HttpReply> &reply) {
+               noteReply(key, reply);
+               return reply;
+           });
+}
+
 bool WritesV2::mustYield(const Kept &own, const Entry &found) const
 {
-    return own.restores() && found.createRevision > m_restoredAt.value(found.key);
+    const OwnWrites writes = m_ownWrites.value(found.key);
+    // With another value it was edited, which keeps nothing alive.
+    const bool wasRenewed = own.yields && writes.underWay == 0 && !writes.isUncertain
+                            && found.modRevision > writes.last && own.isOurs(found.value);
+    return own.sparesOwner() && (found.createRevision > writes.put || wasRenewed);
 }
 
 // ---- putting
@@ -117,6 +150,7 @@ struct WritesV2::Put
     bool isThere = false;     ///< our value, at own.revision: only its TTL has to be renewed
     bool isUncertain = false; ///< see HttpReply; of the latest request
     int rounds = 0;
+    qint64 createRevision = own.createRevision; ///< of the key at own.revision; 0: not known
 
     /// Whether this is what a copy of the put has just written, whose response was lost.
     bool isResult(const Entry &entry) const
@@ -135,13 +169,20 @@ struct WritesV2::Put
         return !isForeign || (written.applied == Applied::MaybeAgain && own.isOurs(entry.value));
     }
 
+    /// Whether an existing key is another client's although it has our value.
+    bool distrustsValue() const
+    {
+        return own.yields && !own.wasWritten() && written.applied == Applied::Once;
+    }
+
     HttpRequest request() const
     {
+        const bool needsNode = own.revision > 0 && createRevision == 0;
         if (isThere)
             return formRequest(key, refreshForm(lease) % '&' % prevIndex(own.revision));
         return formRequest(key, "value=" % own.value.toPercentEncoding() % "&ttl="
                                     % (lease.ttl > 0ms ? ttlSeconds(lease.ttl) : QByteArray())
-                                    % "&noValueOnSuccess=true&"
+                                    % QByteArray(needsNode ? "&" : "&noValueOnSuccess=true&")
                                     % (own.revision > 0 ? prevIndex(own.revision)
                                                         : QByteArray("prevExist=false")));
     }
@@ -162,15 +203,28 @@ QFuture<Result<Written>> WritesV2::put(const QString &key, const Kept &own, cons
     return sendPut(std::make_shared<Put>(Put{key, own, lease, whenThere}));
 }
 
+static qint64 createdIndexIn(const HttpReply &reply)
+{
+    return QJsonDocument::fromJson(reply.body)["node"_L1]["createdIndex"_L1].toInteger();
+}
+
+void WritesV2::notePut(Put &put, qint64 revision, qint64 createRevision)
+{
+    put.written.revision = revision;
+    put.written.createRevision = createRevision;
+    if (put.own.mode == WriteMode::Restore || (put.own.yields && put.own.mode == WriteMode::Join))
+        m_ownWrites.insert(put.key, {revision, revision, m_ownWrites.value(put.key).underWay});
+}
+
 QFuture<Result<Written>> WritesV2::sendPut(const std::shared_ptr<Put> &put)
 {
     HttpRequest request = put->request();
     request.onlyHere = true;
-    return send(request) | then(this, [this, put](const Result<HttpReply> &reply) {
+    return sendWrite(put->key, request) | then(this, [this, put](const Result<HttpReply> &reply) {
                const auto end = [](const Result<Written> &result) { return ready(result); };
                // Without a response, the put may be applied at any later index.
-               if ((!reply || reply->uncertain) && m_restoredAt.contains(put->key))
-                   m_restoredAt[put->key] = std::numeric_limits<qint64>::max();
+               if ((!reply || reply->uncertain) && m_ownWrites.contains(put->key))
+                   m_ownWrites[put->key].put = std::numeric_limits<qint64>::max();
                if (!reply)
                    return end(reply.error());
                // An attempt that was given up may still be carried out once the key has gone
@@ -180,9 +234,11 @@ QFuture<Result<Written>> WritesV2::sendPut(const std::shared_ptr<Put> &put)
                put->isUncertain = reply->uncertain;
                const auto error = errorIn(*reply);
                if (!error) {
-                   put->written.revision = Json::integer(reply->etcdIndex);
-                   if (put->own.mode == WriteMode::Restore)
-                       m_restoredAt.insert(put->key, put->written.revision);
+                   const qint64 index = Json::integer(reply->etcdIndex);
+                   notePut(*put, index,
+                           put->own.revision == 0     ? index
+                           : put->createRevision != 0 ? put->createRevision
+                                                      : createdIndexIn(*reply));
                    put->written.wasThere = put->isThere;
                    put->written.sent = reply->sent;
                    return end(put->written);
@@ -208,23 +264,22 @@ QFuture<Result<Written>> WritesV2::putOver(const std::shared_ptr<Put> &put)
                    return ready(Result<Written>(found.error()));
                const std::optional<Entry> &entry = *found;
                if (entry && !put->own.isOurs(entry->value)
-                   && m_restoredAt.value(put->key) > entry->modRevision)
-                   m_restoredAt.remove(put->key); // our put is not what is there
+                   && m_ownWrites.value(put->key).put > entry->modRevision)
+                   m_ownWrites.remove(put->key); // our put is not what is there
                put->isThere = entry && entry->value == put->own.value && put->lease.ttl > 0ms;
                put->own.revision = entry ? entry->modRevision : 0;
+               put->createRevision = entry ? entry->createRevision : 0;
                if (entry && put->own.mode == WriteMode::RestoreOnce && put->lease.ttl > 0ms)
                    put->lease.ttl = std::max(put->lease.ttl, entry->timeLeft.value_or(0ms));
-               if (entry && put->own.restores()
+               if (entry && put->own.sparesOwner()
                    && !put->mayRestoreOver(*entry, mustYield(put->own, *entry))) {
                    put->written.found = entry;
                    put->written.refused = true;
-               } else if (entry && !put->own.isOurs(entry->value)) {
+               } else if (entry && (put->distrustsValue() || !put->own.isOurs(entry->value))) {
                    put->written.found = entry;
                    put->written.refused = put->whenThere == WhenThere::Refuse;
                } else if (entry && put->isResult(*entry)) {
-                   put->written.revision = entry->modRevision;
-                   if (put->own.mode == WriteMode::Restore)
-                       m_restoredAt.insert(put->key, entry->modRevision);
+                   notePut(*put, entry->modRevision, entry->createRevision);
                    return ready(Result<Written>(put->written));
                }
                return put->written.refused ? ready(Result<Written>(put->written)) : sendPut(put);
@@ -267,8 +322,10 @@ void WritesV2::sendBeat(const std::shared_ptr<Beat> &beat)
         std::chrono::ceil<std::chrono::milliseconds>(beat->until.remainingTimeAsDuration()),
         beatWithin(beat->lease.ttl) / 4);
     request.frequent = true;
+    noteSending(beat->key);
     m_transport.send(
         request, [this, beat, within = request.within](const Result<HttpReply> &reply) {
+            noteReply(beat->key, reply);
             if (!reply && reply.error().code == Error::Code::Timeout)
                 return beat->done(m_leaders.knownTrouble().value_or(reply.error()));
             if (!reply)
@@ -338,7 +395,8 @@ QFuture<Result<Swapped>> WritesV2::sendSwap(const Swap &swap, int round)
                                             % "&noValueOnSuccess=true&" % condition);
     }
     request.onlyHere = true;
-    return resendIfDropped([this, request] { return send(request); }, this)
+    return resendIfDropped([this, key = seen.key, request] { return sendWrite(key, request); },
+                           this)
            | then(this, [this, swap, round](const Result<HttpReply> &reply) {
                  if (!reply)
                      return ready(Result<Swapped>(reply.error()));

@@ -40,6 +40,7 @@ private:
     struct Put;
     struct Beat;
 
+    void notePut(Put &put, qint64 revision, qint64 createRevision);
     QFuture<Result<Written>> sendPut(const std::shared_ptr<Put> &put);
     QFuture<Result<Written>> putOver(const std::shared_ptr<Put> &put);
     void sendBeat(const std::shared_ptr<Beat> &beat);
@@ -48,10 +49,23 @@ private:
     QFuture<Result<bool>> removeAt(const QString &key, qint64 revision);
     QFuture<Result<bool>> findAndRemove(const QString &key, const Kept &own, int round = 1);
 
-    /// Whether a restore must leave this key to another client, which has created it.
+    /// Sends a write of the key, and notes its outcome if the key is one of m_ownWrites.
+    QFuture<Result<HttpReply>> sendWrite(const QString &key, const HttpRequest &request);
+    void noteSending(const QString &key);
+    void noteReply(const QString &key, const Result<HttpReply> &reply);
+    /// Whether the key must be left to another client, which has created or renewed it.
     bool mustYield(const Kept &own, const Entry &found) const;
 
-    QHash<QString, qint64> m_restoredAt; ///< the index of our last put of each restored key
+    /// v2 has no leases, so only its indexes show that another client has written a key.
+    struct OwnWrites
+    {
+        qint64 put = 0;  ///< the index of our last put
+        qint64 last = 0; ///< that of our last write of any kind
+        int underWay = 0;
+        bool isUncertain = false; ///< a write since then may be applied at any later index
+    };
+
+    QHash<QString, OwnWrites> m_ownWrites; ///< of the keys that yield to their owner
     Transport &m_transport;
     LeadersV2 &m_leaders;
 };

@@ -88,11 +88,12 @@ struct WritesV3::Write
         keepsValue = entry && isMove() && isOnOurLease(*entry) && !own.isOurs(entry->value);
         const bool hasOwner = entry && !isOnOurLease(*entry) && markOf(entry->lease).isRenewed();
         written.takenLease = hasOwner ? entry->lease : 0;
-        if (entry && own.restores() && !mayRestoreOver(*entry)) {
+        const bool isFirst = own.yields && !own.wasWritten();
+        if (entry && own.sparesOwner() && !mayRestoreOver(*entry)) {
             written.found = entry;
             written.refused = true;
         } else if (entry && !keepsValue && (lease.id == 0 || entry->lease != lease.id)
-                   && !own.isOurs(entry->value)) {
+                   && (isFirst || !own.isOurs(entry->value))) {
             written.found = entry;
             written.refused = whenThere == WhenThere::Refuse;
         }

@@ -25,6 +25,7 @@ Heartbeat::Heartbeat(Store &store, std::chrono::milliseconds ttl,
 
 QFuture<Result<void>> Heartbeat::hold(const QString &key, const Kept &own, WhenThere whenThere)
 {
+    m_lease.follow(own.lease);
     m_keys.insert(key, own);
     m_keyList.clear();
     m_changed.insert(key);
@@ -131,6 +132,7 @@ Result<void> Heartbeat::wrote(const QString &key, const Kept &sent, const Lease 
     if (result && kept != m_keys.end()) {
         kept->revision = put->revision;
         kept->lease = lease.id;
+        kept->createRevision = put->createRevision;
         kept->confirmed = sent.value;
         m_missing.remove(key);
         if (kept->value == sent.value && m_lease.isGranted() && m_lease.current() == lease) {

@@ -19,7 +19,8 @@ QFuture<Result<void>> HeartbeatLease::ensure()
     if (m_isGranted)
         return ready(Result<void>());
     return m_waiters.wait([this] {
-        m_mark.predecessor = m_current.id;
+        if (m_current.id != 0)
+            m_mark.predecessor = m_current.id;
         m_store.grant(m_ttl, m_mark)
             | then(&m_store,
                    [self = QPointer(this), sent = Clock::now()](const Result<Lease> &lease) {

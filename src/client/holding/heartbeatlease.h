@@ -22,6 +22,8 @@ public:
 
     HeartbeatLease(Store &store, std::chrono::milliseconds ttl, const LeaseMark &mark);
 
+    /// Makes the first lease a successor of the one from which a key moves here.
+    void follow(qint64 predecessor) { m_mark.predecessor = predecessor; }
     /// Grants a lease unless the current one is alive.
     QFuture<Result<void>> ensure();
     /// Retires the current lease: ensure() grants a new one, and the caller moves the keys there.

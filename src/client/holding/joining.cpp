@@ -94,7 +94,8 @@ QFuture<Result<void>> Joining::put(qint64 id)
     return held->heartbeat->hold(registration.key,
                                  {.value = registration.document,
                                   .revision = registration.service.abandonedRevision,
-                                  .mode = heldMode(registration.service)},
+                                  .mode = heldMode(registration.service),
+                                  .yields = registration.service.yieldsToOwner},
                                  registration.service.whenThere);
 }
 
@@ -174,6 +175,7 @@ Result<Registration> Joining::joined(qint64 id, const Result<void> &put)
     registration.lastError.reset();
     registration.joinedAt = registration.lastBeat = QDateTime::currentDateTimeUtc();
     registration.lease = held->heartbeat->lease().id;
+    registration.createRevision = held->heartbeat->kept(registration.key).createRevision;
     m_keepAlive.begin(*held->heartbeat);
     const Registration now = registration;
     Q_EMIT m_table.changed({now});

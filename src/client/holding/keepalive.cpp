@@ -125,6 +125,8 @@ void KeepAlive::beaten(const Heartbeat &heartbeat, const QStringList &keys, Regi
             registration.lastError.reset();
             registration.lastBeat = now;
             registration.lease = heartbeat.lease().id;
+            if (registration.lease == 0)
+                registration.createRevision = heartbeat.kept(key).createRevision;
         }
         m_beaten.append(registration.id);
     }
@@ -156,7 +158,8 @@ void KeepAlive::found(const QString &key, const Written &written)
     if (!held)
         return;
     Registration &registration = held->registration;
-    const bool yields = written.refused && registration.service.restores;
+    const bool yields =
+        written.refused && (registration.service.restores || registration.service.yieldsToOwner);
     if (const std::optional<Entry> &entry = written.found) {
         registration.contested |=
             !yields && registration.found && registration.found->modRevision != entry->modRevision;

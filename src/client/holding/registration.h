@@ -58,6 +58,8 @@ struct Registration
     /// Whether `found` came back after we had replaced it: two owners fight over the key.
     bool contested = false;
     qint64 takenLease = 0; ///< v3: another client's lease that the key was moved from; 0: none
+    /// v2: etcd's createdIndex of the key that we wrote; 0: not written yet. Since 1.4.0.
+    qint64 createRevision = 0;
 
     bool isHeld() const { return state != State::Left && state != State::Failed; }
 

@@ -41,21 +41,24 @@ static const auto layoutFolder = "etcd-registry-browser/layouts"_L1;
 
 namespace {
 
-/// The layouts that an invalid file may be meant to define: by the file's name, and by what looks
-/// like the field "name" in it.
-QStringList intendedNames(const QFileInfo &info)
+/// By the file's name, and by what looks like the fields "name", "root" and "key" in it.
+LayoutFault faultOf(const QFileInfo &info)
 {
     static const QRegularExpression field(uR"((?<![\w/])name["']?\s*[:=]?\s*["']?([\w.-]+))"_s,
                                           QRegularExpression::CaseInsensitiveOption);
-    QStringList names{info.completeBaseName()};
+    static const QRegularExpression root(uR"re("root"\s*:\s*"/?([^"\\]*))re"_s);
+    static const QRegularExpression key(uR"re("key"\s*:\s*"/?([^"\\{]*))re"_s);
+    LayoutFault fault{{info.completeBaseName()}, {}};
     QFile file(info.filePath()); // read raw, because its encoding or size may be the fault
     if (!info.isFile() || !file.open(QIODevice::ReadOnly))
-        return names;
+        return fault;
     const QString content =
         QString::fromUtf8(file.read(maxFileSize(FileKind::Layout)).replace('\0', ""));
     for (const QRegularExpressionMatch &match : field.globalMatch(content))
-        names += match.captured(1);
-    return names;
+        fault.names += match.captured(1);
+    const QRegularExpressionMatch hasRoot = root.match(content);
+    fault.prefix = (hasRoot.hasMatch() ? hasRoot : key.match(content)).captured(1);
+    return fault;
 }
 
 /// Differs after any of the user's layout files was saved, edited or removed.
@@ -71,8 +74,9 @@ size_t userLayoutsStamp()
 struct Descriptions
 {
     QList<LayoutDescription> all;
-    QHash<QString, QString> faults; ///< by intendedNames()
+    QHash<QString, QString> faults; ///< by LayoutFault::names
     QStringList errors;             ///< the same messages, each once
+    QList<LayoutFault> faultyFiles;
     size_t stamp = userLayoutsStamp();
 
     Descriptions()
@@ -100,7 +104,7 @@ struct Descriptions
                 continue;
             errors +=
                 LayoutsText::tr("%1. Fix or remove this layout file.").arg(withoutFullStop(fault));
-            const QStringList names = intendedNames(info);
+            const QStringList names = faultyFiles.emplaceBack(faultOf(info)).names;
             for (const QString &name : names)
                 faults.insert(name, errors.constLast());
             unusable += names;
@@ -205,6 +209,18 @@ bool isInferred(RegistryId registry)
 QStringList layoutFileErrors()
 {
     return descriptions().errors;
+}
+
+const QList<LayoutFault> &layoutFaults()
+{
+    return descriptions().faultyFiles;
+}
+
+bool LayoutFault::mayHave(QStringView keyPrefix) const
+{
+    if (keyPrefix.startsWith(u'/'))
+        keyPrefix = keyPrefix.sliced(1);
+    return keyPrefix.startsWith(prefix) || prefix.startsWith(keyPrefix);
 }
 
 const LayoutDescription *descriptionOf(const ConnectionString &connection)

@@ -52,6 +52,16 @@ bool isInferred(RegistryId registry); ///< see inference.h
 /// that such a file would replace is not available either.
 QStringList layoutFileErrors();
 
+/// What can be told from the text of such a file.
+struct LayoutFault
+{
+    QStringList names; ///< of the layouts that it may be meant to define, its file's first
+    QString prefix;    ///< of its keys, without a leading slash; empty: they may be anywhere
+
+    bool mayHave(QStringView keyPrefix) const;
+};
+const QList<LayoutFault> &layoutFaults(); ///< lives as long as the program
+
 /// Beginnings of keys that belong to well-known programs and are no registries, by their names.
 const QMap<QString, QString> &knownPrefixes();
 /// The well-known program that owns the key; empty: none.

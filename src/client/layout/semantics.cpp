@@ -3,6 +3,7 @@
 #include "etcd/leaseid.h"
 
 #include "base/jsonpath.h"
+#include "layout/addresssearch.h"
 #include "layout/entryreader.h"
 #include "layout/fieldtype.h"
 #include "layout/layouts.h"
@@ -123,6 +124,16 @@ bool isRestart(const Instance &instance, qint64 formerLease)
         return false;
     const LayoutDescription *about = descriptionOf(instance.registry);
     return !about || (about->keepsLease && !isLooseMatch(*about, instance));
+}
+
+bool namesItsService(const Instance &instance)
+{
+    const Json::Fields fields = leafFields(instance.document);
+    return std::ranges::any_of(fields, [&](const Json::Field &field) {
+        const QString text = Json::text(field.value);
+        return text.compare(instance.service, Qt::CaseInsensitive) == 0
+               || instance.service.endsWith(u'/' + text, Qt::CaseInsensitive);
+    });
 }
 
 bool mayStayUnregistered(RegistryId registry)

@@ -49,4 +49,7 @@ std::optional<Instance> plannedInstance(const Service &service, const Connection
 /// Why clients would ignore all or part of this registration. Empty too if it cannot be encoded.
 QStringList joinWarnings(const Service &service, const ConnectionString &connection);
 
+/// Whether a field of its document, at any depth, has the name of its service.
+bool namesItsService(const Instance &instance);
+
 } // namespace EtcdRegistry

@@ -50,6 +50,10 @@ struct Service
     /// With `restores`: join() takes over a key that still has this modRevision, because the caller
     /// has found that its owner is gone.
     qint64 abandonedRevision = 0;
+    /// An equal document does not make a key ours. With WhenThere::Refuse, any existing key is
+    /// Error::Code::Taken. Once another client keeps the key alive, the registration is given up,
+    /// and leaving does not delete the key. Since 1.4.0.
+    bool yieldsToOwner = false;
 
     bool operator==(const Service &) const = default;
 };

@@ -82,8 +82,7 @@ bool Screenshot::eventFilter(QObject *, QEvent *event)
 
 void Screenshot::take()
 {
-    if (const Session *session = m_window.session();
-        !(session->isComplete() && session->knowsPast()) && !session->isSilent())
+    if (const Session *session = m_window.session(); !session->knowsPast() && !session->isSilent())
         return QTimer::singleShot(settling, this, &Screenshot::take);
     QTextStream out(stdout);
     printTable(out, *m_window.session());

@@ -217,7 +217,7 @@ void DemoPanel::dismissRemoved()
     const QList<ServiceCounts> services = m_session.services() + m_session.update()->unlisted;
     for (const ServiceCounts &service : services) {
         if (service.counts.total() == 0 || canDismiss(service))
-            m_session.forget(service.id());
+            m_session.health().forget(service.id());
     }
     QSet<QString> keys;
     for (const Row &row : m_session.rows())

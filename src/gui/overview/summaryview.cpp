@@ -53,7 +53,7 @@ SummaryView::SummaryView(Summary::Kind kind, const Session &session, const Insta
 void SummaryView::tick()
 {
     m_model.setNow(m_session.isPaused() ? m_model.now() : Instance::Clock::now(),
-                   m_session.isSilent(), m_session.knowsPast());
+                   m_session.isSilent());
     if (!isVisible() || !m_nextRepaint.hasExpired())
         return;
     m_nextRepaint.setRemainingTime(900ms);

@@ -50,6 +50,12 @@ void ClusterNotices::lookAtOurs(const QList<Registration> &registrations)
 {
     QStringList names;
     for (const Registration &registration : registrations) {
+        if (registration.state == Registration::State::Left && registration.found
+            && registration.cause == Registration::Cause::KeyGone)
+            m_bar->show(tr("Another client has registered %1 at the same address, so this app no "
+                           "longer keeps it alive.")
+                            .arg(plainLine(registration.service.name)),
+                        tr("Show the &journal"), [this] { Q_EMIT journalRequested(); });
         if (registration.contested && !m_contested.contains(registration.id)) {
             m_contested.insert(registration.id);
             names.append(plainLine(registration.service.name));

@@ -176,11 +176,12 @@ void SessionPage::startSession(const ConnectionString &connection)
     applySettings();
     connect(m_session.get(), &Session::freshnessChanged, this, &SessionPage::follow);
     followLoading();
-    m_session->setDevelopment(m_demo ? std::optional(false) : m_profile.suppressesAlarms());
+    m_session->health().setDevelopment(m_demo ? std::optional(false)
+                                              : m_profile.suppressesAlarms());
     if (m_demo) // it leaves nothing behind
         return m_session->start();
     m_session->storeServicesIn(m_settings.servicesFolder(), ServiceFile::Access::ReadWrite);
-    m_session->setExpectations({m_profile.expectationsPath(), connection});
+    m_session->health().setExpectations({m_profile.expectationsPath(), connection});
     connect(&m_session->registries(), &RegistryList::choicesChanged, this, [this] {
         m_settings.setRegistries(m_profile.name, m_connection, m_session->registries().choices());
     });
@@ -271,7 +272,7 @@ void SessionPage::setProfile(const Profile &profile)
 {
     m_profile = profile;
     if (m_session)
-        m_session->setExpectations({profile.expectationsPath(), m_session->connection()});
+        m_session->health().setExpectations({profile.expectationsPath(), m_session->connection()});
     if (!m_commands) // it is still connecting
         return;
     makeGuard();
@@ -300,7 +301,7 @@ void SessionPage::makeGuard()
 void SessionPage::followQuiet()
 {
     const Profile saved = m_clusterGuard->savedProfile().value_or(m_profile);
-    m_session->setDevelopment(saved.suppressesAlarms());
+    m_session->health().setDevelopment(saved.suppressesAlarms());
     if (std::exchange(m_profile.isQuiet, saved.isQuiet) != saved.isQuiet)
         Q_EMIT titleChanged();
 }

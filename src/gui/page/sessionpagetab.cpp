@@ -96,7 +96,7 @@ StatusText SessionPage::health() const
         return cluster;
     const StateCounts &counts = m_session->counts();
     ServiceState state = stateOf(ServiceCounts{.counts = counts});
-    if (!m_session->isComplete() || !m_session->knowsPast() || !m_session->errors().isEmpty())
+    if (!m_session->knowsPast() || !m_session->errors().isEmpty())
         state = std::max(state, ServiceState::Unknown);
     const InstanceState sign = std::ranges::max(
         signOf(state), cluster.sign.value_or(InstanceState::Unchecked), {}, severityOf);

@@ -89,8 +89,8 @@ void Answers::accept(const Selection &selection)
                                .arg(keys);
     const QString names = changed.isEmpty() ? keys : namesOf(changed);
     const auto store = [=, this] {
-        m_session.acceptPermanent(selection.withoutTtl);
-        m_session.answer(changed, std::nullopt, selection.losses, true);
+        m_session.health().acceptPermanent(selection.withoutTtl);
+        m_session.health().answer(changed, std::nullopt, selection.losses, true);
         Q_EMIT done(tr("Accepted as normal: %1. Edit > Undo takes this back.").arg(names));
     };
     ConfirmDialog::ask(
@@ -112,7 +112,7 @@ void Answers::changeMonitoring(Kind kind, const Selection &selection)
                                                : MonitoringDialog::Setting::MustRun);
     connect(dialog, &QDialog::accepted, this, [this, dialog, names, services = selection.services] {
         const QString setting = monitoringText(dialog->expectation());
-        m_session.answer(services, dialog->expectation());
+        m_session.health().answer(services, dialog->expectation());
         Q_EMIT done(tr("Monitoring of %1: %2. Edit > Undo takes this back.")
                         .arg(names, setting.isEmpty() ? tr("Default") : setting));
     });

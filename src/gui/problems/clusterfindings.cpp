@@ -100,7 +100,7 @@ Findings clusterFindings(const Session &session)
     for (const QString &gap : session.registries().gaps())
         addUnknown(Check::Registries, gap);
     if (whyNotCurrent(session).isEmpty())
-        addUnknown(Check::Down, session.pastWarning());
+        addUnknown(Check::Down, session.health().pastWarning());
     addUnknown(Check::Read, whyNotCurrent(session));
 
     const QString whole = seen.connection.toString();

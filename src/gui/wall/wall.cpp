@@ -137,10 +137,10 @@ void Wall::showCluster()
                 m_session.waitingChanges(), Session::Clock::now(), m_session.usesBothApis());
     const bool isWell = told.sign == InstanceState::Alive;
     // No green sign: above an outage it would read as the state of the services.
-    m_cluster->say(isWell ? std::nullopt : told.sign, told.text);
+    m_cluster->say(isWell ? std::nullopt : told.sign,
+                   isWell && !m_session.knowsPast() ? pastLoadingText() : told.text);
     m_cluster->setUrgent(!isWell);
-    const bool isComplete =
-        m_session.isComplete() && m_session.knowsPast() && m_session.errors().isEmpty();
+    const bool isComplete = m_session.knowsPast() && m_session.errors().isEmpty();
     const StatusText headline =
         told.sign == InstanceState::Broken
             ? told

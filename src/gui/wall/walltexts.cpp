@@ -32,7 +32,8 @@ StatusText headlineText(const RowsUpdate &update, bool isComplete, bool isMasked
     int gone = 0;
     int smaller = 0;
     for (const ServiceCounts &service : update.services) {
-        ++counts[shownState(stateOf(service), false, isComplete)];
+        const ServiceState state = stateOf(service);
+        ++counts[state == ServiceState::Healthy && !isComplete ? ServiceState::Unknown : state];
         if (summarySignOf(service) == InstanceState::Question)
             ++(service.inTraffic == 0 ? gone : smaller);
     }

@@ -120,7 +120,7 @@ void WallTiles::distinguishTiles()
 
 InstanceState WallTiles::shownSign(ServiceState state) const
 {
-    return signOf(shownState(state, m_session.isSilent(), m_session.knowsPast()));
+    return signOf(m_session.isSilent() ? ServiceState::Unknown : state);
 }
 
 QString WallTiles::shownText(const QString &text) const

@@ -60,8 +60,9 @@ void StatusLine::show(const Session &session)
 {
     const auto now = Session::Clock::now();
     const StatusText told = statusText(session.status(), session.isPaused(), now, session.nodes());
-    m_sign->setSign(told.sign);
-    m_freshness->setText(plainLine(told.text));
+    const bool awaitsPast = told.sign == InstanceState::Alive && !session.knowsPast();
+    m_sign->setSign(awaitsPast ? InstanceState::Unchecked : told.sign);
+    m_freshness->setText(awaitsPast ? pastLoadingText() : plainLine(told.text));
     // If no node is reachable, the bar above the table has the button.
     m_retry->setVisible(session.freshness() == Session::Freshness::Stale
                         && !isNoneThere(session.nodes()));

@@ -113,7 +113,7 @@ CompareSource sourceOfSession(Session &session, const Moment &moment, Read read)
             if (!listed || !session || moment.revision == 0 || moment.era != 0)
                 return ready(listed);
             // A compacted revision fails here, and is then looked up in the history.
-            return session->detectAt(moment.revision)
+            return session->health().detectAt(moment.revision)
                    | then(session.data(), [session](const Result<void> &found) {
                          return found || !found.error().retryable() ? whenListed(*session, true)
                                                                     : ready(found);

@@ -81,6 +81,11 @@ StatusText statusText(const LiveStatus &status, bool isPaused, Instance::Clock::
     return {InstanceState::Alive, liveText(status, now)};
 }
 
+QString pastLoadingText()
+{
+    return StatusTexts::tr("Connected, reading the past: earlier losses may follow");
+}
+
 QString pausedText(int waiting)
 {
     return waiting == 0   ? StatusTexts::tr("Paused: no pending changes.")

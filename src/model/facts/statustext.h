@@ -24,6 +24,9 @@ struct StatusText
 StatusText statusText(const LiveStatus &status, bool isPaused, Instance::Clock::time_point now,
                       const QList<Node> &nodes = {});
 
+/// For a live view whose verdict is not ready; see SessionHealth::Readiness.
+QString pastLoadingText();
+
 /// Says that the view is paused, and how many changes wait to be shown.
 QString pausedText(int waiting);
 

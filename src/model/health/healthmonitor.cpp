@@ -75,41 +75,21 @@ void HealthMonitor::setListed(RegistryId registry, bool isListed)
     m_isDirty = m_needsExplanation = m_mayHaveMoved = true;
 }
 
-void HealthMonitor::record(const Change &change, const Stamp &when, qint64 lastSeen, bool isTest)
+void HealthMonitor::record(const Change &change, const Stamp &when, qint64 lastSeen)
 {
-    const Instance &instance = *change.live.instance;
-    const bool hasRestarted = change.before && isRestart(instance, change.before->lease);
-    if (!isNews(change.kind) && !isGone(change.kind) && !hasRestarted)
-        return;
-    m_needsSamples |= !when.isExact();
-    const bool isRenamed = change.before && change.before->service != instance.service;
-    const bool isReplaced =
-        isRenamed || hasRestarted
-        || (change.before && !change.before->hostname.isEmpty() && instance.hostname.isEmpty()
-            && isTextRecord(*PackedInstancePtr(instance)));
-    if (isGone(change.kind) || isReplaced) {
-        Instance last = isReplaced ? *change.before : instance;
-        last.expires.reset();
-        last.cutShort = {};
-        ServicePast &past = touch(ServiceId::of(last)).past;
-        Lifetime gone{.instance = PackedInstancePtr(last),
-                      .began = past.starts.take(last.key),
-                      .ended = when,
-                      .lastSeen = lastSeen,
-                      .isTest = isTest};
-        gone.exit =
-            exitOf(change.kind == Change::Kind::Forgotten || hasRestarted ? Change::Kind::Gone
-                                                                          : change.kind,
-                   *gone.instance);
-        if (last.api == Api::V3)
-            gone.began.revision = last.createRevision;
-        past.departures.append(gone);
-    }
-    ServicePast &past = touch(ServiceId::of(instance)).past;
-    if (change.kind == Change::Kind::Joined || isRenamed || hasRestarted)
-        past.starts.insert(instance.key, when);
-    if (!change.before || hasRestarted || !isNoise(*change.before, instance))
-        past.lastChange = when;
+    const auto pastOf = [&](const ServiceId &id) -> ServicePast & {
+        m_needsSamples |= !when.isExact();
+        return touch(id).past;
+    };
+    if (Lifetime *ended =
+            recordEvent(pastOf, change.kind, *change.live.instance, change.before.get(), when))
+        ended->lastSeen = lastSeen;
+}
+
+void HealthMonitor::addClaims(const KeyClaims &keys)
+{
+    restore({.claims = keys});
+    m_changes.claims += keys;
 }
 
 void HealthMonitor::recordOutage(const TimeSpan &outage)
@@ -185,14 +165,17 @@ void HealthMonitor::restore(const ServiceRecords &records)
         touch(id).expectation = expectation;
     for (const auto &[id, dismissal] : records.dismissals)
         touch(id).dismissal = dismissal;
-    if (records.ownExits) {
-        m_cluster.ownExits = *records.ownExits;
-        for (const auto &[id, service] : m_services) {
-            if (!service.past.departures.isEmpty())
-                touch(id);
+    m_cluster.ownExits = records.ownExits.value_or(m_cluster.ownExits);
+    m_hasOwnNews |= records.ownExits.has_value();
+    for (const auto &[key, own] : records.claims.asKeyValueRange()) {
+        if (!m_cluster.claims.contains(key, own)) {
+            m_cluster.claims.insert(key, own);
+            m_hasOwnNews = true;
         }
     }
-    m_explainedAt = 0;
+    m_isDirty |= m_hasOwnNews;
+    if (!records.isEmpty())
+        m_explainedAt = 0;
 }
 
 /// Reads only the documents that have changed.
@@ -257,14 +240,19 @@ void HealthMonitor::sampleStarts()
         if (id.registry.api() != Api::V3)
             continue;
         const int number = int(services.size());
+        const auto add = [&](const Lifetime &each, qint64 start) {
+            if (ownershipOf(each, m_cluster).wasRegistered)
+                return;
+            events.push_back({start, true, number, addressHash(*each.instance)});
+            if (each.exit != Exit::Running)
+                events.push_back({each.ended.revision, false, number, addressHash(*each.instance)});
+        };
         for (const Lifetime &each : std::as_const(service.past.departures)) {
-            events.push_back({each.began.revision, true, number, addressHash(*each.instance)});
-            events.push_back({each.ended.revision, false, number, addressHash(*each.instance)});
+            add(each, each.began.revision);
             service.review.validUntil = 0;
         }
         for (const Row &row : rowsOfService(m_rows, id))
-            events.push_back(
-                {row.instance->createRevision, true, number, addressHash(*row.instance)});
+            add({row.instance}, row.instance->createRevision);
         services += id;
     }
     std::ranges::sort(events, {}, [](const ClusterEvent &each) {
@@ -297,8 +285,7 @@ bool HealthMonitor::isAllLocal() const
                [&](const auto &service) {
                    return std::ranges::all_of(
                        service.second.past.departures, [&](const Lifetime &each) {
-                           return isLocal(*each.instance)
-                                  || ownershipOf(each, m_cluster) == Ownership::Test;
+                           return isLocal(*each.instance) || ownershipOf(each, m_cluster).isTest;
                        });
                })
            && hasHost;
@@ -457,7 +444,8 @@ RowsUpdate HealthMonitor::update(const Rows &before, const Rows &registered, Hea
         dropOldestAbsent();
     const ResolvedExpectations expected = trackExpected(update.services);
 
-    if (std::exchange(m_needsSamples, false))
+    const bool hasOwnNews = std::exchange(m_hasOwnNews, false);
+    if (std::exchange(m_needsSamples, false) || (hasOwnNews && !m_cluster.samples.isEmpty()))
         sampleStarts();
     const bool isDevelopment = m_isDevelopment ? *m_isDevelopment : isAllLocal();
 
@@ -468,7 +456,7 @@ RowsUpdate HealthMonitor::update(const Rows &before, const Rows &registered, Hea
         const auto inFile = expected.services.find(id);
         const bool hasMinimum =
             (inFile == expected.services.end() ? service.expectation : inFile->second).minimum > 0;
-        if (std::exchange(service.hasMinimum, hasMinimum) != hasMinimum
+        if (std::exchange(service.hasMinimum, hasMinimum) != hasMinimum || hasOwnNews
             || clock.now >= service.review.validUntil
             || (m_isDirty && service.review.dependsOnOthers))
             review(id, service, clock);

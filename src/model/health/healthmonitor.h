@@ -19,8 +19,8 @@ public:
     const QSet<RegistryId> &listed() const { return m_listed; }
     void invalidate() { m_isDirty = true; } ///< makes an update due
 
-    /// `lastSeen` and `isTest`: see Lifetime.
-    void record(const Change &change, const Stamp &when, qint64 lastSeen = 0, bool isTest = false);
+    void record(const Change &change, const Stamp &when, qint64 lastSeen = 0); ///< see Lifetime
+    void addClaims(const KeyClaims &keys);    ///< that this program has written; they are stored
     void setHeard(bool isHeard, EpochMs now); ///< whether etcd responds and has a leader
     /// The registry was restored or rebuilt and is now at `revision`, so later ones are void.
     void rewind(RegistryId registry, qint64 revision, EpochMs now);
@@ -85,6 +85,7 @@ private:
     bool m_needsSamples = false; ///< only unobserved departures do, so observed events add none
     bool m_mayHaveMoved = false; ///< some keys may belong to another registry now
     bool m_hasNewServices = false;
+    bool m_hasOwnNews = false; ///< a key or an exit may have turned out to be ours
     std::optional<bool> m_isDevelopment;
     Rows m_rows; ///< registered, as of the last update
     Explanation m_explanation;

@@ -311,14 +311,7 @@ ServiceCounts judgePast(const ServiceId &id, const QList<Instance> &registered,
                         const ServicePast &past, const Expectation &expectation,
                         const ClusterPast &cluster)
 {
-    Rows rows;
-    for (const Instance &each : registered) {
-        Row &row = rows.emplaceBack(
-            Row{{}, each.isDrained ? InstanceState::Drained : InstanceState::Alive});
-        row.instance = PackedInstancePtr(each);
-    }
-    std::ranges::sort(
-        rows, [](const Row &a, const Row &b) { return clusterLess(*a.instance, *b.instance); });
+    const Rows rows = sortedRows(registered);
     ServiceCounts service{id.nameSpace, id.name, {}, id.registry};
     service.expectation = expectation;
     for (const Row &row : rowsOfService(rows, id))

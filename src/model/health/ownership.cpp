@@ -4,64 +4,75 @@
 #include "etcd/leaseid.h"
 #include "model/health/rules.h"
 
-#include <algorithm>
-
 namespace EtcdRegistry {
 
-/// The record of this very lifetime's end; null: there is none.
-static const OwnExit *ownExitOf(const Lifetime &departure, const OwnExits &exits)
+constexpr EpochMs notingDelay = 1000;                           ///< of a record, usually
+constexpr EpochMs maxDelay = inMs(HealthRules::shutdownWindow); ///< of a busy recorder
+
+/// The latest record of this lifetime's key; null: there is none.
+static const KeyClaim *latestClaim(const Lifetime &life, const QString &key, const KeyClaims &keys)
 {
-    const PackedInstance &instance = *departure.instance;
-    const auto [first, last] = exits.equal_range(exits.isEmpty() ? QString() : instance.key());
-    const auto found = std::find_if(first, last, [&](const OwnExit &exit) {
-        const qint64 margin = inMs(HealthRules::shutdownWindow);
-        // A lease of ours needs no clock: a busy recorder can see the start after the exit.
-        const bool isThisLife =
-            (exit.wasHeld && exit.lease != 0) || exit.time >= departure.began.earliest;
-        return exit.lease == instance.lease && isThisLife
-               && exit.time >= departure.ended.earliest - margin
-               && exit.time <= departure.ended.latest;
-    });
-    return found == last ? nullptr : &*found;
+    const KeyClaim *latest = nullptr;
+    for (auto [each, end] = keys.equal_range(key); each != end; ++each) {
+        // An index of v2 can recur in another cluster, unlike a lease.
+        const EpochMs delay = each->kind == KeyClaim::Kind::Released ? 0 : maxDelay;
+        const bool isInTime =
+            each->lease != 0
+            || (each->time >= life.began.earliest - maxDelay
+                && (life.exit == Exit::Running || each->time <= life.ended.latest + delay));
+        if (isInTime && each->covers(*life.instance) && (!latest || each->time > latest->time))
+            latest = &*each;
+    }
+    return latest;
 }
 
-static Ownership ownershipOfExit(const Lifetime &departure, const OwnExits &exits)
+/// For the keys of which there is no KeyClaim, or none as early.
+static bool isJournalledTest(const Lifetime &life, const QString &key, const ClusterPast &cluster)
 {
-    if (departure.exit == Exit::Expired)
-        return Ownership::Other;
-    if (markOf(departure.instance->lease).mode == WriteMode::Restore // a scenario, on any machine
-        && (departure.exit == Exit::Clean || !departure.ended.isExact()))
-        return Ownership::Held;
-    const OwnExit *exit = ownExitOf(departure, exits);
-    return !exit ? Ownership::Other : exit->wasHeld ? Ownership::Held : Ownership::Ended;
-}
-
-static bool isTestJoin(const Lifetime &departure, const TestJoins &joins)
-{
-    const Stamp &began = departure.began;
-    if (joins.isEmpty())
+    const Stamp &began = life.began;
+    if (life.instance->api == Api::V2 && began.revision > 0
+        && life.instance->createRevision > began.revision)
         return false;
-    constexpr EpochMs margin = 1000; // the journal takes its own time
-    // A test may also be in the first listing that the history has.
-    const EpochMs after = began.earliest == 0 ? began.latest - inMs(HealthRules::shutdownWindow)
-                          : began.isExact()   ? began.earliest - margin
-                                              : began.earliest;
-    const EpochMs until = std::max(began.latest + margin, departure.ended.earliest - margin);
-    const auto [first, last] = joins.equal_range(departure.instance->id());
+    const EpochMs after = began.latest == 0     ? life.ended.earliest - maxDelay
+                          : began.earliest == 0 ? began.latest - maxDelay
+                          : began.isExact()     ? began.earliest - notingDelay
+                                                : began.earliest;
+    EpochMs until = std::max(began.latest + notingDelay, life.ended.earliest - notingDelay);
+    for (auto [each, end] = cluster.claims.equal_range(key); each != end; ++each)
+        until = std::min(until, each->time - maxDelay);
+    const auto [first, last] = cluster.testJoins.equal_range({life.instance->registry, key});
     return std::any_of(first, last, [&](EpochMs time) { return time > after && time <= until; });
 }
 
-Ownership ownershipOf(const Lifetime &departure, const ClusterPast &cluster)
+Ownership ownershipOf(const Lifetime &life, const ClusterPast &cluster)
 {
-    if (departure.isTest || isTestJoin(departure, cluster.testJoins))
-        return Ownership::Test;
-    return ownershipOfExit(departure, cluster.ownExits);
-}
-
-QString movedKeyOf(const Lifetime &departure, const ClusterPast &cluster)
-{
-    const OwnExit *exit = ownExitOf(departure, cluster.ownExits);
-    return exit ? exit->movedTo : QString();
+    using enum KeyClaim::Kind;
+    const bool isRunning = life.exit == Exit::Running;
+    const bool isScenario = markOf(life.instance->lease).mode == WriteMode::Restore;
+    const bool hasRecords =
+        !cluster.claims.isEmpty()
+        || (!isRunning && cluster.ownExits.size() + cluster.testJoins.size() > 0);
+    const QString key = hasRecords ? life.instance->key() : QString();
+    const KeyClaim *own = latestClaim(life, key, cluster.claims);
+    if (own ? own->kind == Test || own->kind == TakeOver
+            : !isRunning && isJournalledTest(life, key, cluster)) // a takeover leaves a note
+        return {isRunning || !own || own->kind == Test, true, !isRunning};
+    const bool isJoin = own && own->kind == Join;
+    if (isRunning || life.exit == Exit::Expired)
+        return {.wasRegistered = isJoin || (isScenario && isRunning)};
+    if (isScenario && (life.exit == Exit::Clean || !life.ended.isExact()))
+        return {.wasRegistered = true, .wasEnded = true};
+    // A key that was still listed after our exit has come back.
+    const EpochMs after = life.ended.earliest - (life.ended.isExact() ? maxDelay : notingDelay);
+    for (auto [exit, end] = cluster.ownExits.equal_range(key); exit != end; ++exit) {
+        // A busy recorder can see the start after the exit, so a key of ours needs no clock.
+        const bool isThisLife =
+            (exit->wasHeld && (isJoin || exit->lease != 0)) || exit->time >= life.began.earliest;
+        if (exit->lease == life.instance->lease && isThisLife && exit->time <= life.ended.latest
+            && exit->time >= after)
+            return {false, isJoin || exit->wasHeld, true, exit->movedTo};
+    }
+    return {.wasRegistered = isJoin};
 }
 
 } // namespace EtcdRegistry

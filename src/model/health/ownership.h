@@ -5,16 +5,17 @@
 
 namespace EtcdRegistry {
 
-enum class Ownership : quint8 {
-    Other,
-    Ended, ///< a program on this machine deregistered it
-    Held,  ///< that program had also registered it, or it belonged to a scenario
-    Test,  ///< a window registered it, so it plays no part in the verdict
+/// A key is ours from our write until another client writes or renews it, or it goes.
+struct Ownership
+{
+    bool isTest = false;        ///< a window registered it, so it plays no part in the verdict
+    bool wasRegistered = false; ///< by a program on this machine, or by a scenario
+    bool wasEnded = false;      ///< likewise, or by our pause
+    QString movedTo{};          ///< see OwnExit
 };
 
-/// Only this lifetime is meant, never a later one of the same key. Pure; any thread.
-Ownership ownershipOf(const Lifetime &departure, const ClusterPast &cluster);
-/// For one that is Ended: see OwnExit::movedTo.
-QString movedKeyOf(const Lifetime &departure, const ClusterPast &cluster);
+/// Only this lifetime is meant, which may still run, and never another one of the same key. Pure;
+/// any thread.
+Ownership ownershipOf(const Lifetime &life, const ClusterPast &cluster);
 
 } // namespace EtcdRegistry

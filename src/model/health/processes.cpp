@@ -53,7 +53,7 @@ public:
         for (int i = 0; i < std::ssize(m_all); ++i) {
             const Process &each = m_all[i];
             events.emplace_back(each.began.revision, true, i);
-            if (!each.isOurs) {
+            if (!each.isOurs && !each.wasRegistered) {
                 m_firstEvent = std::min(m_firstEvent, each.began.revision);
                 m_lastEvent = std::max({m_lastEvent, each.began.revision, each.ended.revision});
             }
@@ -165,6 +165,7 @@ private:
         if (mayGrow && !isMove && m_trace.running >= std::max(m_lastSampled, 1))
             m_grownFrom = std::min(m_grownFrom, m_trace.running);
         m_lastArrival = index;
+        m_othersKeys += process.wasRegistered ? 0 : 1;
         m_alive.emplace(revision, index);
         Address &address = m_addresses[addressHash(*process.instance)];
         const int previous = std::exchange(address.last, index);
@@ -191,6 +192,8 @@ private:
     {
         Process &process = m_all[index];
         const bool followsArrival = std::exchange(m_isArriving, false);
+        if (!process.wasRegistered && --m_othersKeys == 0)
+            m_absence = process.isOurs ? Absence::Ours : Absence::New;
         if (isUnordered(process))
             m_unknownUntil = std::max(m_unknownUntil, process.ended.revision);
         m_spare.erase({process.began.revision, index});
@@ -316,13 +319,16 @@ private:
             m_cluster.deploys, std::max({m_revision, m_firstEvent, m_unknownUntil, m_completeFrom}),
             std::min(revision, m_lastEvent));
         m_deploys += count;
-        m_absences += m_trace.running == 0 ? count : 0;
+        if (m_othersKeys > 0 || count == 0 || m_absence == Absence::Ours)
+            return;
+        m_absentSamples += count;
+        m_absences += std::exchange(m_absence, Absence::Counted) == Absence::New ? 1 : 0;
     }
 
     bool isRecurring() const
     {
-        return m_absences >= HealthRules::minUsualSamples
-               && m_absences * HealthRules::recurringShare >= m_deploys;
+        return m_absences >= HealthRules::minAbsences
+               && m_absentSamples * HealthRules::recurringShare >= m_deploys;
     }
 
     bool isNumbered() const
@@ -504,8 +510,11 @@ private:
     qint64 m_unknownUntil = 0; ///< the count is not known up to this revision
     qint64 m_completeFrom = 0; ///< earlier lifetimes may have been forgotten
     std::map<int, qsizetype> m_samplesByCount;
-    qsizetype m_deploys = 0;  ///< of other services, during its own life
-    qsizetype m_absences = 0; ///< in those
+    qsizetype m_deploys = 0;       ///< of other services, during its own life
+    qsizetype m_absentSamples = 0; ///< of those
+    int m_absences = 0;            ///< into which they fall
+    int m_othersKeys = 0;          ///< our own registrations do not end an absence
+    enum class Absence : quint8 { New, Counted, Ours } m_absence = Absence::New; ///< the latest
     int m_lastArrival = -1;
     bool m_isArriving = false; ///< the last event was an arrival
     int m_lastSampled = 0;

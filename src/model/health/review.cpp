@@ -149,17 +149,18 @@ void markRegisteredAddresses(Processes &all, std::span<const Row> rows)
 /// A short registration of ours after the last process has gone is no recovery.
 void dropStandIns(Processes &all)
 {
+    const auto isOwn = [](const Process &each) { return each.wasRegistered && each.isOurs; };
     const Process *last = nullptr;
     for (const Process &each : all) {
         if (each.exit == Exit::Running)
             return;
-        if (!each.wasHeld && (!last || each.ended.revision > last->ended.revision))
+        if (!isOwn(each) && (!last || each.ended.revision > last->ended.revision))
             last = &each;
     }
     if (!last || last->isOurs || last->isDismissed)
         return;
-    std::erase_if(all, [since = last->ended.revision](const Process &each) {
-        return each.wasHeld && each.began.revision > since
+    std::erase_if(all, [&isOwn, since = last->ended.revision](const Process &each) {
+        return isOwn(each) && each.began.revision > since
                && (each.began.latest == 0
                    || each.ended.earliest - each.began.latest < inMs(HealthRules::maxJobDuration));
     });
@@ -239,8 +240,48 @@ std::span<const Row> rowsOfService(const Rows &rows, const ServiceId &id)
     return {first, std::ranges::upper_bound(first, end, id, std::less(), serviceOf)};
 }
 
+Rows sortedRows(const QList<Instance> &instances)
+{
+    Rows rows;
+    for (const Instance &each : instances)
+        rows.emplaceBack(Row{{}, each.isDrained ? InstanceState::Drained : InstanceState::Alive})
+            .instance = PackedInstancePtr(each);
+    std::ranges::sort(
+        rows, [](const Row &a, const Row &b) { return clusterLess(*a.instance, *b.instance); });
+    return rows;
+}
+
+Lifetime *recordEvent(const std::function<ServicePast &(const ServiceId &)> &pastOf,
+                      Change::Kind kind, const Instance &instance, const Instance *before,
+                      const Stamp &when)
+{
+    const bool hasRestarted = before && isRestart(instance, before->lease);
+    if (!isNews(kind) && !isGone(kind) && !hasRestarted)
+        return nullptr;
+    const bool isNew = hasRestarted || (before && before->service != instance.service);
+    const bool isReplaced = isNew
+                            || (before && !before->hostname.isEmpty() && instance.hostname.isEmpty()
+                                && isTextRecord(*PackedInstancePtr(instance)));
+    Lifetime *ended = nullptr;
+    if (isGone(kind) || isReplaced) {
+        Instance last = isReplaced ? *before : instance;
+        last.expires.reset();
+        last.cutShort = {};
+        ServicePast &past = pastOf(ServiceId::of(last));
+        ended = &past.departures.emplaceBack(Lifetime::endedBy(
+            kind == Change::Kind::Forgotten || hasRestarted ? Change::Kind::Gone : kind,
+            PackedInstancePtr(last), past.starts.take(last.key), when));
+    }
+    ServicePast &past = pastOf(ServiceId::of(instance));
+    if (kind == Change::Kind::Joined || isNew)
+        past.starts.insert(instance.key, when);
+    if (!before || hasRestarted || !isNoise(*before, instance))
+        past.lastChange = when;
+    return ended;
+}
+
 ServiceReview reviewService(const ServiceId &id, const Rows &rows, const ServiceRecord &record,
-                            const ClusterPast &cluster, HealthClock clock)
+                            const ClusterPast &cluster, std::optional<HealthClock> clock)
 {
     const auto &[past, dismissal, stored, hasMinimum] = record;
     ServiceReview review;
@@ -252,17 +293,21 @@ ServiceReview reviewService(const ServiceId &id, const Rows &rows, const Service
     for (const Row &row : own) {
         const PackedInstance &instance = *row.instance;
         usualTtl = std::max(usualTtl, instance.ttl);
-        review.hasKeys |= !row.ours;
-        if (!row.ours)
-            addSymptoms(review.symptoms, row.instance);
         if (instance.isDrained)
             drainedKeys.insert(instance.createRevision);
-        if (row.ours)
+        Process process = runningProcess(row, past, clock ? clock->now : 0);
+        const Ownership ownership = ownershipOf(process, cluster);
+        if (row.ours || ownership.isTest) {
             review.testProcesses += isInTraffic(instance) ? 1 : 0;
-        else if (!instance.siblingsView().isEmpty() && lacksSignOfLife(instance))
+            continue;
+        }
+        review.hasKeys = true;
+        addSymptoms(review.symptoms, row.instance);
+        process.wasRegistered = ownership.wasRegistered;
+        if (!instance.siblingsView().isEmpty() && lacksSignOfLife(instance))
             ++review.lifeless;
         else if (isServing(instance) || instance.isDrained)
-            all.push_back(runningProcess(row, past, clock.now));
+            all.push_back(std::move(process));
     }
     reviewLayoutRules(review, id.registry, own);
     review.dependsOnOthers = !review.hasKeys && hasSharedKeys(id.registry);
@@ -273,18 +318,17 @@ ServiceReview reviewService(const ServiceId &id, const Rows &rows, const Service
         const PackedInstance &instance = *each.instance;
         const auto isItsRow = [&](const Row &row) { return isSameRow(*row.instance, instance); };
         const Ownership ownership = ownershipOf(each, cluster);
-        if (ownership == Ownership::Test || hasMoved || isIdleNode(instance)
-            || isTextRecord(instance) || (!instance.isDrained && !isInTraffic(instance))
+        if (ownership.isTest || hasMoved || isIdleNode(instance) || isTextRecord(instance)
+            || (!instance.isDrained && !isInTraffic(instance))
             || (drainedKeys.contains(instance.createRevision)
                 && std::ranges::any_of(own, isItsRow)))
             continue;
         all.push_back({each});
         all.back().isDismissed = instance.modRevision < dismissal.revision
                                  && dismissal.fingerprints.contains(each.fingerprint());
-        all.back().isOurs = ownership != Ownership::Other;
-        all.back().wasHeld = ownership == Ownership::Held;
-        if (ownership == Ownership::Ended)
-            all.back().movedTo = movedKeyOf(each, cluster);
+        all.back().isOurs = ownership.wasEnded;
+        all.back().wasRegistered = ownership.wasRegistered;
+        all.back().movedTo = ownership.movedTo;
         all.back().isStored =
             std::ranges::count(stored.departures, each.instance, &Lifetime::instance) > 0;
     }
@@ -296,17 +340,18 @@ ServiceReview reviewService(const ServiceId &id, const Rows &rows, const Service
         each.isRequired = hasMinimum || review.isTextOnly; // its name should still resolve
     }
 
-    clock.nextChange = HealthClock::never;
-    review.trace = traceProcesses(all, cluster, &clock);
+    if (clock)
+        clock->nextChange = HealthClock::never;
+    review.trace = traceProcesses(all, cluster, clock ? &*clock : nullptr);
     markUnknownPlaces(all);
     if (!past.departures.isEmpty())
         markRegisteredAddresses(all, own);
     review.wasAbsent = stored.isAbsence();
-    if (review.wasAbsent && hasRecovered(all, stored, clock)) {
+    if (review.wasAbsent && clock && hasRecovered(all, stored, *clock)) {
         for (Process &each : all)
             each.isStored = false;
     }
-    review.validUntil = clock.nextChange;
+    review.validUntil = clock ? clock->nextChange : 0;
     if (review.trace.restarts > 0)
         review.restarts = restartCause(all, review.trace.restarts);
     QSet<size_t> live;
@@ -328,7 +373,7 @@ ServiceReview reviewService(const ServiceId &id, const Rows &rows, const Service
             review.replacedKeys.insert(each.instance->key());
         each.isSuperseded |= each.isLate && isAlive; // an older key has outlived it
         each.isLate &= !each.isSuperseded;
-        if (each.exit != Exit::Running || each.isLate)
+        if (each.exit != Exit::Running || each.isLate || !clock)
             review.notable.push_back(each);
     }
     std::ranges::stable_sort(review.notable, {},

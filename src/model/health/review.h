@@ -4,6 +4,7 @@
 #include "model/health/causes.h"
 #include "model/rows/row.h"
 
+#include <functional>
 #include <span>
 
 namespace EtcdRegistry {
@@ -49,8 +50,18 @@ bool isTextRecord(const PackedInstance &instance);
 
 std::span<const Row> rowsOfService(const Rows &rows, const ServiceId &id);
 
-/// `rows`: of the whole cluster.
+Rows sortedRows(const QList<Instance> &instances); ///< for a past moment: none is late
+
+/// Adds a live or stored event to the past of its service. Returns the lifetime that it has ended,
+/// which is valid until that past changes; null: none.
+Lifetime *recordEvent(const std::function<ServicePast &(const ServiceId &)> &pastOf,
+                      Change::Kind kind, const Instance &instance, const Instance *before,
+                      const Stamp &when);
+
+/// Turns rows and lifetimes into processes, with their ownership and etcd's outages. `rows`: of the
+/// whole cluster. Without a clock it is for the history: every process is notable, and crash loops
+/// that have ended count too.
 ServiceReview reviewService(const ServiceId &id, const Rows &rows, const ServiceRecord &record,
-                            const ClusterPast &cluster, HealthClock clock);
+                            const ClusterPast &cluster, std::optional<HealthClock> clock);
 
 } // namespace EtcdRegistry

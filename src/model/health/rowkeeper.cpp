@@ -74,7 +74,7 @@ void RowKeeper::begin(const QList<PackedLiveInstance> &instances, RegistryId reg
     rows.reserve(m_rows.size() + instances.size());
     std::copy(m_rows.cbegin(), place, std::back_inserter(rows));
     for (const PackedLiveInstance &live : instances)
-        rows.append(Row{live, stateOf(live, now), isOurs(*live.instance)});
+        rows.append(Row{live, stateOf(live, now), ownOf(*live.instance) != nullptr});
     std::copy(place, m_rows.cend(), std::back_inserter(rows));
     m_rows = std::move(rows);
     m_services.setListed(registry, true);
@@ -94,15 +94,6 @@ void RowKeeper::hide(RegistryId registry)
     schedule();
 }
 
-void RowKeeper::restore(const ServiceRecords &records)
-{
-    if (records.isEmpty())
-        return;
-    m_services.restore(records);
-    if (!m_paused)
-        deliverNow();
-}
-
 void RowKeeper::setOverlay(const RowOverlay &overlay)
 {
     m_overlay = overlay;
@@ -111,43 +102,11 @@ void RowKeeper::setOverlay(const RowOverlay &overlay)
         deliverNow();
 }
 
-void RowKeeper::merge(const RecentPast &past)
+void RowKeeper::changeHealth(const std::function<void(HealthMonitor &)> &change)
 {
-    m_services.merge(past, {});
-    if (!m_paused)
-        deliverNow();
-}
-
-ServiceRecords RowKeeper::answer(const QList<ServiceId> &services,
-                                 const std::optional<Expectation> &expectation,
-                                 const QList<Lifetime> &only, bool keepsMinimum)
-{
-    ServiceRecords before = m_services.recordsOf(services);
-    for (const ServiceId &id : services)
-        expectation ? m_services.expect(id, *expectation)
-                    : m_services.dismiss(id, only, keepsMinimum);
-    Q_EMIT recordsChanged(m_services.takeChanges());
-    schedule();
-    return before;
-}
-
-void RowKeeper::undo(const ServiceRecords &before)
-{
-    m_services.undo(before);
-    Q_EMIT recordsChanged(m_services.takeChanges());
-    schedule();
-}
-
-void RowKeeper::setPermanent(const KeysByService &keys, bool isAccepted)
-{
-    m_services.setPermanent(keys, isAccepted);
-    Q_EMIT recordsChanged(m_services.takeChanges());
-    schedule();
-}
-
-void RowKeeper::setDevelopment(std::optional<bool> isDevelopment)
-{
-    m_services.setDevelopment(isDevelopment);
+    change(m_services);
+    if (const ServiceRecords changes = m_services.takeChanges(); !changes.isEmpty())
+        Q_EMIT recordsChanged(changes);
     schedule();
 }
 
@@ -174,11 +133,10 @@ void RowKeeper::apply(const QList<Change> &changes)
     for (const Change &change : changes) {
         const Stamp seen = m_lastCurrent.value(change.live.instance->registry);
         const bool isMissed = seen.latest != 0 && wallTime - seen.latest >= Observation::maxPauseMs;
-        const bool isTest = isClaimed(change);
-        if (isTest)
+        if (!m_registrations.isEmpty() && ownOf(*PackedInstancePtr(change.live.instance)))
             ours.insert(change.live.instance->id());
         m_services.record(change, {change.revision, isMissed ? seen.latest : wallTime, wallTime},
-                          isMissed ? seen.revision : 0, isTest);
+                          isMissed ? seen.revision : 0);
         if (m_paused && isNews(change.kind)) {
             m_waiting.insert(change.live.instance->id());
             m_isAssessed = false;
@@ -217,7 +175,7 @@ const Row *RowKeeper::shown(const PackedInstancePtr &instance) const
 
 void RowKeeper::set(const PackedLiveInstance &live, Clock::time_point now)
 {
-    Row row{live, stateOf(live, now), isOurs(*live.instance)};
+    Row row{live, stateOf(live, now), ownOf(*live.instance) != nullptr};
     const auto pending = m_pending.find(live.instance);
     const Row *before = pending == m_pending.end() ? shown(live.instance)
                         : pending->second          ? &*pending->second
@@ -240,9 +198,9 @@ void RowKeeper::tellLate(const Row &before, const Row &row, Clock::time_point no
 InstanceState RowKeeper::stateOf(const PackedLiveInstance &live, Clock::time_point now) const
 {
     const PackedInstance &instance = *live.instance;
-    const InstanceState state =
-        EtcdRegistry::stateOf(live, now, lookedAt(instance, m_looked.value(instance.registry)),
-                              !m_pausedKeys.isEmpty() && m_pausedKeys.contains(instance.id()));
+    const Own *own = ownOf(instance);
+    const InstanceState state = EtcdRegistry::stateOf(
+        live, now, lookedAt(instance, m_looked.value(instance.registry)), own && own->isPaused);
     return state == InstanceState::Alive && m_stale.contains(instance.registry)
                ? InstanceState::Unchecked
                : state;
@@ -284,62 +242,52 @@ void RowKeeper::setDeadlinesRead(Clock::time_point at, RegistryId registry)
     m_nextState = {};
 }
 
-bool RowKeeper::isOurs(const PackedInstance &instance) const
+const RowKeeper::Own *RowKeeper::ownOf(const PackedInstance &instance) const
 {
-    return (!m_ours.isEmpty() && m_ours.contains(instance.id()))
-           || (!m_claims.isEmpty() && m_claims.value(instance.id()) == Clock::time_point::max());
+    const auto own = m_registrations.isEmpty() ? m_registrations.cend()
+                                               : m_registrations.constFind(instance.id());
+    return own != m_registrations.cend()
+                   && (instance.observed >= own->writingSince
+                       || (own->key.kind != KeyClaim::Kind::Released && own->key.covers(instance)))
+               ? &*own
+               : nullptr;
 }
 
-void RowKeeper::claim(const QList<Registration> &registrations)
+void RowKeeper::setRegistrations(const QList<Registration> &changed)
 {
-    for (const Registration &each : registrations) {
-        // The key is another client's if it refused our join, or if we gave it up.
-        const bool isTaken = (each.lastError && each.lastError->code == Error::Code::Taken)
-                             || (each.state == Registration::State::Left && each.found);
-        if (each.isHeld())
-            m_claims.insert(idOf(each), Clock::time_point::max());
-        else if (isTaken)
-            m_claims.remove(idOf(each));
-        else
-            m_claims.insert(idOf(each), Clock::now() + maxWatchDelay);
-    }
-}
-
-/// Whether the change is about one of our own registrations. Forgets a claim that is over.
-bool RowKeeper::isClaimed(const Change &change)
-{
-    if (m_claims.isEmpty())
-        return false;
-    const auto claim = m_claims.constFind(change.live.instance->id());
-    if (claim == m_claims.cend())
-        return false;
-    const bool isReused = isNews(change.kind) && !isGone(change.kind) && Clock::now() > *claim;
-    if (isReused || (isGone(change.kind) && *claim != Clock::time_point::max()))
-        m_claims.erase(claim);
-    return !isReused;
-}
-
-void RowKeeper::setOurs(const QList<Registration> &registrations)
-{
-    m_ours.clear();
-    m_pausedKeys.clear();
+    using enum Registration::State;
+    using enum KeyClaim::Kind;
     const auto now = Clock::now();
     const QDateTime wallTime = QDateTime::currentDateTimeUtc();
-    for (const Registration &each : registrations) {
-        const std::chrono::milliseconds ago(each.lastBeat.msecsTo(wallTime));
-        m_ours.insert(idOf(each), each.lastBeat.isValid() ? now - ago : Clock::time_point());
-        if (each.state == Registration::State::Paused)
-            m_pausedKeys.insert(idOf(each));
+    KeyClaims added;
+    for (const Registration &each : changed) {
+        Own &own = m_registrations[idOf(each)];
+        const bool isWriting = each.state == Joining || each.state == Rejoining;
+        own.writingSince = isWriting ? std::min(own.writingSince, now) : Clock::time_point::max();
+        if (each.lastBeat.isValid())
+            own.lastBeat = now - each.lastBeat.msecsTo(wallTime) * 1ms;
+        own.isPaused = each.state == Paused;
+        const bool isReleased =
+            each.state == Left && each.cause == Registration::Cause::KeyGone && each.lease == 0;
+        const bool isKnown = own.key.covers(each.lease, each.createRevision)
+                             && (own.key.kind == Released) == isReleased;
+        if (!each.lastBeat.isValid() || isKnown)
+            continue;
+        own.key = {each.lease, each.createRevision, wallTime.toMSecsSinceEpoch(),
+                   isReleased                        ? Released
+                   : each.found && each.rejoins == 0 ? TakeOver
+                                                     : Test};
+        added.insert(each.key, own.key);
     }
     m_nextState = {};
-    updateStates();
+    changeHealth([&added](HealthMonitor &health) { health.addClaims(added); });
 }
 
 /// The instance after our last beat, of which v2 tells only when all deadlines are read again.
 /// Null: that is known already.
 PackedInstancePtr RowKeeper::renewed(const PackedInstance &instance) const
 {
-    const Clock::time_point beat = m_ours.value(instance.id());
+    const Clock::time_point beat = m_registrations.value(instance.id()).lastBeat;
     if (instance.api != Api::V2 || beat <= instance.observed || !instance.ttl
         || instance.cutShort > 0ms)
         return {};
@@ -359,13 +307,13 @@ void RowKeeper::updateStates()
         if (row) {
             const Row before = *row;
             row->state = stateOf(*row, now);
-            row->ours = isOurs(*instance);
+            row->ours = ownOf(*instance) != nullptr;
             tellLate(before, *row, now);
             m_nextState = std::min(m_nextState, nextState(*row));
         }
     }
     for (const Row &row : std::as_const(m_rows)) {
-        const bool ours = isOurs(*row.instance);
+        const bool ours = ownOf(*row.instance) != nullptr;
         const PackedInstancePtr renewed = ours ? this->renewed(*row.instance) : PackedInstancePtr();
         if (!renewed && stateOf(row, now) == row.state && ours == row.ours) {
             m_nextState = std::min(m_nextState, nextState(row));

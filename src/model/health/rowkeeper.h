@@ -36,24 +36,13 @@ public:
     /// States are judged by LiveStatus::time(), which stands still while nothing is heard.
     /// The instances of a registry that is stale while another is live count as not checked.
     void setStatus(const LiveStatus &status, RegistryId registry = {});
-    void setOurs(const QList<Registration> &registrations); ///< that this client holds
-    /// Call it at once for each registration that begins or ends: the watch may report its key
-    /// before setOurs() is called, or after the registration has ended.
-    void claim(const QList<Registration> &registrations);
+    /// Call it at once for each registration of this client that changes, and then updateStates().
+    void setRegistrations(const QList<Registration> &changed);
+    void updateStates();
 
     void setOverlay(const RowOverlay &overlay); ///< delivered at once, unless paused
 
-    // See HealthMonitor.
-    void restore(const ServiceRecords &records);
-    void merge(const RecentPast &past);
-    /// Sets the expectation; without one, dismisses. Returns what undo() needs.
-    ServiceRecords answer(const QList<ServiceId> &services,
-                          const std::optional<Expectation> &expectation,
-                          const QList<Lifetime> &only, bool keepsMinimum = false);
-    void undo(const ServiceRecords &before);
-    void setPermanent(const KeysByService &keys, bool isAccepted);
-    void setDevelopment(std::optional<bool> isDevelopment);
-    void setExpected(const ExpectedServices &entries) { m_services.setExpected(entries); }
+    void changeHealth(const std::function<void(HealthMonitor &)> &change);
     void observe(RegistryId registry, const Observation &observation);
 
     /// While paused, changes are collected and counted, and no updates are emitted.
@@ -80,6 +69,15 @@ private:
         bool operator()(const PackedInstancePtr &a, const PackedInstancePtr &b) const;
     };
 
+    struct Own
+    {
+        KeyClaim key{};
+        /// The watch can report our write before its response says which key it made.
+        Clock::time_point writingSince = Clock::time_point::max();
+        Clock::time_point lastBeat{};
+        bool isPaused = false;
+    };
+
     void set(const PackedLiveInstance &live, Clock::time_point now);
     void remove(const PackedInstancePtr &instance);
     const Row *shown(const PackedInstancePtr &instance) const; ///< null: the instance is not shown
@@ -87,15 +85,13 @@ private:
     InstanceState stateOf(const PackedLiveInstance &live, Clock::time_point now) const;
     PackedInstancePtr renewed(const PackedInstance &instance) const;
     Clock::time_point now() const;
-    void updateStates();
     void schedule();
     void deliver();
     void deliverNow();
     void assess();
     RowsUpdatePtr updateTo(const Rows &registered);
     bool hasNews() const;
-    bool isOurs(const PackedInstance &instance) const;
-    bool isClaimed(const Change &change);
+    const Own *ownOf(const PackedInstance &instance) const; ///< null: the key is not ours
     Rows merged() const;
 
     Rows m_rows;      ///< the registered instances, without m_pending
@@ -105,10 +101,8 @@ private:
     HealthMonitor m_services;
     QHash<RegistryId, Stamp> m_lastCurrent; ///< when each was last known to be up to date
     RowOverlay m_overlay;
-    QSet<InstanceId> m_waiting;                    ///< changed while paused
-    QHash<InstanceId, Clock::time_point> m_ours;   ///< the time of its last beat
-    QHash<InstanceId, Clock::time_point> m_claims; ///< until when a join of this key is ours
-    QSet<InstanceId> m_pausedKeys;
+    QSet<InstanceId> m_waiting;             ///< changed while paused
+    QHash<InstanceId, Own> m_registrations; ///< also former ones, whose keys may linger
     QHash<RegistryId, LiveStatus> m_statuses;
     QSet<RegistryId> m_stale;
     QHash<RegistryId, Clock::time_point> m_looked; ///< when all deadlines were read

@@ -31,7 +31,8 @@ struct HealthRules
     static constexpr int minUsualSamples = 3;
     static constexpr int usualShare = 4;     ///< one in so many samples has a lower count
     static constexpr int recurringShare = 2; ///< one in so many has an absence
-    static constexpr int minNumberedSuccessors = 2;
+    static constexpr int minAbsences = 3;
+    static constexpr int minGenerations = 4; ///< of a numbered family
 };
 
 } // namespace EtcdRegistry

@@ -76,14 +76,18 @@ QSet<ServiceId> numberedServices(const ClusterEvents &events, const QList<Servic
             families[family].push_back(lives[i]);
     }
     QSet<ServiceId> numbered;
-    for (const std::vector<Life> &family : std::as_const(families)) {
-        const qint64 firstEnd = std::ranges::min(family, {}, &Life::end).end;
-        const auto isOriginal = [firstEnd](const Life &each) { return each.start < firstEnd; };
-        const auto originals = std::ranges::count_if(family, isOriginal);
-        const bool areShards = originals > 1 && std::ranges::any_of(family, [&](const Life &each) {
-                                   return isOriginal(each) && each.end == never;
-                               });
-        if (areShards || std::ssize(family) - originals < HealthRules::minNumberedSuccessors)
+    for (std::vector<Life> &family : families) {
+        // The longest chain always continues with the member that ends first.
+        std::ranges::sort(family, {}, &Life::end);
+        int generations = 0;
+        qint64 end = std::numeric_limits<qint64>::min();
+        for (const Life &each : family) {
+            if (each.start > end) {
+                end = each.end;
+                ++generations;
+            }
+        }
+        if (generations < HealthRules::minGenerations)
             continue;
         for (const Life &each : family)
             numbered.insert(each.id);

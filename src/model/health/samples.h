@@ -16,7 +16,8 @@ struct ClusterEvent
     int service = 0; ///< an index that identifies it
     size_t address = 0;
 };
-/// For the functions below, sorted by revision, with departures before starts.
+/// For the functions below, sorted by revision, with departures before starts. They omit our own
+/// registrations.
 using ClusterEvents = std::vector<ClusterEvent>;
 
 /// The revisions at which all counts are sampled: each start after the first departure. Consecutive
@@ -28,7 +29,7 @@ QList<qint64> startSamples(const ClusterEvents &events);
 QList<qint64> deploySamples(const ClusterEvents &events);
 
 /// Those of `services`, which the events index, whose names come and go with a number, as those of
-/// previews do. Shards and version suffixes do not fit.
+/// previews do: each of four first started after the previous one had ended.
 QSet<ServiceId> numberedServices(const ClusterEvents &events, const QList<ServiceId> &services);
 
 } // namespace EtcdRegistry

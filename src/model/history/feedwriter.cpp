@@ -250,8 +250,13 @@ void FeedWriter::put(const Instance &instance, Beginning beginning, qint64 time,
     const bool hasRestarted = isSameKey && isRestart(instance, before.lease);
     const bool continues = isSameKey && !hasRestarted;
     const bool isRenewal = continues && before.value == instance.document;
-    if (isRenewal && isV2() && same.id == 0)
+    if (isRenewal && isV2() && same.id == 0) {
+        // That it was created again shows that the key is not a test of ours; see KeyClaim.
+        if (before.created <= before.revision && instance.createRevision > before.created)
+            m_database.run("UPDATE versions SET created = ? WHERE id = ?",
+                           {instance.createRevision, before.id});
         return;
+    }
     if (continues)
         end(before, revision, Ending::Replaced, 0);
     else if (hasRestarted)

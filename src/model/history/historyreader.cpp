@@ -8,7 +8,6 @@
 #include "model/history/feedsuccession.h"
 #include "model/history/feedwriter.h"
 #include "model/history/journaltable.h"
-#include "model/history/pastreader.h"
 #include "model/history/summaries.h"
 #include "model/rows/registrytitles.h"
 
@@ -344,14 +343,12 @@ HistorySpan HistoryReader::span(const HistoryQuery &query) const
     if (!query.withSummaries)
         return span;
     ClusterPast cluster = query.cluster;
-    cluster.testJoins = JournalTable::testJoins(m_database); // also those of this session
+    cluster.testJoins = JournalTable::testJoins(m_database);
     span.summaries = summarize(
         span.events,
         {[this](const HistoryEvent &event) { return serviceAfter(event); },
          [&] { return query.isWanted ? std::nullopt : std::optional(clusterAfter(span.events)); },
-         query.causes, cluster, query.expectations,
-         [this](const HistoryEvent &event) { return readStart(m_database, m_feeds, event); },
-         query.titles});
+         query.causes, cluster, query.expectations, query.titles});
     for (HistorySummary &each : span.summaries) {
         each.isTrouble &= !query.isDevelopment;
         each.isOutage &= !query.isDevelopment;

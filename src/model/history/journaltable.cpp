@@ -158,8 +158,10 @@ TestJoins JournalTable::testJoins(Database &database)
                                    "entries) - ? AND instr(json, ?)",
                                    {maxSearched, QByteArray("\"ours\"")});
          row.next();) {
-        if (const auto entry = JournalEntry::fromJson(row.bytes(0));
-            entry && entry->ours && showsRunning(*entry))
+        const auto entry = JournalEntry::fromJson(row.bytes(0));
+        if (entry && entry->what == JournalEntry::What::LetGo)
+            joins.remove({entry->registry, entry->key});
+        else if (entry && entry->ours && showsRunning(*entry))
             joins.insert({entry->registry, entry->key}, entry->time.toMSecsSinceEpoch());
     }
     return joins;

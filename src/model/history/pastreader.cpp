@@ -21,7 +21,8 @@ static Stamp storedStamp(const Feed &feed, qint64 revision, EpochMs time)
 static Stamp storedStart(Database &database, const Feed &feed, qint64 version)
 {
     auto row =
-        database.query("SELECT first.created, first.began, first.beginning FROM versions last, "
+        database.query("SELECT min(first.created, first.revision), first.began, first.beginning "
+                       "FROM versions last, "
                        "versions first INDEXED BY versions_by_key WHERE last.id = ? AND first.hash "
                        "= last.hash AND first.revision <= last.revision AND first.key = last.key "
                        "AND first.beginning IN (0, 1, 4) ORDER BY first.revision DESC LIMIT 1",
@@ -33,20 +34,6 @@ static Stamp storedStart(Database &database, const Feed &feed, qint64 version)
     return storedStamp(feed, row.integer(0), row.integer(1));
 }
 
-Stamp readStart(Database &database, const QList<Feed> &feeds, const HistoryEvent &departure)
-{
-    for (const Feed &feed : feeds) {
-        if (feed.era == departure.era && feed.source.registry == departure.instance->registry)
-            return storedStart(
-                database, feed,
-                database.integer(
-                    "SELECT id FROM versions INDEXED BY versions_by_end WHERE feed = ? AND until = "
-                    "? AND key = ?",
-                    {feed.id, departure.revision, GatewayJson::bytesOf(departure.instance->key)}));
-    }
-    return {};
-}
-
 static Lifetime storedDeparture(Database &database, const Feed &feed,
                                 const QList<RevisionGap> &gaps, qint64 version)
 {
@@ -56,11 +43,9 @@ static Lifetime storedDeparture(Database &database, const Feed &feed,
     if (!row.next())
         return {};
     const HistoryEvent event = storedEnding(feed, row);
-    Lifetime gone{PackedInstancePtr(*event.instance), storedStart(database, feed, version),
-                  Stamp::of(event.revision, event.when)};
-    gone.exit = exitOf(event.kind, *gone.instance);
-    if (gone.instance->api == Api::V3)
-        gone.began.revision = gone.instance->createRevision;
+    Lifetime gone =
+        Lifetime::endedBy(event.kind, event.instance, storedStart(database, feed, version),
+                          Stamp::of(event.revision, event.when));
     for (const RevisionGap &gap : gaps) {
         if (!event.isRevisionExact && gap.from < event.revision && event.revision <= gap.to)
             gone.lastSeen = gap.from;

@@ -2,7 +2,6 @@
 #pragma once
 
 #include "model/history/feed.h"
-#include "model/history/historyevent.h"
 #include "model/rows/past.h"
 
 namespace EtcdRegistry {
@@ -14,8 +13,5 @@ RecentPast readRecentPast(Database &database, const QList<HistorySource> &source
 
 /// Copies what a recorder needs to go on from where a history ends into an empty one.
 void copyLastState(Database &from, Database &to);
-
-/// When the instance of a departure had registered; empty if that is not stored.
-Stamp readStart(Database &database, const QList<Feed> &feeds, const HistoryEvent &departure);
 
 } // namespace EtcdRegistry

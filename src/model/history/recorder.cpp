@@ -169,9 +169,7 @@ void Recorder::observe(const Observation &observation)
                    .isCurrent = true,
                    .storeRevision = step.storeRevision};
     for (const Change &change : observation.changes) {
-        const bool isHeartbeat =
-            change.kind == Change::Kind::Renewed && m_source.registry.api() == Api::V2;
-        if (change.revision > 0 && !isHeartbeat)
+        if (change.revision > 0 && isWorthStoring(change))
             step.changes.append(
                 {change.kind, change.live.instance, change.revision, step.began != 0 ? now : 0});
     }
@@ -185,6 +183,20 @@ void Recorder::observe(const Observation &observation)
         m_steps.append(step);
     }
     flushWithin(m_waitingChanges > 0 || step.isListing ? changesFlushDelay : idleFlushDelay);
+}
+
+/// Of the heartbeats in v2, only the first that creates its key again.
+bool Recorder::isWorthStoring(const Change &change)
+{
+    if (m_source.registry.api() != Api::V2)
+        return true;
+    const size_t key = qHash(change.live.instance->key);
+    if (change.kind != Change::Kind::Renewed) {
+        m_recreatedKeys.erase(key);
+        return true;
+    }
+    return change.before && change.before->createRevision != change.live.instance->createRevision
+           && m_recreatedKeys.insert(key).second;
 }
 
 void Recorder::confirm()

@@ -6,6 +6,8 @@
 
 #include <QDeadlineTimer>
 
+#include <unordered_set>
+
 namespace EtcdRegistry {
 
 class LiveCluster;
@@ -50,6 +52,7 @@ private:
     using Outcome = HistoryStore::Outcome;
     enum class Phase { Idle, Probing, Writing };
 
+    bool isWorthStoring(const Change &change);
     void flushWithin(std::chrono::milliseconds delay);
     void takeBaseline();
     void probe();
@@ -65,6 +68,7 @@ private:
     const QString m_user;
     HistorySource m_source;
     Phase m_phase = Phase::Idle;
+    std::unordered_set<size_t> m_recreatedKeys; ///< their hashes
     RecorderStatus m_status;
     std::unique_ptr<QObject> m_attempt; ///< the context of all that start() abandons
     std::unique_ptr<Replay> m_prober;

@@ -47,11 +47,9 @@ public:
     {
         const QHash<ServiceId, EventIndexes> byService = indexEvents();
         for (const EventIndexes &indexes : byService)
-            findOutages(indexes);
+            traceService(indexes);
         const QList<HistorySummary> current = currentCauses();
         findOwnActions();
-        for (const EventIndexes &indexes : byService)
-            findLoops(indexes);
         addLoops();
         for (const EventIndexes &indexes : byService)
             findRollouts(indexes);
@@ -109,7 +107,8 @@ private:
     void markCrashes(const EventIndexes &group)
     {
         for (const qsizetype i : group) {
-            if (isGone(m_events[i].kind) && !m_tests.contains(i))
+            if (isGone(m_events[i].kind) && !m_ours.contains(i)
+                && m_events[i].ownChange == OwnChange::None)
                 m_events[i].role = EventRole::Crash;
         }
     }
@@ -153,13 +152,13 @@ private:
     }
 
     /// The events that took a service's last key out of traffic, each with the event that ended
-    /// this, or -1. It goes backwards from one query.
-    QHash<qsizetype, qsizetype> findGaps(const EventIndexes &indexes) const
+    /// this, or -1. It goes backwards from the instances after the last event.
+    QHash<qsizetype, qsizetype> findGaps(const EventIndexes &indexes,
+                                         const QList<Instance> &last) const
     {
         QHash<qsizetype, qsizetype> gaps;
         QSet<QString> serving;
-        for (const QList<Instance> last = m_context.serviceAfter(m_events[indexes.last()]);
-             const Instance &each : last) {
+        for (const Instance &each : last) {
             if (isServing(*PackedInstancePtr(each)))
                 serving.insert(each.key);
         }
@@ -181,51 +180,76 @@ private:
         return gaps;
     }
 
-    /// Asks the health rules what each of those meant.
-    void findOutages(const EventIndexes &indexes)
+    /// Asks the health rules what the events of one service meant.
+    void traceService(const EventIndexes &indexes)
     {
-        constexpr qsizetype maxDepartures = 50;
         if (std::ranges::all_of(
                 indexes, [this](qsizetype i) { return m_events[i].kind == Change::Kind::Joined; }))
             return;
         const ServiceId id = ServiceId::of(*m_events[indexes.first()].instance);
-        const QHash<qsizetype, qsizetype> gaps = findGaps(indexes);
-        ServicePast past;
+        const QList<Instance> last = m_context.serviceAfter(m_events[indexes.last()]);
+        const QHash<qsizetype, qsizetype> gaps = findGaps(indexes, last);
+        ServiceRecord record{.hasMinimum = m_context.expectations.value(id).minimum > 0};
+        const auto pastOf = [&record](const ServiceId &) -> ServicePast & { return record.past; };
+        QHash<QString, EventIndexes> running;
+        QHash<const PackedInstance *, EventIndexes> ended;
         for (const qsizetype i : indexes) {
-            HistoryEvent &event = m_events[i];
-            past.lastChange = Stamp::of(event.revision, event.when);
-            if (event.kind == Change::Kind::Joined)
-                past.starts.insert(event.instance->key, past.lastChange);
-            if (isGone(event.kind)) {
-                Lifetime gone{PackedInstancePtr(event.instance),
-                              past.starts.take(event.instance->key), past.lastChange};
-                gone.exit = exitOf(event.kind, *gone.instance);
-                if (gone.began.latest == 0
-                    && m_context.cluster.testJoins.contains(event.instance->id()))
-                    gone.began = m_context.startOf(event);
-                if (id.registry.api() == Api::V3)
-                    gone.began.revision = event.instance->createRevision;
-                if (ownershipOf(gone, m_context.cluster) == Ownership::Test)
-                    m_tests.insert(i);
-                past.departures += gone;
-                if (past.departures.size() > maxDepartures)
-                    past.departures.removeFirst();
+            const HistoryEvent &event = m_events[i];
+            running[event.instance->key] += i;
+            if (const Lifetime *gone =
+                    recordEvent(pastOf, event.kind, *event.instance, event.before.get(),
+                                Stamp::of(event.revision, event.when))) {
+                ended.insert(gone->instance.get(), running.take(event.instance->key));
+                if (const Ownership own = ownershipOf(*gone, m_context.cluster); own.wasEnded)
+                    m_ours.insert(i, own.isTest);
             }
-            if (!gaps.contains(i))
-                continue;
-            const ServiceCounts verdict =
-                judgePast(id, m_context.serviceAfter(event), past, m_context.expectations.value(id),
-                          m_context.cluster);
-            if (releasedStateOf(verdict) != ServiceState::Down)
-                continue;
-            m_outages.insert(i);
-            event.isOutage = !isQuestion(verdict);
-            if (const qsizetype recovery = gaps[i]; recovery >= 0) {
-                m_recoveries.insert(i, recovery);
-                event.recoveredAt = m_events[recovery].revision;
-            }
+            if (gaps.contains(i))
+                judgeGap(i, gaps[i], record.past);
         }
+        const ServiceReview review =
+            reviewService(id, sortedRows(last), record, m_context.cluster, std::nullopt);
+        EventIndexes loop;
+        for (const Process &process : review.notable) {
+            const bool isRunning = process.exit == Exit::Running;
+            const EventIndexes own = isRunning ? running.value(process.instance->key())
+                                               : ended.value(process.instance.get());
+            if (own.isEmpty() || m_events[own.last()].ownChange != OwnChange::None)
+                continue;
+            m_events[own.last()].replacedAt = process.replacedAt;
+            if (process.exit == Exit::Expired || process.isLooping)
+                markCrashes(own);
+            if (process.isLooping && (process.replacedAt != 0 || isRunning))
+                loop += own;
+            else if (process.isJobRun || (process.isSuperseded && !isRunning))
+                m_replaced.insert(own.last());
+            else if (process.hasFailed() && !process.isOurs)
+                m_departures.insert(own.last(), process);
+        }
+        std::ranges::sort(loop);
+        if (review.restarts && !loop.isEmpty())
+            m_loops.emplace(id, std::pair(*review.restarts, loop));
     }
+
+    /// For one of findGaps().
+    void judgeGap(qsizetype i, qsizetype recovery, const ServicePast &past)
+    {
+        constexpr qsizetype maxDepartures = 50;
+        HistoryEvent &event = m_events[i];
+        const ServiceId id = ServiceId::of(*event.instance);
+        const ServicePast recent{
+            past.departures.last(std::min(past.departures.size(), maxDepartures)), past.starts,
+            Stamp::of(event.revision, event.when)};
+        const ServiceCounts verdict =
+            judgePast(id, m_context.serviceAfter(event), recent, m_context.expectations.value(id),
+                      m_context.cluster);
+        if (releasedStateOf(verdict) != ServiceState::Down)
+            return;
+        m_outages.insert(i, recovery);
+        event.isOutage = !isQuestion(verdict);
+        event.recoveredAt = recovery >= 0 ? m_events[recovery].revision : 0;
+    }
+
+    bool hasRecovered(qsizetype event) const { return m_outages.value(event, -1) >= 0; }
 
     QList<HistorySummary> currentCauses()
     {
@@ -243,7 +267,7 @@ private:
                     continue;
                 group += *m_explained.insert(i);
                 affected += ServiceId::of(*m_events[i].instance);
-                hasComeBack |= !cause.isLoop() && m_recoveries.contains(i);
+                hasComeBack |= !cause.isLoop() && hasRecovered(i);
             }
             if (group.isEmpty())
                 continue;
@@ -314,61 +338,20 @@ private:
                                             .arg(count, QString::number(services.size()));
     }
 
-    void findLoops(const EventIndexes &indexes)
-    {
-        Processes processes;
-        QList<EventIndexes> eventsOf;
-        QHash<QString, qsizetype> running;
-        for (const qsizetype i : indexes) {
-            const HistoryEvent &event = m_events[i];
-            if (event.ownChange != OwnChange::None)
-                continue;
-            if (!running.contains(event.instance->key)) {
-                running.insert(event.instance->key, eventsOf.size());
-                eventsOf.emplaceBack();
-                processes.push_back({{event.instance}});
-            }
-            const qsizetype index = isGone(event.kind) ? running.take(event.instance->key)
-                                                       : running[event.instance->key];
-            Process &process = processes[index];
-            eventsOf[index] += i;
-            if (event.kind == Change::Kind::Joined) {
-                process.began = Stamp::of(event.revision, event.when);
-            } else if (isGone(event.kind)) {
-                process.ended = Stamp::of(event.revision, event.when);
-                process.exit = exitOf(event.kind, *PackedInstancePtr(event.instance));
-            }
-        }
-        const int restarts = traceProcesses(processes, {}, nullptr).restarts;
-        EventIndexes loop;
-        for (qsizetype i = 0; i < eventsOf.size(); ++i) {
-            const Process &process = processes[i];
-            m_events[eventsOf[i].last()].replacedAt = process.replacedAt;
-            if (process.exit == Exit::Expired || process.isLooping)
-                markCrashes(eventsOf[i]);
-            if (process.isLooping && (process.replacedAt != 0 || process.exit == Exit::Running))
-                loop += eventsOf[i];
-            else if (process.isJobRun || (process.isSuperseded && process.exit != Exit::Running))
-                m_replaced.insert(eventsOf[i].last());
-            else if (process.hasFailed())
-                m_departures.insert(eventsOf[i].last(), process);
-        }
-        std::ranges::sort(loop);
-        if (restarts > 0 && std::ranges::none_of(loop, [this](qsizetype i) {
-                return m_explained.contains(i);
-            })) {
-            m_loops += restartCause(processes, restarts);
-            m_loopEvents.insert(ServiceId::of(*processes.front().instance), loop);
-        }
-        m_explained += QSet(loop.cbegin(), loop.cend());
-    }
-
     void addLoops()
     {
-        for (const QList<Cause> causes = mergeLoops(m_loops); const Cause &cause : causes) {
+        QList<Cause> loops;
+        for (const auto &each : m_loops) {
+            const auto &[cause, events] = each.second;
+            if (std::ranges::none_of(events,
+                                     [this](qsizetype i) { return m_explained.contains(i); }))
+                loops += cause;
+            m_explained += QSet(events.cbegin(), events.cend());
+        }
+        for (const QList<Cause> causes = mergeLoops(loops); const Cause &cause : causes) {
             EventIndexes group;
             for (const Lifetime &each : cause.members)
-                group += m_loopEvents.take(ServiceId::of(*each.instance));
+                group += std::exchange(m_loops[ServiceId::of(*each.instance)].second, {});
             std::ranges::sort(group);
             add(HistorySummary::Kind::Loss, true, causeLabel(cause), group);
             m_summaries.last().cause = causeLabel(cause);
@@ -405,7 +388,7 @@ private:
             else if (event.kind == Change::Kind::Joined)
                 m_state->remove(event.instance->id());
         }
-        Fleet fleet;
+        Fleet fleet{.outages = m_context.cluster.outages};
         for (const Process &each : lost)
             fleet.troubled.push_back(&each);
         for (const PackedInstancePtr &each : std::as_const(*m_state)) {
@@ -523,8 +506,8 @@ private:
             : length ? SummariesText::tr("%1 went from %2 to %3 in %4")
                            .arg(name, from, to, wholeDurationText(*length))
                      : SummariesText::tr("%1 went from %2 to %3").arg(name, from, to);
-        const auto outage = std::ranges::find_if(
-            rollout.events, [this](qsizetype i) { return m_recoveries.contains(i); });
+        const auto outage =
+            std::ranges::find_if(rollout.events, [this](qsizetype i) { return hasRecovered(i); });
         const bool wasDown = outage != rollout.events.end();
         if (wasDown)
             text = SummariesText::tr("%1; %2").arg(text, recoveryText({*outage}));
@@ -541,7 +524,7 @@ private:
         bool isInterrupted = true;
         for (qsizetype i = 0; i < m_events.size(); ++i) {
             const HistoryEvent &event = m_events[i];
-            if (m_explained.contains(i) || m_tests.contains(i))
+            if (m_explained.contains(i) || m_ours.value(i))
                 continue;
             // Without times, only the order tells that departures belong together.
             if ((!isGone(event.kind) && !m_outages.contains(i)) || m_replaced.contains(i)) {
@@ -573,7 +556,7 @@ private:
         EventIndexes down;
         EventIndexes recovered;
         for (const EventIndexes outages = outagesIn(group); const qsizetype i : outages)
-            (m_recoveries.contains(i) ? recovered : down).append(i);
+            (hasRecovered(i) ? recovered : down).append(i);
         const bool isOutage = !down.isEmpty() || !recovered.isEmpty();
         if (group.size() < 2 && !isOutage && cause.isEmpty())
             return;
@@ -598,7 +581,8 @@ private:
                              : SummariesText::tr("%1; %2 services lost instances")
                                    .arg(text, QString::number(rest));
         const bool hasEvidence =
-            kinds.contains(Change::Kind::Expired) || m_events[group.last()].when.isExact();
+            (kinds.contains(Change::Kind::Expired) || m_events[group.last()].when.isExact())
+            && !std::ranges::all_of(group, [this](qsizetype i) { return m_ours.contains(i); });
         const bool isConfirmed =
             std::ranges::any_of(group, [this](qsizetype i) { return m_events[i].isOutage; });
         add(HistorySummary::Kind::Loss, isConfirmed || (hasEvidence && kind != Change::Kind::Left),
@@ -621,7 +605,7 @@ private:
     QString recoveryText(const EventIndexes &departures) const
     {
         const QString services = servicesText(departures);
-        const auto length = lengthOf({departures.first(), m_recoveries.value(departures.first())});
+        const auto length = lengthOf({departures.first(), m_outages.value(departures.first())});
         return length && departures.size() == 1
                    ? SummariesText::tr("%1 went down and came back after %2")
                          .arg(services, wholeDurationText(*length))
@@ -634,12 +618,11 @@ private:
     QSet<qsizetype> m_explained; ///< events of crash loops, current causes and own actions
     std::optional<QHash<InstanceId, PackedInstancePtr>> m_state; ///< after the event m_stateIndex
     qsizetype m_stateIndex = -1;
-    QSet<qsizetype> m_replaced; ///< departures that a rollout, a restart or a job explains
-    QSet<qsizetype> m_tests;    ///< departures of a window's registrations
-    QSet<qsizetype> m_outages;  ///< events after which their service was down, or a question
-    QHash<qsizetype, qsizetype> m_recoveries; ///< the events that ended those
-    QList<Cause> m_loops;
-    QHash<ServiceId, EventIndexes> m_loopEvents;
+    QSet<qsizetype> m_replaced;    ///< departures that a rollout, a restart or a job explains
+    QHash<qsizetype, bool> m_ours; ///< departures that we caused, and whether they ended a test
+    /// Events after which their service was down or a question, with the one that ended this, or -1
+    QHash<qsizetype, qsizetype> m_outages;
+    std::map<ServiceId, std::pair<Cause, EventIndexes>> m_loops;
     QHash<qint64, qsizetype> m_joins; ///< by revision
     QList<HistorySummary> m_summaries;
 };

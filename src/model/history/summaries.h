@@ -16,8 +16,7 @@ struct SummaryContext
     QList<Cause> causes; ///< of the current alarms
     ClusterPast cluster{};
     QHash<ServiceId, Expectation> expectations{};
-    std::function<Stamp(const HistoryEvent &)> startOf{}; ///< of a departure; needed for test joins
-    std::optional<RegistryTitles> titles{};               ///< see HistoryQuery
+    std::optional<RegistryTitles> titles{}; ///< see HistoryQuery
 };
 
 /// Finds crash loops, rollouts and instances that went together, in events that are in order.

@@ -98,7 +98,7 @@ void SummaryModel::updateTitles()
              chartMinutes() < 60 ? tr("Last %1 min").arg(chartMinutes()) : tr("Last hour"));
 }
 
-void SummaryModel::setNow(Instance::Clock::time_point now, bool isSilent, bool knowsPast)
+void SummaryModel::setNow(Instance::Clock::time_point now, bool isSilent)
 {
     // Minutes without a call were slept through.
     const auto first = std::max(minuteOf(m_now) + 1min, minuteOf(now) - ServiceStats::window);
@@ -106,8 +106,7 @@ void SummaryModel::setNow(Instance::Clock::time_point now, bool isSilent, bool k
         m_silentMinutes.append(minute);
     m_now = now;
     updateTitles();
-    const bool hasChanged = m_knowsPast != knowsPast || m_isSilent != isSilent;
-    m_knowsPast = knowsPast;
+    const bool hasChanged = m_isSilent != isSilent;
     m_isSilent = isSilent;
     if (hasChanged && rowCount() > 0)
         Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, Summary::Status));
@@ -123,7 +122,7 @@ InstanceState SummaryModel::sign(int row) const
     const ServiceState state = stateOf(at(row).totals);
     if (state == ServiceState::Unknown && !m_isSilent)
         return summarySignOf(at(row).totals);
-    return signOf(shownState(state, m_isSilent, m_knowsPast));
+    return signOf(m_isSilent ? ServiceState::Unknown : state);
 }
 
 QList<int> SummaryModel::lastHour(const Summary &summary) const
@@ -181,7 +180,7 @@ QString SummaryModel::statusText(const Summary &summary) const
     const ServiceCounts &totals = summary.totals;
     QStringList parts = irregularitiesOf(totals, m_kind);
     if (stateOf(totals) == ServiceState::Healthy)
-        parts.prepend(m_knowsPast ? tr("Healthy") : tr("Checking..."));
+        parts.prepend(tr("Healthy"));
     QString text = parts.join(u" · ");
     if (stateOf(totals) == ServiceState::Degraded)
         text = tr("Degraded: %1").arg(text);
@@ -192,7 +191,7 @@ QString SummaryModel::statusText(const Summary &summary) const
 QString SummaryModel::attentionText(const Summary &summary) const
 {
     const ServiceCounts &totals = summary.totals;
-    if (m_isSilent || (!m_knowsPast && stateOf(totals) == ServiceState::Healthy))
+    if (m_isSilent)
         return statusText(summary);
     QStringList parts = irregularitiesOf(totals, m_kind);
     if (totals.counts.downServices > 0 || !totals.reasons.testFlag(Reason::BelowMinimum))

@@ -20,8 +20,8 @@ public:
     /// `table` must have been made with rows() as the previous ones.
     void apply(const SummaryTable &table, const RegistryTitles &titles, const Scope &scope = {});
     /// Call it at least once a minute. Minutes in which the cluster was silent are gaps in
-    /// lastHour(). No row is healthy until the past is known.
-    void setNow(Instance::Clock::time_point now, bool isSilent, bool knowsPast = true);
+    /// lastHour().
+    void setNow(Instance::Clock::time_point now, bool isSilent);
     Instance::Clock::time_point now() const { return m_now; }
 
     InstanceState sign(int row) const;
@@ -46,7 +46,6 @@ private:
     Instance::Clock::time_point m_start = Instance::Clock::now();
     Instance::Clock::time_point m_now = m_start;
     bool m_isSilent = false;
-    bool m_knowsPast = true;
     QList<std::chrono::minutes> m_silentMinutes;
 };
 

@@ -163,6 +163,10 @@ QString takenText(const Layout::Record &ours, const QByteArray &theirs, const Ro
         since = row->older ? JoinLikeText::tr(" (before this app connected at %1)").arg(since)
                            : JoinLikeText::tr(" (at %1)").arg(since);
     }
+    if (theirs == ours.value)
+        return JoinLikeText::tr("An external client already registered this name and URL%1, with "
+                                "the same document. If you take it over, leaving deletes its key.")
+            .arg(since);
     // An error quotes only the beginning of a document, which can't be compared with ours.
     const bool isWhole = QJsonDocument::fromJson(theirs).isObject();
     const QString difference = isWhole ? JoinLikeText::tr(" (%1)").arg(plainLine(

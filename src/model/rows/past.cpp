@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/rows/past.h"
 
+#include "etcd/leaseid.h"
 #include "layout/usability.h"
 
 #include <QCryptographicHash>
@@ -28,6 +29,22 @@ Exit exitOf(Change::Kind kind, const PackedInstance &instance)
         return Exit::Expired;
     const bool canExpire = instance.hasTtl || instance.api == Api::V2; // its TTL is not stored
     return kind == Change::Kind::Gone && canExpire ? Exit::Unknown : Exit::Clean;
+}
+
+Lifetime Lifetime::endedBy(Change::Kind kind, const PackedInstancePtr &last, Stamp began,
+                           const Stamp &ended)
+{
+    if (last->api == Api::V3) // in v2 each heartbeat may create the key again
+        began.revision = last->createRevision;
+    return {last, began, ended, exitOf(kind, *last)};
+}
+
+bool KeyClaim::covers(qint64 keyLease, qint64 keyCreateRevision) const
+{
+    if (lease == 0 || keyLease == 0)
+        return lease == keyLease && createRevision != 0 && createRevision == keyCreateRevision;
+    return keyLease == lease
+           || (isSuccessor(keyLease, lease) && markOf(keyLease).mode == markOf(lease).mode);
 }
 
 QString Lifetime::fingerprint() const

@@ -44,10 +44,13 @@ struct Lifetime
     qint64 lastSeen = 0;
     /// Events up to this revision are no longer known, but none of them replaced it; 0: all are.
     qint64 checkpoint = 0;
-    bool isTest = false; ///< the window registered it, so it plays no part in the verdict
     /// Set by the review: it only stands for a loss, which may have been that of its successor.
     bool isPlaceUnknown = false;
     bool isAddressRegistered = false; ///< likewise: a present key of its service has its address
+
+    /// `last`: as it was before the event of this kind ended it.
+    static Lifetime endedBy(Change::Kind kind, const PackedInstancePtr &last, Stamp began,
+                            const Stamp &ended);
 
     bool hasFailed() const { return exit == Exit::Expired || exit == Exit::Unknown; }
     /// Identifies it in every program. Unlike a revision, a rebuilt cluster does not reuse it.
@@ -76,7 +79,7 @@ struct RegistryPast
     std::map<ServiceId, ServicePast> services{};
 };
 
-/// When a window on this machine is known to have held a key.
+/// When the journal shows that a window held a key. It is all that 1.3.0 recorded; see KeyClaim.
 using TestJoins = QMultiHash<InstanceId, EpochMs>;
 
 struct RecentPast
@@ -136,6 +139,29 @@ struct OwnExit
 };
 using OwnExits = QMultiHash<QString, OwnExit>; ///< by the key
 
+/// A key that a program on this machine has written. Neither its name nor its document shows
+/// whose it is now: only its lease does, or in v2 the index at which it was created.
+struct KeyClaim
+{
+    enum class Kind : quint8 { // the values are stored
+        Test,                  ///< by a window
+        TakeOver,              ///< by a window, in place of another client's
+        Join,                  ///< by the command
+        Released, ///< v2: a real service has renewed it, which leaves its index as it is
+    };
+
+    qint64 lease = 0;
+    qint64 createRevision = 0; ///< v2
+    EpochMs time = 0;
+    Kind kind = Kind::Test;
+
+    /// Whether a key with these is still the one that we wrote.
+    bool covers(qint64 keyLease, qint64 keyCreateRevision) const;
+    bool covers(const PackedInstance &key) const { return covers(key.lease, key.createRevision); }
+    bool operator==(const KeyClaim &) const = default;
+};
+using KeyClaims = QMultiHash<QString, KeyClaim>; ///< by the key
+
 /// What the rest of a cluster adds to the lifetimes of one service.
 struct ClusterPast
 {
@@ -146,6 +172,7 @@ struct ClusterPast
     QList<TimeSpan> outages{};                  ///< see RecentPast
     OwnExits ownExits{};
     TestJoins testJoins{};
+    KeyClaims claims{};
 };
 
 /// What is kept about a cluster's services between runs. As a change, a default value removes the
@@ -157,11 +184,12 @@ struct ServiceRecords
     std::map<ServiceId, Dismissal> dismissals{};
     std::optional<OwnExits> ownExits{}; ///< all of them, if they have changed
     QSet<RegistryId> monitored{};       ///< see RegistryList::isAdvisory(); never removed
+    KeyClaims claims{};                 ///< never removed either
 
     bool isEmpty() const
     {
         return shortages.empty() && expectations.empty() && dismissals.empty() && !ownExits
-               && monitored.isEmpty();
+               && monitored.isEmpty() && claims.isEmpty();
     }
 };
 

@@ -54,12 +54,6 @@ bool isQuestion(const ServiceCounts &service)
     return releasedStateOf(service) != stateOf(service);
 }
 
-ServiceState shownState(ServiceState state, bool isSilent, bool knowsPast)
-{
-    const bool isUnknown = isSilent || (state == ServiceState::Healthy && !knowsPast);
-    return isUnknown ? ServiceState::Unknown : state;
-}
-
 qint64 urgencyOf(const ServiceCounts &service)
 {
     using enum InstanceState;

@@ -22,8 +22,6 @@ InstanceState signOf(ServiceState state);      ///< the instance state whose sig
 /// The sign of a service, or of a group with these counts. Its most notable instance counts too.
 InstanceState summarySignOf(const ServiceCounts &service);
 QString stateWord(ServiceState state); ///< for scripts, in every language: "healthy", ...
-/// The state that views show; see Session for `isSilent` and `knowsPast`.
-ServiceState shownState(ServiceState state, bool isSilent, bool knowsPast);
 /// Higher is worse: by state, then by the share of instances affected, then unfinished rollouts.
 qint64 urgencyOf(const ServiceCounts &service);
 

@@ -41,6 +41,7 @@ QJsonObject previousRecord(const Registration &registration, const QString &owne
             {u"key"_s, registration.key},
             {u"value"_s, QString::fromUtf8(registration.document)},
             {u"lease"_s, QString::number(registration.lease)},
+            {u"createRevision"_s, registration.createRevision},
             {u"ttlMs"_s, qint64(service.ttl.count())},
             {u"heartbeatMs"_s, qint64(service.heartbeat.count())},
             {u"rejoins"_s, service.whenTaken == Service::WhenTaken::Rejoin}};
@@ -227,10 +228,10 @@ void PreviousRegistrations::restore(Consent consent)
     m_error.clear();
     for (const QJsonObject &record : std::as_const(m_offered)) {
         Service service = previousService(record);
-        // A key that is still on the earlier session's lease is not another client's.
+        const KeyClaim earlier{record["lease"_L1].toString().toLongLong(),
+                               record["createRevision"_L1].toInteger()};
         if (const std::optional<Row> row = m_session.model().row(previousInstance(record));
-            row && row->instance->document() == service.document
-            && QString::number(row->instance->lease) == record["lease"_L1].toString())
+            row && row->instance->document() == service.document && earlier.covers(*row->instance))
             service.abandonedRevision = row->instance->modRevision;
         const Batch *batch = m_session.model().join({service}, previousRegistry(record),
                                                     RegistryModel::Upkeep::Heartbeats, consent);

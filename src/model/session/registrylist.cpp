@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: MIT
 #include "model/session/registrylist.h"
 
+#include "base/plaintext.h"
 #include "layout/layouts.h"
+#include "layout/semantics.h"
 #include "layout/succession.h"
 #include "live/livecluster.h"
 #include "model/facts/detectionnotes.h"
+#include "model/health/ownership.h"
 #include "model/rows/registrytitles.h"
 
 #include <algorithm>
@@ -156,11 +159,12 @@ void RegistryList::offer(RegistryId registry)
 void RegistryList::recall(const RegistryMoves &registries)
 {
     for (const auto &[stored, current] : registries) {
-        if (stored != current)
-            m_moves.insert({stored, current});
+        m_moves.insert({stored, current});
         offer(current);
     }
     dropRedundant();
+    if (!m_statuses.isEmpty())
+        summarize();
 }
 
 /// Whether the keys of an inferred registry are shown in another one, which more siblings suggest
@@ -229,12 +233,39 @@ void RegistryList::adopt(RegistryId registry)
 bool RegistryList::isAdvisory(RegistryId registry) const
 {
     if (!m_hasKnownInstances || registry == m_own || m_monitored.contains(registry)
-        || !isInferred(registry))
+        || m_selfNaming.contains(registry) || !isInferred(registry))
         return false;
     return std::ranges::none_of(m_moves, [&](const std::pair<RegistryId, RegistryId> &move) {
         return move.second == registry
                && (!isInferred(move.first) || m_monitored.contains(move.first));
     });
+}
+
+void RegistryList::noteInstances(const RowsUpdate &update)
+{
+    const auto note = [this](const PackedInstance &instance) {
+        if (!m_selfNaming.contains(instance.registry) && isInferred(instance.registry)
+            && namesItsService(instance))
+            m_selfNaming += instance.registry;
+    };
+    const auto isReal = [&](const Row &row) {
+        return !row.ours && !ownershipOf({row.instance}, update.cluster).wasRegistered;
+    };
+    m_hasKnownInstances = false;
+    for (auto row = update.registered.cbegin(); row != update.registered.cend();) {
+        const RegistryId registry = row->instance->registry;
+        const auto end = std::partition_point(row, update.registered.cend(), [=](const Row &each) {
+            return each.instance->registry == registry;
+        });
+        m_hasKnownInstances |= !isInferred(registry) && std::any_of(row, end, isReal);
+        row = end;
+    }
+    for (const int index : update.added)
+        note(*update.rows[index].instance);
+    for (const ServiceCounts &service : update.services) {
+        if (!service.missing.isEmpty())
+            note(*service.missing.constLast().instance);
+    }
 }
 
 QSet<RegistryId> RegistryList::newlyMonitored() const
@@ -334,11 +365,31 @@ QStringList RegistryList::limits() const
                : QStringList();
 }
 
+/// Whether it was seen here earlier, or keys that no known layout has may be its own.
+bool RegistryList::mayBeHere(const LayoutFault &fault) const
+{
+    QStringList prefixes = m_found.unrecognised.keys();
+    for (auto each = m_statuses.keyBegin(); each != m_statuses.keyEnd(); ++each) {
+        if (isInferred(*each))
+            prefixes += each->root();
+    }
+    return std::ranges::any_of(prefixes, [&](const QString &each) { return fault.mayHave(each); })
+           || std::ranges::any_of(m_moves, [&](const auto &move) {
+                  return fault.names.contains(move.first.layout());
+              });
+}
+
 QStringList RegistryList::errors() const
 {
     QStringList errors;
     if (m_status.freshness != LiveStatus::Freshness::Live)
         return errors;
+    for (const LayoutFault &fault : layoutFaults()) {
+        if (m_isAutomatic && mayBeHere(fault))
+            errors +=
+                tr("The services of the layout %1 are not checked, because its file is faulty.")
+                    .arg(plainLine(fault.names.constFirst()));
+    }
     if (m_searchError)
         errors.append(tr("The search for registries failed, so some may be missing. %1")
                           .arg(m_searchError->message()));

@@ -6,7 +6,7 @@
 #include "layout/layoutdescription.h"
 #include "live/livestatus.h"
 #include "live/loadprogress.h"
-#include "model/rows/serviceid.h"
+#include "model/rows/row.h"
 
 #include <QMap>
 #include <QObject>
@@ -15,6 +15,7 @@
 namespace EtcdRegistry {
 
 class LiveCluster;
+struct LayoutFault;
 
 /// Decides which of a cluster's registries a session shows, and sums up their statuses. Lives in
 /// the session's thread.
@@ -52,10 +53,11 @@ public:
     /// Shows the registry of a layout that was just saved.
     void adopt(RegistryId registry);
     const Detection::Found &found() const { return m_found; } ///< by the last search
-    /// Whether the registry is only inferred, has never counted, and a known one has instances. It
-    /// is shown, but affects no exit status, target or alert.
+    /// Whether the registry is only inferred, has never counted, has no document that names its
+    /// service, and a known one has instances other than our tests. It is shown, but affects no
+    /// exit status, target or alert.
     bool isAdvisory(RegistryId registry) const;
-    void setHasKnownInstances(bool hasAny) { m_hasKnownInstances = hasAny; }
+    void noteInstances(const RowsUpdate &update);
     /// The inferred registries that count now, but would not beside a known one.
     QSet<RegistryId> newlyMonitored() const;
     void keepMonitoring(const QSet<RegistryId> &registries) { m_monitored += registries; }
@@ -87,6 +89,7 @@ private:
     void follow(RegistryId registry);
     void unfollow(RegistryId registry);
     bool isRedundant(RegistryId registry) const;
+    bool mayBeHere(const LayoutFault &fault) const;
     void dropRedundant();
     void followLayouts();
     void search();
@@ -102,7 +105,8 @@ private:
     Detection::Found m_found;
     bool m_hasKnownInstances = false;
     QSet<RegistryId> m_monitored;
-    RegistryMoves m_moves;
+    QSet<RegistryId> m_selfNaming;                       ///< see namesItsService()
+    RegistryMoves m_moves;                               ///< also of those that have not moved
     const QList<LayoutDescription> *m_layouts = nullptr; ///< with which the registries were listed
     QTimer m_layoutsTimer;
     Choices m_choices;

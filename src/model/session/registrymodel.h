@@ -67,7 +67,8 @@ public:
 
     /// Those of client(), each of whose services names its layout, root and store.
     QList<Registration> registrations() const;
-    const QSet<InstanceId> &ourInstances() const { return m_ours; }
+    /// Their keys. Row::ours says whether the instance at such a key is still ours.
+    const QSet<InstanceId> &ourInstances() const { return m_registered; }
     /// Our registration as a listing would show it, whether or not its key is there at this moment.
     Instance instanceOf(const Registration &registration) const;
     bool isAnyBeatPaused(const QList<InstanceId> &ids) const; ///< of our registrations among them
@@ -79,6 +80,7 @@ public:
     /// Why the registry (null: the connection's own) can't be changed, for the user; empty: it can.
     QString writeRefusal(RegistryId registry = {}) const;
     QString layoutRefusal(RegistryId registry = {}) const; ///< the same by its layout alone
+    /// Only WhenThere::Replace takes another client's key; see Service::yieldsToOwner.
     Batch *join(QList<Service> services, RegistryId registry = {},
                 Upkeep upkeep = Upkeep::Heartbeats, Consent consent = Consent::Ordinary);
     /// Deregisters those instances that are our registrations, and deletes the others by
@@ -99,7 +101,8 @@ Q_SIGNALS:
     void registrationStatesChanged(const QList<EtcdRegistry::Registration> &changed);
     void leftAgain(const EtcdRegistry::Registration &registration); ///< see Registry
 
-    void aboutToLeave(const QList<EtcdRegistry::Instance> &instances); ///< leave() is allowed
+    /// Of other clients, which leave() or a takeover is about to end.
+    void aboutToLeave(const QList<EtcdRegistry::Instance> &instances);
     void cannotUndo(const QString &reason); ///< of a leave(), which goes on
     void tookOver(const QString &warning);  ///< join() moved a key from another client's lease
     void leaving();                         ///< leaveAll() begins: join nothing from now on
@@ -136,7 +139,7 @@ private:
     QTimer m_newsTimer;  ///< runs until new services are old, and vanished ones may go
     QTimer m_orderPause; ///< runs after sorting, until services may move again
 
-    QSet<InstanceId> m_ours;
+    QSet<InstanceId> m_registered;
     QTimer m_registrationsTimer;
 };
 

@@ -27,9 +27,9 @@ void RegistryModel::connectClient()
                 // Not left to the timer: a row offers its actions as soon as it is claimed.
                 for (const Registration &each : ours) {
                     if (each.state == Registration::State::Joining)
-                        m_ours.insert(idOf(each));
+                        m_registered.insert(idOf(each));
                     else if (each.state == Registration::State::Failed)
-                        m_ours.remove(idOf(each));
+                        m_registered.remove(idOf(each));
                 }
                 Q_EMIT registrationStatesChanged(ours);
             });
@@ -40,10 +40,10 @@ void RegistryModel::connectClient()
 
 void RegistryModel::updateRegistrations()
 {
-    m_ours.clear();
+    m_registered.clear();
     const QList<Registration> all = registrations();
     for (const Registration &each : all) {
-        m_ours.insert(idOf(each));
+        m_registered.insert(idOf(each));
         if (m_writeGuard.isReadOnly() && each.state != Registration::State::Paused)
             m_client.pause(each.id);
     }
@@ -84,6 +84,7 @@ Instance RegistryModel::instanceOf(const Registration &registration) const
 {
     const Entry entry{.key = registration.key,
                       .value = registration.document,
+                      .createRevision = registration.createRevision,
                       .lease = registration.lease,
                       .hasTtl = true};
     const RegistryId registry = registryOf(registration.service);

@@ -26,8 +26,7 @@ void recordJoin(UserAction &action, const Registration &joined, const QList<Regi
     if (joined.service.restores && joined.found) // the key was left to its owner
         return;
     action.joined += joined.id;
-    if (joined.found || joined.takenLease != 0
-        || std::ranges::count(earlier, joined.id, &Registration::id) > 0)
+    if (joined.found || std::ranges::count(earlier, joined.id, &Registration::id) > 0)
         action.obstacle = RegistryModel::tr("Join replaced an existing registration.");
 }
 
@@ -100,8 +99,9 @@ Batch *RegistryModel::join(QList<Service> services, RegistryId registry, Upkeep 
                            Consent consent)
 {
     const bool isOwn = registry.isNull() || registry == m_registries.own();
-    if (!isOwn) {
-        for (Service &service : services)
+    for (Service &service : services) {
+        service.yieldsToOwner = true;
+        if (!isOwn)
             assignRegistry(service, registry);
     }
     Registry &client = isOwn ? m_client : m_client.beside(connectionOf(registry));
@@ -110,10 +110,12 @@ Batch *RegistryModel::join(QList<Service> services, RegistryId registry, Upkeep 
         if (const Result<void> allowed = m_writeGuard.check(consent, layoutRefusal(registry));
             !allowed)
             return ready(allowed);
-        // Without a lease, the reply does not show that an equal document was there already.
-        const Instance planned =
-            plannedInstance(services[i], isOwn ? m_registries.own() : registry);
-        action->hasAdopted |= row(planned) && !m_ours.contains(planned.id());
+        if (const std::optional<Row> owner =
+                services[i].whenThere == WhenThere::Replace
+                    ? row(plannedInstance(services[i], isOwn ? m_registries.own() : registry))
+                    : std::nullopt;
+            owner && owner->instance->lease != 0) // v2 shows no end of its process
+            Q_EMIT aboutToLeave({*owner->instance});
         const auto report = [=, this, name = services[i].name](const auto &written) {
             if (written)
                 recordJoin(*action, *written, earlier);
@@ -178,10 +180,12 @@ Batch *RegistryModel::leave(const QList<Instance> &instances, Consent consent)
     const auto step = [this, instances, consent, remove, deletions](int i) {
         if (i > 0 || !m_writeGuard.check(consent))
             return remove(instances[i]);
-        Q_EMIT aboutToLeave(instances);
+        QList<Instance> others = instances;
+        others.removeIf([this](const Instance &each) { return m_registered.contains(each.id()); });
+        Q_EMIT aboutToLeave(others);
         const QString actionId = newActionId();
-        for (const Instance &each : instances) {
-            if (!m_ours.contains(each.id()) && writeRefusal(each.registry).isEmpty())
+        for (const Instance &each : std::as_const(others)) {
+            if (writeRefusal(each.registry).isEmpty())
                 deletions->records += newEdit(Edit::Action::Delete, each, actionId);
         }
         if (deletions->records.isEmpty())

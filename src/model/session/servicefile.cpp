@@ -4,7 +4,7 @@
 #include "layout/layouts.h"
 #include "model/base/clusterfile.h"
 #include "model/base/savefile.h"
-#include "model/session/ownexits.h"
+#include "model/session/ownrecords.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -257,9 +257,16 @@ ServiceRecords ServiceFile::load(bool withShortages)
         setError(exits.error().detail);
     else if (*exits != m_loaded.ownExits.value_or(OwnExits()))
         records.ownExits = m_loaded.ownExits = *exits;
-    return {records.shortages, replaceEntries(m_loaded.expectations, records.expectations),
-            replaceEntries(m_loaded.dismissals, records.dismissals), records.ownExits,
-            records.monitored};
+    if (const Result<KeyClaims> keys = readClaims(m_folder); !keys)
+        setError(keys.error().detail);
+    else if (*keys != m_loaded.claims)
+        records.claims = m_loaded.claims = *keys;
+    return {records.shortages,
+            replaceEntries(m_loaded.expectations, records.expectations),
+            replaceEntries(m_loaded.dismissals, records.dismissals),
+            records.ownExits,
+            records.monitored,
+            records.claims};
 }
 
 void ServiceFile::store(const ServiceRecords &changes)
@@ -273,6 +280,8 @@ void ServiceFile::store(const ServiceRecords &changes)
     for (const auto &[id, dismissal] : changes.dismissals)
         m_unsaved.dismissals[id] = dismissal;
     m_unsaved.monitored += changes.monitored;
+    // At once, as a window may be killed. If that fails, its tests count like any other process.
+    std::ignore = addClaims(m_folder, changes.claims);
     if (!m_timer.isActive())
         m_timer.start(500ms);
 }

@@ -34,7 +34,7 @@ public:
     const QString &error() const { return m_error; }
 
 Q_SIGNALS:
-    /// Also later, with the expectations, dismissals and own exits that have changed.
+    /// Also later, with the expectations, dismissals and own records that have changed.
     void loaded(const EtcdRegistry::ServiceRecords &records);
     void errorChanged(const QString &error); ///< in the user's language; empty: it works again
 

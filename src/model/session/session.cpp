@@ -8,9 +8,8 @@
 #include "model/health/rowkeeper.h"
 #include "model/history/history.h"
 #include "model/history/journalfiles.h"
-#include "model/history/pastdetection.h"
 #include "model/journal/journal.h"
-#include "model/session/ownexits.h"
+#include "model/session/ownrecords.h"
 #include "model/session/sessionedits.h"
 #include "model/session/storedname.h"
 #include "registryaccess.h"
@@ -46,6 +45,12 @@ Session::Session(const ConnectionString &connection, QObject *parent)
     , m_model(connection, m_registries, m_writeGuard)
     , m_edits(std::make_unique<SessionEdits>(*this))
 {
+    moveTo(m_thread, *m_keeper);
+    moveTo(m_thread, *m_live);
+    moveTo(m_journalThread, *m_journal);
+    moveTo(m_journalThread, *m_historyStore);
+    m_history = std::make_unique<History>(connection, *m_live, *m_historyStore);
+    m_health = std::make_unique<SessionHealth>(*this, *m_keeper, *m_journal);
     startLiveThread();
     connectModel();
     connectHistory();
@@ -58,7 +63,7 @@ Session::Session(const ConnectionString &connection, QObject *parent)
 
     m_tickTimer.setInterval(tickInterval);
     connect(&m_tickTimer, &QTimer::timeout, this, &Session::tick);
-    connect(&m_expectationsTimer, &QTimer::timeout, this, &Session::rereadExpectations);
+    connect(m_health.get(), &SessionHealth::changed, this, &Session::freshnessChanged);
     connect(&registry(), &Registry::nodesChanged, this, [this] {
         for (const Node &node : nodes())
             Q_EMIT nodeSeen(node);
@@ -70,10 +75,6 @@ void Session::startLiveThread()
 {
     m_thread.setObjectName("live registry");
     m_journalThread.setObjectName("journal");
-    moveTo(m_thread, *m_keeper);
-    moveTo(m_journalThread, *m_journal);
-    moveTo(m_journalThread, *m_historyStore);
-    moveTo(m_thread, *m_live);
     connect(m_live, &LiveCluster::began, m_keeper,
             [this](RegistryId registry, const QList<PackedLiveInstance> &all) {
                 m_keeper->begin(all, registry);
@@ -93,8 +94,8 @@ void Session::startLiveThread()
     connect(m_live, &LiveCluster::observed, m_keeper, &RowKeeper::observe);
     connect(&m_registries, &RegistryList::changed, this, &Session::updateStatus);
     connect(&m_registries, &RegistryList::choicesChanged, this, [this] { setPaused(false); });
-    connect(m_keeper, &RowKeeper::updated, this, &Session::noteKnownInstances);
-    connect(m_keeper, &RowKeeper::assessed, this, &Session::noteKnownInstances);
+    connect(m_keeper, &RowKeeper::updated, m_health.get(), &SessionHealth::noteInstances);
+    connect(m_keeper, &RowKeeper::assessed, m_health.get(), &SessionHealth::noteInstances);
     connect(m_keeper, &RowKeeper::updated, this, &Session::apply);
     connect(m_keeper, &RowKeeper::assessed, this, &Session::servicesAssessed);
     connect(m_keeper, &RowKeeper::waiting, this, &Session::setWaiting);
@@ -120,8 +121,9 @@ void Session::connectModel()
     m_model.setEdits(*m_edits);
     connect(&m_model, &RegistryModel::updated, &m_journalModel,
             [this] { m_journalModel.setTitles(RegistryTitles(services())); });
-    connect(&m_model, &RegistryModel::registrationsChanged, m_keeper, &RowKeeper::setOurs);
-    connect(&m_model, &RegistryModel::registrationStatesChanged, m_keeper, &RowKeeper::claim);
+    connect(&m_model, &RegistryModel::registrationsChanged, m_keeper, &RowKeeper::updateStates);
+    connect(&m_model, &RegistryModel::registrationStatesChanged, m_keeper,
+            &RowKeeper::setRegistrations);
     connect(&m_model, &RegistryModel::registrationStatesChanged, m_journal,
             &Journal::recordRegistrations);
     connect(&m_model, &RegistryModel::leftAgain, m_journal, &Journal::recordLeftAgain);
@@ -129,7 +131,6 @@ void Session::connectModel()
 
 void Session::connectHistory()
 {
-    m_history = std::make_unique<History>(connection(), *m_live, *m_historyStore);
     const auto shareEditLog = [this] {
         const std::shared_ptr<EditLog> log = m_edits->editor().log();
         m_history->setEditLog(log);
@@ -149,12 +150,7 @@ void Session::connectHistory()
             });
             m_journalModel.prepend(entries);
         });
-    connect(m_history.get(), &History::registriesFound, this, [this](const RegistryMoves &found) {
-        m_registries.recall(found);
-        updateStatus();
-    });
-    connect(m_history.get(), &History::statusChanged, this, &Session::loadPast);
-    connect(this, &Session::freshnessChanged, this, &Session::loadPast);
+    connect(m_history.get(), &History::registriesFound, &m_registries, &RegistryList::recall);
     connect(this, &Session::servicesAssessed, this,
             [this](const RowsUpdatePtr &update) { m_history->setVerdict(*update); });
     connect(this, &Session::servicesAssessed, m_journal,
@@ -176,7 +172,7 @@ Session::~Session()
 
 Session::Clock::time_point Session::now() const
 {
-    return m_paused ? m_pausedAt : m_status.time(Clock::now());
+    return m_paused ? m_pausedAt : status().time(Clock::now());
 }
 
 bool Session::usesBothApis() const
@@ -188,7 +184,7 @@ bool Session::usesBothApis() const
 
 std::optional<QDateTime> Session::silentSince() const
 {
-    return m_status.isSilent(Clock::now()) ? std::optional(m_status.heardAt) : std::nullopt;
+    return status().isSilent(Clock::now()) ? std::optional(status().heardAt) : std::nullopt;
 }
 
 void Session::tick()
@@ -201,11 +197,10 @@ void Session::tick()
 
 void Session::storeServicesIn(const QString &folder, ServiceFile::Access access)
 {
-    m_stored = Stored::Waiting;
     m_edits->storeIn(SessionEdits::folderIn(folder));
     m_serviceFile = new ServiceFile(folder, access);
     moveTo(m_journalThread, *m_serviceFile);
-    connect(m_keeper, &RowKeeper::recordsChanged, m_serviceFile, &ServiceFile::store);
+    m_health->useFile(*m_serviceFile);
     const auto noteExits = [this](const QList<Instance> &instances, const QStringList &movedTo) {
         QMetaObject::invokeMethod(m_serviceFile, [file = m_serviceFile, instances, movedTo,
                                                   now = QDateTime::currentMSecsSinceEpoch()] {
@@ -217,18 +212,12 @@ void Session::storeServicesIn(const QString &folder, ServiceFile::Access access)
             [noteExits](const QList<Instance> &instances) { noteExits(instances, {}); });
     if (access != ServiceFile::Access::ReadOnly) // a command notes them itself, before it can exit
         connect(&m_edits->editor(), &Editor::aboutToMove, this, noteExits);
-    connect(m_serviceFile, &ServiceFile::loaded, this, &Session::restore);
-    connect(m_serviceFile, &ServiceFile::errorChanged, this, [this](const QString &error) {
-        m_storeError = error;
-        Q_EMIT freshnessChanged();
-    });
 }
 
 void Session::identifyCluster()
 {
     m_isIdentifying = true;
-    if (m_serviceFile)
-        m_stored = Stored::Loading;
+    m_health->awaitAnswers();
     registry().members() | then(this, [this](const Result<QList<Node>> &members) {
         if (!members && members.error().retryable()) // the ID names the file
             QTimer::singleShot(nodesInterval, this, &Session::identifyCluster);
@@ -247,23 +236,15 @@ void Session::identifyCluster()
     });
 }
 
-bool Session::isComplete() const
+QFuture<void> Session::flush()
 {
-    return m_registries.isComplete() && !m_awaitsExpectations
-           && (m_stored == Stored::Unused || m_stored == Stored::Loaded);
-}
-
-QStringList Session::errors() const
-{
-    QStringList errors = m_registries.errors();
-    if (!m_storeError.isEmpty())
-        errors.append(m_storeError);
-    if (m_stored == Stored::Loaded && !m_edits->error().isEmpty())
-        errors.append(m_edits->error());
-    if (!m_expectations.error.isEmpty())
-        errors.append(
-            tr("The expected services could not be loaded. %1").arg(m_expectations.error));
-    return errors + update()->ambiguities;
+    const auto promise = std::make_shared<QPromise<void>>();
+    promise->start();
+    QMetaObject::invokeMethod(m_keeper, [this, promise] {
+        m_keeper->flush();
+        QMetaObject::invokeMethod(this, [promise] { promise->finish(); }); // behind the update
+    });
+    return promise->future();
 }
 
 void Session::start(const RegistryList::Choices &choices)
@@ -306,9 +287,7 @@ void Session::apply(const RowsUpdatePtr &update)
 
 void Session::updateStatus()
 {
-    const LiveStatus &status = m_registries.status();
-    const bool isTrouble = status.error && !m_status.error;
-    m_status = status;
+    const bool isTrouble = !std::exchange(m_hasError, status().error.has_value()) && m_hasError;
     if (m_learnsSpares && freshness() != Freshness::Connecting)
         RegistryAccess::learnSpares(registry());
     if (isTrouble && freshness() != Freshness::Connecting)
@@ -317,9 +296,7 @@ void Session::updateStatus()
         && (m_serviceFile || m_history->isEnabled()))
         identifyCluster();
     m_history->setRegistries(m_registries.readable());
-    keepMonitoring();
-    if (!m_expectations.path.isEmpty())
-        applyExpectations();
+    m_health->advance();
     const bool showsAll = m_registries.isAutomatic() && !connection().api;
     if (freshness() == Freshness::Live && m_registries.isComplete() && rows().isEmpty() && !showsAll
         && !m_lookedElsewhere)

@@ -5,10 +5,9 @@
 #include "model/edit/writeguard.h"
 #include "model/journal/journalmodel.h"
 #include "model/rows/row.h"
-#include "model/session/expectationsfile.h"
 #include "model/session/registrylist.h"
 #include "model/session/registrymodel.h"
-#include "model/session/servicefile.h"
+#include "model/session/sessionhealth.h"
 
 #include <QThread>
 #include <QTimer>
@@ -20,7 +19,6 @@ namespace EtcdRegistry {
 class History;
 class HistoryStore;
 class Journal;
-class PastDetection;
 class RowKeeper;
 class SessionEdits;
 
@@ -57,42 +55,17 @@ public:
     /// Loads down services and minimums from a folder and, unless read-only, keeps them there.
     /// Edits and drains are stored below it in any case. Call it before start().
     void storeServicesIn(const QString &folder, ServiceFile::Access access);
-    /// Sets the expectation; without one, dismisses. See HealthMonitor. It is journalled.
-    void answer(const QList<ServiceId> &services,
-                const std::optional<Expectation> &expectation = {},
-                const QList<Lifetime> &only = {}, bool keepsMinimum = false);
-    void dismiss(const ServiceId &service) { answer({service}); }
-    void expect(const ServiceId &service, const Expectation &expected)
-    {
-        answer({service}, expected);
-    }
-    /// Accepts that these keys have no TTL, and ignores those for which canAcceptPermanent() is
-    /// false. It is journalled, and can be undone like answer().
-    void acceptPermanent(const QList<InstanceId> &instances);
-    void setDevelopment(std::optional<bool> isDevelopment); ///< see HealthMonitor
-    void forget(const ServiceId &service);                  ///< dismisses it without a trace
-    /// Forgets all dismissals and accepted keys of a service, also those of other programs.
-    void undismiss(const ServiceId &service);
-    /// Writes what the answers have changed now. The result is an error in sentences, or empty.
-    QFuture<QString> saveServices();
-    /// Applies the file, and reads it again when it changes. Its faults are among errors().
-    void setExpectations(const ExpectationsFile &file);
+    SessionHealth &health() const { return *m_health; }
     /// Finishes when rows() has all that was received so far; status() can be ahead of it.
     QFuture<void> flush();
-    /// Also shows the registries that had keys at a v3 revision; see PastDetection::run().
-    QFuture<Result<void>> detectAt(qint64 revision);
-    /// Whether services() reflect the recent past, as far as it could be read.
-    bool knowsPast() const;
-    QStringList pastProblems() const; ///< a sentence for each part that could not
-    QString pastWarning() const;      ///< what those mean for the verdict; empty: there are none
-    /// Whether rows() and services() cover all registries and what was stored, except for errors().
-    bool isComplete() const;
+    bool isComplete() const { return health().readiness() != SessionHealth::Readiness::Loading; }
+    bool knowsPast() const { return health().readiness() == SessionHealth::Readiness::Ready; }
     /// Sentences about what is missing or out of date although the session is live.
-    QStringList errors() const;
+    QStringList errors() const { return m_registries.errors() + health().errors(); }
 
-    const LiveStatus &status() const { return m_status; }
-    Freshness freshness() const { return m_status.freshness; }
-    const std::optional<Cluster> &cluster() const { return m_status.cluster; }
+    const LiveStatus &status() const { return m_registries.status(); }
+    Freshness freshness() const { return status().freshness; }
+    const std::optional<Cluster> &cluster() const { return status().cluster; }
     /// The time for which states and countdowns hold. It stands still while the view is paused or
     /// no node is heard, so that instances don't seem late just because we hear nothing.
     Clock::time_point now() const;
@@ -137,25 +110,17 @@ Q_SIGNALS:
     void ticked(); ///< only now() has changed
     /// The current state of the services, also while the view is paused.
     void servicesAssessed(const EtcdRegistry::RowsUpdatePtr &update);
-    void freshnessChanged();            ///< or the registries, isComplete() or errors()
+    void freshnessChanged();            ///< or the registries, the pause or health()
     void silenceChanged(bool isSilent); ///< see isSilent()
     void nodesChanged();
     void nodeSeen(const EtcdRegistry::Node &node); ///< for each node, when one has changed
 
 private:
-    enum class Stored { Unused, Waiting, Loading, Loaded };
-
     void startLiveThread();
     void connectModel();
     void connectHistory();
-    void loadPast();
-    void noteKnownInstances(const RowsUpdatePtr &update);
-    void keepMonitoring();
-    void rereadExpectations();
-    void applyExpectations();
     void tick();
     void identifyCluster();
-    void restore(ServiceRecords records);
     void apply(const RowsUpdatePtr &update);
     void updateStatus();
     void lookElsewhere();
@@ -174,21 +139,11 @@ private:
     RegistryList m_registries;
     RegistryModel m_model;
     std::unique_ptr<SessionEdits> m_edits;
-    Stored m_stored = Stored::Unused;
+    std::unique_ptr<SessionHealth> m_health;
     bool m_isIdentifying = false; ///< it stays set when that has succeeded
     bool m_learnsSpares = false;
-    QString m_storeError;
-    ExpectationsFile m_expectations;
-    std::optional<QList<RegistryId>> m_expectedIn; ///< the readable registries when it was applied
-    bool m_awaitsExpectations = false;
-    QTimer m_expectationsTimer;
+    bool m_hasError = false; ///< status() had one
 
-    LiveStatus m_status;
-    Stored m_past = Stored::Waiting;
-    Stored m_pastRegistries = Stored::Waiting;
-    int m_pastReads = 0;
-    QString m_pastError;
-    std::vector<std::unique_ptr<PastDetection>> m_detections;
     QString m_elsewhere;
     bool m_lookedElsewhere = false;
     Clock::time_point m_pausedAt;

@@ -228,14 +228,10 @@ void UndoStack::undoJoin(const UserActionPtr &action, Consent consent)
     const QString title = instancesTitle(instances, m_session.edits().titles());
     if (instances.isEmpty()) {
         Q_EMIT refused(action, tr("This app no longer keeps that registration alive."));
-    } else if (consent < (action->hasAdopted ? Consent::Production
-                                             : m_session.writeGuard().requiredConsent())) {
-        EditPlan plan = m_session.edits().leavePlan(instances);
-        if (action->hasAdopted)
-            plan.warnings += tr("Another client had registered the same key before you joined, so "
-                                "this also takes its instance out of traffic.");
+    } else if (consent < m_session.writeGuard().requiredConsent()) {
         Q_EMIT consentNeeded(
-            action, tr("Deregister %1 from %2?").arg(title, m_session.writeGuard().title()), plan);
+            action, tr("Deregister %1 from %2?").arg(title, m_session.writeGuard().title()),
+            m_session.edits().leavePlan(instances));
     } else {
         const QScopedValueRollback unrecorded(m_target, std::make_shared<UserAction>());
         follow(action, m_session.model().leave(instances, consent), [=, this] {
@@ -339,7 +335,6 @@ void UndoStack::holdCountdown(bool isHeld)
 
 Batch *UndoStack::move(const Instance &from, const Service &service, Consent consent)
 {
-    // Joining would adopt an existing key that has the same document.
     if (const Instance to = plannedInstance(service, from.registry);
         m_session.edits().isKeyTaken(to)) {
         const Error taken{.code = Error::Code::InvalidArgument, .detail = takenKeyText(to)};

@@ -30,7 +30,6 @@ struct UserAction
     QList<ServiceId> answered{};          ///< the services of `undoAnswer`, if they are known
     std::optional<Expectation> setting{}; ///< what `undoAnswer` takes back; none: an acceptance
     std::optional<Instance> movedFrom{};  ///< see UndoStack::move()
-    bool hasAdopted = false;              ///< one of `joined` was another client's key before
 
     bool isEmpty() const;
 };

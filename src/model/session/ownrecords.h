@@ -6,8 +6,11 @@
 
 namespace EtcdRegistry {
 
-// etcd does not record who deleted a key, so the programs on one machine note the keys that they
-// end in a file in the folder of the services files. These wait for the disk; any thread.
+// etcd does not record who wrote or deleted a key, so the programs on one machine note theirs in
+// the folder of the services files. These wait for the disk; any thread.
+
+Result<KeyClaims> readClaims(const QString &folder);
+[[nodiscard]] QString addClaims(const QString &folder, const KeyClaims &keys); ///< as addOwnExits()
 
 Result<OwnExits> readOwnExits(const QString &folder);
 /// `time`: before the first was deleted. `wereHeld`, and `movedTo` for each: see OwnExit. Returns
