@@ -70,6 +70,7 @@ set(long_tst_mainwindow FIRST saysThatNobodyAnswers livesALife:v3 filtersAndCoun
     copiesAs exportsTheTable goesStaleAndRecovers:gone asksBeforeClosing remembersWithoutPasswords
     namesEveryControl findsAnything)
 set(long_tst_overview FIRST showsWhatRanOnADeadHost)
+set(long_tst_ownership FIRST joinAndMoveLeaveItAlone yieldsToTheCommand)
 set(long_tst_ownregistrations FIRST actsOnTheRegistrationThatWasClicked offersThePreviousOnes
     joinStartsFromTheLastRegistration)
 set(long_tst_program FIRST takesAPicture endsBySignal)
@@ -85,13 +86,14 @@ set(long_tst_sparewindow FIRST staysLive:v3)
 set(long_tst_tabs FIRST actsOnTheVisibleClusterOnly notifiesOfLostQuorumAndRegistrations
     savesTheOpenConnection closesOntoATabThatWasNeverShown closesUnderAContextMenu)
 set(long_tst_undo FIRST takesBackTheLastActionOrSaysWhy asksBeforeItRemovesAMinimum
-    asksBeforeItDeletesAnAdoptedKey)
+    neverDeletesAKeyThatWasTakenOver)
 
 # The label "guards": the part of the second tier that .ci/run keeps. These classes protect a
 # cluster from the user's mistakes, or the user from a hidden outage.
 set(guard_tests
     tst_windowguards tst_confirmations tst_drains tst_rotation tst_verdict tst_healthinvariants
-    tst_deadservices_long tst_scopes_long tst_selection_long tst_ownregistrations_long)
+    tst_deadservices_long tst_scopes_long tst_selection_long tst_ownregistrations_long
+    tst_ownership_long)
 
 # These compute and have no deadlines. They run at a low priority, so as not to delay heartbeats.
 set(computing_tests tst_hostilemodels tst_hostiletexts tst_simulation)
@@ -127,6 +129,7 @@ set(test_seconds
     tst_livecluster=40 tst_liveproof=100 tst_liveregistry=40 tst_livesoak=70 tst_loading=30
     tst_longlisting=50 tst_mainwindow=60 tst_mainwindow_long=130 tst_names=120 tst_network=170
     tst_nodechanges=70 tst_npmlife=70 tst_npmreadme=80 tst_overview_long=50 tst_ownregistrations=40
+    tst_ownership=40 tst_ownership_long=170
     tst_ownregistrations_long=80 tst_paging=70 tst_problems=40 tst_problems_long=40
     tst_program_long=30 tst_quiet=100 tst_reach=40 tst_referencecli=50 tst_referencewindow=70
     tst_registries=80 tst_registry=40 tst_releasedcommands=100 tst_releasedstores=50 tst_replace_long=170 tst_replay=120

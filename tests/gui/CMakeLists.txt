@@ -40,6 +40,7 @@ etcd_registry_tests(gui
         secretviews
         selection
         sessionpage
+        ownership
         ownregistrations
         settings
         shortcuts

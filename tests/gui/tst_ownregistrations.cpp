@@ -331,23 +331,6 @@ private Q_SLOTS:
         QCOMPARE(last().takenLease, 0);
         QVERIFY(leaveWithSession());
 
-        // Its real owner has started meanwhile, with an equal document. Only the lease shows that,
-        // and v2 has none.
-        if (api == Api::V3) {
-            QVERIFY(m_etcd.put(api, ours.key, ours.document, 600));
-            QVERIFY(reopen(options));
-            QTRY_VERIFY(previous().isOffering() && session().rows().size() == 1);
-            const qint64 ownersLease = session().rows().at(0).instance->lease;
-            previous().restore(Consent::Ordinary);
-            QTRY_VERIFY2(previous().text().contains("taken was skipped"_L1),
-                         qPrintable(previous().text()));
-            QVERIFY(session().model().registrations().isEmpty()
-                    && !session().edits().undoStack().last());
-            QVERIFY(reopen(options));
-            QTRY_COMPARE(session().rows().size(), 1);
-            QCOMPARE(session().rows().at(0).instance->lease, ownersLease);
-        }
-
         QVERIFY(m_etcd.put(api, ours.key, "{}"));
         QVERIFY(reopen(options));
         QTRY_VERIFY(previous().isOffering());

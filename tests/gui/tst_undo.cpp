@@ -39,7 +39,7 @@ private Q_SLOTS:
     void anIrreversibleSaveNeedsTheName();
     void namesWhatItTakesBack();
     void asksBeforeItRemovesAMinimum();
-    void asksBeforeItDeletesAnAdoptedKey();
+    void neverDeletesAKeyThatWasTakenOver();
 
 private:
     enum Kind {
@@ -401,7 +401,7 @@ void TestUndo::asksBeforeItRemovesAMinimum()
     QVERIFY(!dialog() && !session().edits().undoStack().last());
 }
 
-void TestUndo::asksBeforeItDeletesAnAdoptedKey()
+void TestUndo::neverDeletesAKeyThatWasTakenOver()
 {
     const Service service{.name = u"cart"_s, .hostname = u"127.0.0.1"_s, .port = 80};
     const Layout::Record record = nativeLayout().encode(service).value();
@@ -410,11 +410,10 @@ void TestUndo::asksBeforeItDeletesAnAdoptedKey()
     QTRY_COMPARE(session().rows().size(), 1);
     QVERIFY(QSignalSpy(session().model().join({service}), &Batch::finished).wait(hangLimit));
     QTRY_VERIFY(!session().edits().undoStack().last()->batch);
+    const QSignalSpy refused(&session().edits().undoStack(), &UndoStack::refused);
     session().edits().undoStack().undo();
-    QVERIFY(dialog() && shows(u"Another client had registered"_s));
+    QCOMPARE(refused.size(), 1);
     QCOMPARE(RawKeys::get(m_etcd, record.key.toUtf8()), record.value);
-    confirm();
-    QTRY_VERIFY(!RawKeys::get(m_etcd, record.key.toUtf8()));
 }
 
 QTEST_MAIN(TestUndo)

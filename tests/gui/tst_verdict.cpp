@@ -219,9 +219,9 @@ private Q_SLOTS:
         const auto dies = [&] {
             Held held({u"-e"_s, connection, u"--layout=kratos"_s, u"join"_s, u"pay"_s, u"-p80"_s});
             // In another home folder, which does not know that the exit was ours.
-            return held.joined && held.end(SIGTERM) == 0
-                   && QFile::remove(
-                       m_home->filePath(u"etcd-registry-browser/services/own-exits.json"_s));
+            QDir services(m_home->filePath(u"etcd-registry-browser/services"_s));
+            return held.joined && held.end(SIGTERM) == 0 && services.remove(u"own-exits.json"_s)
+                   && services.remove(u"own-keys.json"_s);
         };
         const States down{{u"kratos pay"_s, u"down"_s}};
         QVERIFY(dies());
@@ -283,6 +283,67 @@ private Q_SLOTS:
         QVERIFY2(status.error.contains("no sign of a failure: b (was 1), a (was 1)."),
                  status.error);
         QVERIFY(Cli(words(u"status -v"_s)).run().error.contains("a: Ours:"));
+    }
+
+    void agreesOnRestarts_data()
+    {
+        QTest::addColumn<QString>("options");
+        QTest::addColumn<bool>("areOurs");
+        for (const char *options : {"layout=kratos", "api=v2"}) {
+            QTest::addRow("ours, %s", options) << QString::fromLatin1(options) << true;
+            QTest::addRow("another machine's, %s", options)
+                << QString::fromLatin1(options) << false;
+        }
+    }
+
+    void agreesOnRestarts()
+    {
+        QFETCH(QString, options);
+        QFETCH(bool, areOurs);
+        EtcdCluster etcd;
+        QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+        if (options.endsWith("v2"_L1) && !etcd.servesV2())
+            QSKIP("This etcd has no v2 store.");
+        const QString connection = etcd.connectionString(u'?' + options);
+        const QTemporaryDir otherHome;
+        const auto join = [&](int host, bool isOurs) {
+            qputenv("XDG_DATA_HOME", (isOurs ? m_home->path() : otherHome.path()).toUtf8());
+            auto held = std::make_unique<Held>(QStringList{u"-e"_s, connection, u"join"_s, u"web"_s,
+                                                           u"-h127.7.0.%1"_s.arg(host), u"-p80"_s});
+            qputenv("XDG_DATA_HOME", m_home->path().toUtf8());
+            return held;
+        };
+        const std::array standing{join(1, false), join(2, false)};
+        Settings settings;
+        MainWindow window(settings);
+        window.connectTo(connection);
+        QTRY_VERIFY(window.session() && window.session()->knowsPast());
+        const Session &session = *window.session();
+        const QString metrics = m_home->filePath(u"m.prom"_s);
+        Cli recorder({u"-e"_s, connection, u"watch"_s, u"--record"_s, u"--metrics"_s, metrics});
+        recorder.start();
+        QTRY_VERIFY(bytesInFile(metrics).contains("state=\"healthy\"} 1"));
+        std::unique_ptr<Held> restarted;
+        for (int round = 0; round < 5; ++round) {
+            QVERIFY(!restarted || restarted->end(SIGINT) == 0);
+            QTRY_COMPARE(session.rows().size(), 2);
+            restarted = join(9, areOurs);
+            QTRY_COMPARE(session.rows().size(), 3);
+        }
+        const QByteArray state = areOurs ? "healthy" : "degraded";
+        const auto isInMetrics = [&] {
+            const QByteArray text = bytesInFile(metrics);
+            return text.contains("state=\"" + state + "\"} 1") && text.contains("\"} 3\n");
+        };
+        QTRY_VERIFY2(isInMetrics(), bytesInFile(metrics));
+        QTRY_COMPARE(statesOf(session).size(), areOurs ? 0 : 1);
+        QTRY_COMPARE(statusOf(connection), statesOf(session));
+        const QByteArray printed = Cli({u"-e"_s, connection, u"history"_s}).runAside().output;
+        QVERIFY2(printed.contains("restarted 4 times") != areOurs, printed);
+        const Result<HistorySpan> span = await(session.history().span({}));
+        QCOMPARE(std::ranges::any_of(span->summaries, &HistorySummary::isTrouble), !areOurs);
+        QCOMPARE(std::ranges::count(span->events, EventRole::Crash, &HistoryEvent::role) > 0,
+                 !areOurs);
     }
 
     /// A healthy cluster that changed while the window was closed, and then a real crash.
@@ -395,4 +456,5 @@ QTEST_MAIN(TestVerdict)
 
 } // namespace VerdictTests
 
+#include "files.h"
 #include "tst_verdict.moc"

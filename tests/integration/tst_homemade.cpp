@@ -282,6 +282,96 @@ private Q_SLOTS:
         QVERIFY2(m_output.contains("stock"), m_text);
     }
 
+    void aTestJoinIsNoNeighbour()
+    {
+        QVERIFY(start(u"cart"_s, 1) && start(u"stock"_s, 2) && stop(u"stock"_s, 2));
+        const Held join(arguments(u"join test -h 127.7.0.9 -p 80"_s));
+        QCOMPARE(run(u"status"_s), 1);
+        QCOMPARE(run(u"doctor --layout all"_s), 1);
+        QVERIFY(put(u"/microservices/front/1"_s, kratosValue()));
+        QVERIFY2(run(u"status"_s) == 0 && m_text.contains("do not count"), m_text);
+    }
+
+    void documentsThatNameTheirServiceAlwaysCount_data()
+    {
+        QTest::addColumn<bool>("isV2");
+        QTest::newRow("v3") << false;
+        QTest::newRow("v2") << true;
+    }
+
+    void documentsThatNameTheirServiceAlwaysCount()
+    {
+        QFETCH(const bool, isV2);
+        QVERIFY(put(u"/microservices/front/1"_s, kratosValue()));
+        m_api = isV2 && m_etcd->servesV2() ? Api::V2 : Api::V3;
+        for (const QString &name : {u"cart"_s, u"stock"_s})
+            QVERIFY(put(keyOf(name, 1),
+                        uR"({"id":"1","name":"%1","address":"127.7.0.1","port":%2})"_s.arg(name)
+                            .arg(name.size())
+                            .toUtf8()));
+        const QString targets = file(u"t.json"_s);
+        QCOMPARE(run(u"watch --for 3s --targets "_s + targets), 0);
+        QVERIFY2(bytesInFile(targets).contains("stock"), bytesInFile(targets));
+        QVERIFY(m_api == Api::V3 || run(u"status --record"_s) == 0); // v2 has no past
+        QVERIFY(stop(u"stock"_s, 1));
+        QVERIFY2(run(u"status"_s) == 1 && !m_text.contains("do not count"), m_text);
+        run(u"status --output prometheus"_s);
+        QVERIFY2(m_output.contains("stock"), m_text);
+        QVERIFY(m_api == Api::V2 || run(u"diff rev:4 now"_s) == 1);
+    }
+
+    void targetsFollowTheStoredAnswers()
+    {
+        QVERIFY(put(u"/microservices/front/1"_s, kratosValue()) && start(u"cart"_s, 1)
+                && start(u"stock"_s, 2));
+        QCOMPARE(run(u"expect cart --min 1"_s), 0);
+        const QString targets = file(u"t.json"_s);
+        Cli watch(arguments(u"watch --targets "_s + targets));
+        watch.start();
+        QTRY_VERIFY(bytesInFile(targets).contains("front"));
+        QVERIFY2(bytesInFile(targets).contains("cart") && !bytesInFile(targets).contains("stock"),
+                 bytesInFile(targets));
+    }
+
+    void aFaultyLayoutFileFailsStatus_data()
+    {
+        QTest::addColumn<QByteArray>("from");
+        QTest::addColumn<QByteArray>("to");
+        QTest::addColumn<bool>("hasKeys");
+        QTest::newRow("misspelt") << "\"ttl\""_ba
+                                  << "\"tll\""_ba << true;
+        QTest::newRow("no root") << "\"root\""_ba
+                                 << "\"rot\""_ba << true;
+        QTest::newRow("not JSON") << "{"_ba
+                                  << ""_ba << true;
+        QTest::newRow("only a minimum is left") << "\"ttl\""_ba
+                                                << "\"tll\""_ba << false;
+    }
+
+    void aFaultyLayoutFileFailsStatus()
+    {
+        QFETCH(const QByteArray, from);
+        QFETCH(const QByteArray, to);
+        QFETCH(const bool, hasKeys);
+        QVERIFY(put(u"/microservices/front/1"_s, kratosValue()) && start(u"cart"_s, 1));
+        QCOMPARE(run(u"detect /acme/ --save acme"_s), 0);
+        const auto save = [](const QString &name, const QByteArray &text) {
+            QFile layout(dataPath(u"layouts/%1.json"_s.arg(name)));
+            return layout.open(QIODevice::WriteOnly) && layout.write(text) > 0;
+        };
+        QVERIFY(save(u"other"_s, R"({"name":"other","root":"/elsewhere","tll":1})"));
+        QVERIFY2(run(u"status"_s) == 0, m_text); // that one is for another cluster
+        QVERIFY(hasKeys
+                || (run(u"expect cart --min 1"_s) == 0 && stop(u"cart"_s, 1)
+                    && RawKeys::compact(*m_etcd)));
+        QVERIFY(save(u"acme"_s, bytesInFile(dataPath(u"layouts/acme.json"_s)).replace(from, to)));
+        QVERIFY2(run(u"status"_s) == 1 && m_text.contains("layout acme are not checked"), m_text);
+        run(u"status --output prometheus"_s);
+        QVERIFY2(QString::fromUtf8(m_output).contains(
+                     QRegularExpression(u"\netcd_registry_complete.* 0\n"_s)),
+                 m_output);
+    }
+
     /// An earlier release took these keys for Kratos', and stored the service as missing.
     void anUpgradeLosesNoKey()
     {

@@ -8,15 +8,16 @@ namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
 
-HealthStory::HealthStory(const QString &words)
+HealthStory::HealthStory(const QString &words, Api api)
+    : api(api)
 {
-    tracker.setListed(serviceId().registry, true);
+    tracker.setListed(serviceId(0, api).registry, true);
     play(words);
 }
 
-ServiceId HealthStory::serviceId(int number)
+ServiceId HealthStory::serviceId(int number, Api api)
 {
-    return {nativeLayout().id(Api::V3), {}, number == 0 ? u"web"_s : u"web%1"_s.arg(number)};
+    return {nativeLayout().id(api), {}, number == 0 ? u"web"_s : u"web%1"_s.arg(number)};
 }
 
 void HealthStory::play(const QString &words)
@@ -29,10 +30,10 @@ void HealthStory::play(const QString &words)
             now = now.addSecs(n);
             break;
         case 'm':
-            tracker.expect(serviceId(), {n});
+            tracker.expect(serviceId(0, api), {n});
             break;
         case 'p':
-            tracker.expect(serviceId(), {.isOptional = true});
+            tracker.expect(serviceId(0, api), {.isOptional = true});
             break;
         case 'w':
             isWatched = n == 1;
@@ -47,7 +48,7 @@ void HealthStory::play(const QString &words)
             instances[n].state = InstanceState::Late;
             break;
         case 'k':
-            tracker.dismiss(serviceId(n));
+            tracker.dismiss(serviceId(n, api));
             break;
         case 'h':
             tracker.setHeard(n == 1, now.toMSecsSinceEpoch());
@@ -71,27 +72,14 @@ void HealthStory::restart(bool withHistory)
 {
     tracker = {};
     update = {};
-    tracker.setListed(serviceId().registry, true);
+    tracker.setListed(serviceId(0, api).registry, true);
     if (!withHistory)
         history.clear();
     tracker.restore(file);
-    // As the history does, it gives each departure with its start.
-    RegistryPast past{serviceId().registry};
-    for (const auto &[change, when] : std::as_const(history)) {
-        const Instance &instance = *change.live.instance;
-        ServicePast &service = past.services[ServiceId::of(instance)];
-        const bool hasMoved = change.before && change.before->lease != instance.lease;
-        if (isGone(change.kind) || hasMoved) {
-            const PackedInstancePtr last(hasMoved ? *change.before : instance);
-            Stamp began = service.starts.take(instance.key);
-            began.revision = instance.createRevision;
-            service.departures.append(
-                {last, began, when, hasMoved ? Exit::Unknown : exitOf(change.kind, *last)});
-        }
-        if (change.kind == Change::Kind::Joined || hasMoved)
-            service.starts.insert(instance.key, when);
-        service.lastChange = when;
-    }
+    RegistryPast past{serviceId(0, api).registry};
+    const auto pastOf = [&past](const ServiceId &id) -> ServicePast & { return past.services[id]; };
+    for (const auto &[change, when] : std::as_const(history))
+        recordEvent(pastOf, change.kind, *change.live.instance, change.before.get(), when);
     tracker.merge({{past}}, {now.toMSecsSinceEpoch()});
 }
 
@@ -112,6 +100,7 @@ void HealthStory::assess()
         file.expectations[id] = expectation;
     for (const auto &[id, dismissal] : changes.dismissals)
         file.dismissals[id] = dismissal;
+    file.claims += changes.claims;
 }
 
 void HealthStory::change(char letter, int n)
@@ -136,12 +125,15 @@ void HealthStory::change(char letter, int n)
              .value = version == 0
                           ? value
                           : R"({"version":")" + QByteArray::number(version) + "\"," + value.mid(1),
-             .createRevision = row.instance ? row.instance->createRevision : revision,
+             .createRevision = row.instance && (api == Api::V3 || letter != 'n')
+                                   ? row.instance->createRevision
+                                   : revision,
              .modRevision = revision,
-             .lease = change.kind == Changed && row.instance ? row.instance->lease
-                                                             : (1LL << 62) + ++leases,
+             .lease = api == Api::V2                           ? 0
+                      : change.kind == Changed && row.instance ? row.instance->lease
+                                                               : (1LL << 62) + ++leases,
              .hasTtl = true},
-            Api::V3, {});
+            api, {});
         if (n % 100 > 10 && sharesAddresses)
             instance.url = u"http://h:%1"_s.arg(n / 100 * 100 + n % 10);
         instance.isDrained = letter == 'd';
@@ -157,19 +149,20 @@ void HealthStory::change(char letter, int n)
         tracker.restore({.ownExits = file.ownExits});
     }
     const Stamp when{revision, isWatched ? time : lastWatched, time + (isWatched ? 0 : 1)};
-    if (letter == 'o')
-        tracker.addClaims({{row.instance->key(), {row.instance->lease, 0, time}}});
+    if (letter == 'o' || letter == 'c')
+        tracker.addClaims({{row.instance->key(),
+                            {row.instance->lease, row.instance->createRevision, time,
+                             letter == 'o' ? KeyClaim::Kind::Test : KeyClaim::Kind::Join}}});
     tracker.record(change, when);
-    if (!row.ours)
-        history.append({change, when});
+    history.append({change, when});
     if (isGone(change.kind))
         instances.erase(n);
 }
 
 const ServiceCounts *HealthStory::verdict(int service) const
 {
-    const ServiceCounts *listed = findService(update.services, serviceId(service));
-    return listed ? listed : findService(update.unlisted, serviceId(service));
+    const ServiceCounts *listed = findService(update.services, serviceId(service, api));
+    return listed ? listed : findService(update.unlisted, serviceId(service, api));
 }
 
 QString HealthStory::outcome(int service) const

@@ -7,8 +7,9 @@ namespace EtcdRegistry {
 
 /// Plays a story about a cluster. Each word is a letter and a number.
 ///
-/// Instance n joins (j), is joined by us (o), leaves (l), is ended by us (e), expires (x), is gone
-/// (g), moves to a new lease (n), is drained (d), undrained (u), late (s) or moved by our edit to n
+/// Instance n joins (j), is joined by the window (o) or the command (c), leaves (l), is ended by us
+/// (e), expires (x), is gone (g), is written by a new process (n), is drained (d), undrained (u),
+/// late (s) or moved by our edit to n
 /// + 5 (a). 1, 11 and 21 have one address. Those below 100 belong to service 0, "web"; those below
 /// 200 to service 1, and so on.
 ///
@@ -17,15 +18,16 @@ namespace EtcdRegistry {
 /// (z). The user sets web's minimum (m), dismisses service n (k) or makes web optional (p).
 struct HealthStory
 {
-    explicit HealthStory(const QString &words);
+    explicit HealthStory(const QString &words, Api api = Api::V3);
 
-    static ServiceId serviceId(int number = 0);
+    static ServiceId serviceId(int number = 0, Api api = Api::V3);
     void play(const QString &words);
     void change(char letter, int n); ///< without an update
     /// Null: it has neither a row nor a note.
     const ServiceCounts *verdict(int service = 0) const;
     QString outcome(int service = 0) const; ///< "degraded: 1 up, was 2"
 
+    Api api;
     HealthMonitor tracker;
     std::map<int, Row> instances;
     RowsUpdate update;

@@ -4,6 +4,7 @@
 #include "layout/nativelayout.h"
 
 #include <cmath>
+#include <numeric>
 
 namespace EtcdRegistry {
 
@@ -137,6 +138,50 @@ void SimulatedFleet::endAt(int time, int service, bool isRetired)
         retired.insert(nameOf(service));
 }
 
+/// A young service that has one or two outages of up to two days, and then dies.
+void SimulatedFleet::planRelapse(int death)
+{
+    std::vector<int> lengths(size_t(random(1, 2)) * 2 + 1); // of its runs and outages in turn
+    std::ranges::generate(lengths, [this] { return random(hour, 2 * day); });
+    int time = death - std::accumulate(lengths.begin(), lengths.end(), 0);
+    const int service = launch({}, time);
+    for (size_t i = 0; i + 1 < lengths.size(); i += 2) {
+        time += lengths[i];
+        endAt(time, service, false);
+        time += lengths[i + 1];
+        after(time, [this, service] {
+            killed.removeIf([&](int key) { return keys[key].service == service; });
+            start(service, 1);
+        });
+    }
+    endAt(death, service, false);
+}
+
+/// Shards that follow tests of ours and are resharded up to twice, of which up to three die.
+void SimulatedFleet::planShards()
+{
+    int number = 0;
+    int time = random(hour, 10 * day);
+    for (int count = random(0, 2); count > 0; --count) {
+        const int service = m_nextService++;
+        m_names.insert(service, u"shard-%1"_s.arg(number++));
+        after(time += hour, [this, service] {
+            tests.insert(int(keys.size()));
+            runFor(service, random(5, 600));
+        });
+    }
+    QList<int> shards;
+    for (int round = random(0, 2); round >= 0; --round) {
+        for (int count = shards.isEmpty() ? 0 : random(1, int(shards.size())); count > 0; --count)
+            endAt(time + day, shards.takeAt(random(0, int(shards.size()) - 1)), true);
+        time += random(day + hour, 5 * day);
+        for (int count = random(2, 4); count > 0; --count)
+            shards += launch(u"shard-%1"_s.arg(number++), time);
+    }
+    for (int count = random(1, 3); count > 0 && !shards.isEmpty(); --count)
+        endAt(end - random(hour, 4 * day), shards.takeAt(random(0, int(shards.size()) - 1)), false);
+}
+
 void SimulatedFleet::planEvents()
 {
     const int firstAdded = m_nextService;
@@ -146,14 +191,8 @@ void SimulatedFleet::planEvents()
         const int death = lately();
         endAt(death, launch({}, death - random(600, 20 * day)), false);
     }
-    const int sharded = random(0, 10 * day);
-    QList<int> shards;
-    for (int number = 0; number < 4; ++number)
-        shards += launch(u"shard-%1"_s.arg(number), sharded);
-    endAt(sharded + day, shards.takeFirst(), true);
-    for (const int number : {4, 5})
-        shards += launch(u"shard-%1"_s.arg(number), sharded + 2 * day);
-    endAt(lately(), shards.at(random(0, 4)), false);
+    planRelapse(lately());
+    planShards();
     for (int version = 1; version <= 4; ++version) {
         const int service = launch(u"api-v%1"_s.arg(version), 5 * day * version);
         endAt(version < 4 ? 5 * day * (version + 1) + hour : lately(), service, version < 4);
@@ -164,6 +203,8 @@ void SimulatedFleet::planEvents()
                 return each.service < services || each.service >= firstAdded;
             };
             for (const QList<int> all = alive(isStanding); const int key : all) {
+                if (tests.contains(key))
+                    continue;
                 stop(key);
                 after(ttl + random(5, 60),
                       [=, this] { start(keys[key].service, keys[key].version, key); });

@@ -15,7 +15,8 @@ namespace EtcdRegistry {
 class SimulatedFleet
 {
 public:
-    /// Eventful: a month with new services, shards, versions, restarts of all and early deaths.
+    /// Eventful: a month with new services, shards, versions, tests, relapses, restarts of all and
+    /// early deaths.
     enum class Span : quint8 { Minutes, Month, Eventful };
     static constexpr int hour = 3600;
     static constexpr int day = 24 * hour;
@@ -65,6 +66,7 @@ public:
     int ttl = 0;
     QSet<QString> retired; ///< services that were stopped for good
     QSet<int> killed;      ///< the last keys of standing services that died up to five days ago
+    QSet<int> tests;       ///< the keys that a window of ours registered
 
 private:
     int random(int low, int high) { return m_random.bounded(low, high + 1); }
@@ -74,6 +76,8 @@ private:
     void planMinutes();
     void planMonth();
     void planEvents();
+    void planRelapse(int death);
+    void planShards();
     int launch(const QString &name, int time);
     void endAt(int time, int service, bool isRetired);
     QString nameOf(int service) const;

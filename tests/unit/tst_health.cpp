@@ -100,8 +100,14 @@ private Q_SLOTS:
         row("unseen restarts", "w0 j1 g1 j1 g1 j1 g1 j1 w1",
             "healthy: Restarted 3 times unobserved");
         row("unseen loop", "w0 j1 j11 g1 j21 g11 j31 w1", "degraded: Restarting, 3 times");
-        row("unseen scheduled job", "w0 j101 j102 j1 g1 g101 j101 g102 j102 g101 j101 j2 g2 w1",
+        row("unseen scheduled job",
+            "w0 j101 j102 j1 g1 g101 j101 j1 g1 g102 j102 j1 g1 g101 j101 j2 g2 w1",
             "note: Gone, was 1");
+        row("a second outage", "w0 j101 j102 j1 g1 g101 j101 g102 j102 g101 j101 j2 g2 w1",
+            "question: Gone, was 1");
+        row("absences that we caused",
+            "w0 j101 j102 j1 e1 g101 j101 j1 e1 g102 j102 j1 e1 g101 j101 j2 g2 w1",
+            "question: Gone, was 1");
         row("others only start", "w0 j1 g1 j101 j201 j301 j2 g2 w1", "question: Gone, was 1");
         row("a young service dies", "w0 j101 j102 g101 j101 j201 g102 j102 j301 g101 j101 j1 g1 w1",
             "question: Gone, was 1");

@@ -14,7 +14,7 @@ using namespace Qt::StringLiterals;
 namespace HealthInvariantsTests {
 
 /// The words of a random HealthStory, in which web starts, is deployed and dies among the deploys
-/// of three other services.
+/// of three other services. It may follow a test of ours, and have up to two earlier outages.
 class Plot
 {
 public:
@@ -25,9 +25,22 @@ public:
         for (const int service : {1, 1, 2, 2, 3, 3})
             before += start(service);
         before += deploys(1);
-        life = start(0);
+        if (m_random.bounded(2) == 1) // its first process takes the key of a test
+            life << u"o1"_s << u"t3"_s << start(0).replaceInStrings(u"j"_s, u"n"_s);
+        else
+            life << start(0);
         life += start(0);
-        life += deploys(0);
+        if (m_random.bounded(3) > 0)
+            life += deploys(0);
+        for (int outages = m_random.bounded(3); outages > 0; --outages) {
+            for (const QList<int> last = m_running.take(0); const int process : last)
+                life += u"x%1"_s.arg(process);
+            life += deploys(1);
+            if (m_random.bounded(2) == 1) // a stand-in, which does not split the outage in two
+                life << u"c9"_s << deploys(1) << u"e9"_s << deploys(1);
+            life += start(0);
+            life += start(0);
+        }
         life += u"t700"_s;
         for (const QList<int> last = m_running.take(0); const int process : last)
             death += (m_random.bounded(2) == 1 ? u"x%1"_s : u"l%1"_s).arg(process);
@@ -39,14 +52,44 @@ public:
     {
         return (m_isWatched ? u"w1 "_s : u"w0 "_s) + steps.join(u' ') + u" w1"_s;
     }
+    HealthStory story(const QStringList &steps) const { return HealthStory(words(steps), api); }
     QStringList untilDeath() const { return before + life + death; }
 
+    /// Services 10 and up are shards, which may follow tests and are resharded up to twice. Returns
+    /// the steps up to the death of the `victims`.
+    QStringList reshard(QList<int> &victims) const
+    {
+        QRandomGenerator random = m_random;
+        QStringList steps = before;
+        int next = 10;
+        for (int tests = random.bounded(4); tests > 0; --tests, ++next)
+            steps +=
+                (random.bounded(2) == 1 ? u"o%1 t9 l%1"_s : u"c%1 t9 e%1"_s).arg(100 * next + 1);
+        const auto add = [&](int count) {
+            for (; count > 0; --count)
+                steps += u"j%1"_s.arg(100 * victims.emplaceBack(next++) + 1);
+            steps += u"t700"_s;
+        };
+        add(random.bounded(1, 4));
+        for (int rounds = random.bounded(3); rounds > 0; --rounds) {
+            for (qsizetype count = random.bounded(victims.size()) + 1; count > 0; --count)
+                steps += u"l%1"_s.arg(100 * victims.takeAt(random.bounded(victims.size())) + 1);
+            add(random.bounded(1, 4));
+        }
+        std::shuffle(victims.begin(), victims.end(), random);
+        victims.resize(random.bounded(victims.size()) + 1);
+        for (const int shard : std::as_const(victims))
+            steps << u"x%1"_s.arg(100 * shard + 1) << u"t60"_s;
+        return steps;
+    }
+
+    Api api = Api::V3;
     QStringList before, life, death, later;
 
 private:
     QStringList start(int service)
     {
-        const int process = 100 * service + m_starts[service]++ % 9 + 1;
+        const int process = 100 * service + m_starts[service]++ % 8 + 1;
         m_running[service] += process;
         return {u"j%1"_s.arg(process)};
     }
@@ -74,10 +117,11 @@ private:
     int m_version = 0;
 };
 
-static bool isReported(const HealthStory &story)
+static bool isReported(const HealthStory &story, int service = 0)
 {
-    const ServiceCounts *web = findService(story.update.services, HealthStory::serviceId());
-    return web && releasedStateOf(*web) == ServiceState::Down;
+    const ServiceCounts *found =
+        findService(story.update.services, HealthStory::serviceId(service, story.api));
+    return found && releasedStateOf(*found) == ServiceState::Down;
 }
 
 /// The invariants of docs/reference/service-states.md, on seeded stories.
@@ -90,7 +134,8 @@ class TestHealthInvariants : public QObject
     {
         QRandomGenerator random = seededRandom();
         for (int i = 0; i < 100; ++i) {
-            const Plot plot(random.generate());
+            Plot plot(random.generate());
+            plot.api = i % 3 == 0 ? Api::V2 : Api::V3;
             QVERIFY2(holds(plot), qPrintable(plot.words(plot.untilDeath() + plot.later)));
         }
     }
@@ -99,7 +144,7 @@ private Q_SLOTS:
     void nothingVanishesSilently()
     {
         forAll([](const Plot &plot) {
-            const HealthStory story(plot.words(plot.before + plot.life + plot.death.first(1)));
+            const HealthStory story = plot.story(plot.before + plot.life + plot.death.first(1));
             return story.verdict() && story.verdict()->departed > 0;
         });
     }
@@ -108,8 +153,8 @@ private Q_SLOTS:
     {
         forAll([](const Plot &plot) {
             const QStringList steps = plot.untilDeath() + plot.later;
-            const HealthStory quiet(plot.words(steps));
-            const HealthStory busy(plot.words({steps.join(u" r5000 ")}));
+            const HealthStory quiet = plot.story(steps);
+            const HealthStory busy = plot.story({steps.join(u" r5000 ")});
             return std::ranges::all_of(std::array{0, 1, 2, 3}, [&](int service) {
                 return quiet.outcome(service) == busy.outcome(service);
             });
@@ -119,9 +164,9 @@ private Q_SLOTS:
     void anAbsenceEndsOnlyByRecoveryOrTheUser()
     {
         forAll([](const Plot &plot) {
-            if (!isReported(HealthStory(plot.words(plot.untilDeath() + plot.later))))
+            if (!isReported(plot.story(plot.untilDeath() + plot.later)))
                 return false;
-            HealthStory story(plot.words(plot.untilDeath()));
+            HealthStory story = plot.story(plot.untilDeath());
             story.play(plot.words(plot.later) + u" z0"_s);
             HealthStory dismissed = story;
             dismissed.play(u"k0"_s);
@@ -131,10 +176,23 @@ private Q_SLOTS:
         });
     }
 
+    void noDeadShardIsOnlyANote()
+    {
+        forAll([](const Plot &plot) {
+            QList<int> victims;
+            HealthStory story = plot.story(plot.reshard(victims));
+            const auto isDown = [&story](int shard) { return isReported(story, shard); };
+            if (!std::ranges::all_of(victims, isDown))
+                return false;
+            story.play(u"z1"_s);
+            return std::ranges::all_of(victims, isDown);
+        });
+    }
+
     void aVerdictNamesItsRuleAndIsNoEvidence()
     {
         forAll([](const Plot &plot) {
-            HealthStory story(plot.words(plot.untilDeath()));
+            HealthStory story = plot.story(plot.untilDeath());
             const ServiceCounts first = *story.verdict();
             story.play(u"z1 z0 z0"_s);
             return first.rule >= Rule::Clean && !evidenceText(first).isEmpty() && story.verdict()
@@ -145,16 +203,16 @@ private Q_SLOTS:
     void onlyTheUserSilencesAService()
     {
         forAll([](const Plot &plot) { // a test and an own exit at the addresses that it will have
-            return isReported(HealthStory(plot.words(QStringList{u"o1 t9 l1 j2 t9 e2 t99"_s}
-                                                     + plot.untilDeath() + plot.later)));
+            return isReported(plot.story(QStringList{u"o1 t9 l1 j2 t9 e2 t99"_s} + plot.untilDeath()
+                                         + plot.later));
         });
     }
 
     void onePastHasOneVerdict()
     {
         forAll([](const Plot &plot) {
-            HealthStory running(plot.words(plot.untilDeath()));
-            const ServiceId web = HealthStory::serviceId();
+            HealthStory running = plot.story(plot.untilDeath());
+            const ServiceId web = HealthStory::serviceId(0, plot.api);
             const ServiceCounts inHistory =
                 judgePast(web, {}, running.update.pasts.value(web), {}, running.update.cluster);
             running.play(plot.words(plot.later));

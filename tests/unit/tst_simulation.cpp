@@ -26,6 +26,9 @@ public:
         , m_registry(fleet.keys.front().instance->registry)
     {
         m_monitor.setListed(m_registry, true);
+        for (const int key : fleet.tests)
+            m_monitor.addClaims(
+                {{fleet.keys[key].instance->key, {fleet.keys[key].instance->lease}}});
     }
 
     void watch()

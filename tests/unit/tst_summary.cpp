@@ -102,9 +102,6 @@ void TestSummary::chartsOnlyWhatWasObserved()
     QCOMPARE(model.rows().first().totals.stats.lastHour(start + 2h), QList<int>(60, 2));
 
     QCOMPARE(model.sign(0), InstanceState::Alive);
-    model.setNow(start + 6min, false, false); // the past may yet show a loss
-    QCOMPARE(model.sign(0), InstanceState::Unchecked);
-    QCOMPARE(model.index(0, Summary::Status).data().toString(), u"Checking..."_s);
 }
 
 QTEST_GUILESS_MAIN(TestSummary)

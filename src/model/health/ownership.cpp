@@ -33,7 +33,8 @@ static bool isJournalledTest(const Lifetime &life, const QString &key, const Clu
     if (life.instance->api == Api::V2 && began.revision > 0
         && life.instance->createRevision > began.revision)
         return false;
-    const EpochMs after = began.latest == 0     ? life.ended.earliest - maxDelay
+    const EpochMs after = began.latest == 0
+                              ? life.ended.earliest - inMs(HealthRules::maxJobDuration)
                           : began.earliest == 0 ? began.latest - maxDelay
                           : began.isExact()     ? began.earliest - notingDelay
                                                 : began.earliest;
