@@ -162,6 +162,7 @@ etcd_registry_library(client
         cluster/nodes.cpp cluster/nodes.h
         cluster/ownkeys.cpp cluster/ownkeys.h
         cluster/pastbudget.cpp cluster/pastbudget.h
+        cluster/pastdetection.cpp cluster/pastdetection.h
         cluster/portchoice.cpp cluster/portchoice.h
         cluster/raftstatus.cpp cluster/raftstatus.h
         cluster/servicescan.cpp cluster/servicescan.h

@@ -88,7 +88,6 @@ etcd_registry_library(model
         history/journalfiles.cpp history/journalfiles.h
         history/journaltable.cpp history/journaltable.h
         history/moment.cpp history/moment.h
-        history/pastdetection.cpp history/pastdetection.h
         history/pastreader.cpp history/pastreader.h
         history/recorder.cpp history/recorder.h
         history/report.cpp history/report.h

@@ -5,6 +5,7 @@
 #include "layout/claims.h"
 #include "layout/layout.h"
 #include "layout/lockkeys.h"
+#include "layout/nativelayout.h"
 
 #include <algorithm>
 #include <map>
@@ -25,14 +26,19 @@ DetectionV3::DetectionV3(Connection &first, std::optional<QuickSearch> quick)
                 [](const Entry &entry) { return detectedClaim(entry, Api::V3).has_value(); })
 {}
 
-QFuture<Result<Detection::Found>> DetectionV3::look(qint64 revision)
+QFuture<Result<Detection::Found>> DetectionV3::look()
 {
-    m_survey = std::make_unique<KeySurvey>(m_connection, revision);
+    return look(std::make_unique<KeySurvey>(m_connection, 0));
+}
+
+QFuture<Result<Detection::Found>> DetectionV3::look(std::unique_ptr<KeySurvey> survey)
+{
+    m_survey = std::move(survey);
     if (m_quick)
         m_survey->exclude(m_quick->excluded);
-    const auto sample = [this, revision](const Result<void> &surveyed) {
+    const auto sample = [this](const Result<void> &surveyed) {
         m_overview = std::move(m_survey->overview());
-        m_sampler.begin(m_overview.keys, revision);
+        m_sampler.begin(m_overview.keys, m_survey->requestedRevision());
         return surveyed ? readValues(samples()) : ready(surveyed);
     };
     const auto decide = [this](const Result<void> &sampled) {
@@ -69,7 +75,8 @@ QStringList DetectionV3::samples()
     QHash<QString, QStringList> placesBySubtree;
     for (const Entry &entry : std::as_const(m_overview.keys)) {
         const QString subtree = subtreeOf(entry.key);
-        if (subtree.isEmpty() && !hasExpiry(entry))
+        if ((subtree.isEmpty() && !hasExpiry(entry))
+            || (m_skipsNative && NativeLayout::isInstanceKey(entry.key)))
             continue;
         const QString place = entry.key.section(u'/', 0, -3).section(u'/', 0, 3);
         QStringList &places = placesBySubtree[subtree];

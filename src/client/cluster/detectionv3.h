@@ -17,7 +17,12 @@ class DetectionV3 : public QObject
 public:
     explicit DetectionV3(Connection &first, std::optional<QuickSearch> quick = {});
 
-    QFuture<Result<Detection::Found>> look(qint64 revision = 0); ///< 0: the current one
+    QFuture<Result<Detection::Found>> look(); ///< at the current revision
+    /// Runs the survey, and searches at its revision.
+    QFuture<Result<Detection::Found>> look(std::unique_ptr<KeySurvey> survey);
+    /// Later looks read no value of a native instance, and so need not report that registry. No
+    /// other layout can claim such a key.
+    void skipNativeInstances() { m_skipsNative = true; }
     KeySurvey::Overview takeOverview()
     {
         return std::exchange(m_overview, {});
@@ -46,6 +51,7 @@ private:
     ValueSampler m_sampler;
     const QMap<QString, Entry> &m_values = m_sampler.values();
     QMap<RegistryId, Winner> m_winners;
+    bool m_skipsNative = false;
 };
 
 } // namespace EtcdRegistry

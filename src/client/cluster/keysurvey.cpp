@@ -138,6 +138,31 @@ KeySurvey::KeySurvey(Connection &connection, const QList<KeyRange> &ranges, qint
     m_overview.ranges = m_unread;
 }
 
+void KeySurvey::adoptPermissions(const Overview &earlier)
+{
+    m_unread = m_overview.ranges = earlier.ranges;
+    m_overview.isPartial = earlier.isPartial;
+}
+
+void KeySurvey::readAhead()
+{
+    constexpr qsizetype maxRanges = 4;
+    for (const QList<KeyRange> ranges = m_unread.mid(0, maxRanges); const KeyRange &range : ranges)
+        m_pagesAhead.append({range, readPage(range)});
+}
+
+QFuture<Result<Listing>> KeySurvey::readPage(const KeyRange &range)
+{
+    for (const auto &[requested, page] : std::as_const(m_pagesAhead)) {
+        if (requested == range)
+            return page;
+    }
+    return readKeys(*m_connection.calls(), range, surveyPageSize, m_revision)
+           | then(this, [this](const Result<Listing> &page) {
+                 return m_isThorough ? ready(page) : withLeases(*m_connection.calls(), page);
+             });
+}
+
 QFuture<Result<void>> KeySurvey::run()
 {
     if (!m_excluded.isEmpty())
@@ -153,11 +178,7 @@ QFuture<Result<void>> KeySurvey::run()
         return run();
     }
     const KeyRange range = m_unread.takeFirst();
-    return readKeys(*m_connection.calls(), range, surveyPageSize, m_revision)
-           | then(this,
-                  [this](const Result<Listing> &page) {
-                      return m_isThorough ? ready(page) : withLeases(*m_connection.calls(), page);
-                  })
+    return readPage(range)
            | then(this, [this, range](const Result<Listing> &page) { return take(range, page); });
 }
 

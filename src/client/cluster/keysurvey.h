@@ -40,10 +40,16 @@ public:
     KeySurvey(Connection &connection, const QList<KeyRange> &ranges, qint64 revision);
 
     void exclude(const QString &prefix) { m_excluded = prefix; } ///< before run(); empty: nothing
+    /// Before run(): takes over what an earlier survey has learned about the user's permissions.
+    void adoptPermissions(const Overview &earlier);
+    /// Before run(): requests the first pages now. Nothing more is read until run().
+    void readAhead();
     QFuture<Result<void>> run();
+    qint64 requestedRevision() const { return m_revision; }
     Overview &overview() { return m_overview; }
 
 private:
+    QFuture<Result<Listing>> readPage(const KeyRange &range);
     QFuture<Result<void>> take(const KeyRange &range, const Result<Listing> &page);
     QFuture<Result<void>> findReadable();
     QFuture<Result<void>> skip(const QString &directory, const QString &program);
@@ -53,6 +59,7 @@ private:
     Connection &m_connection;
     Overview m_overview;
     QList<KeyRange> m_unread;
+    QList<std::pair<KeyRange, QFuture<Result<Listing>>>> m_pagesAhead;
     QString m_excluded;
     QHash<QString, int> m_skips; ///< by parent directory
     int m_fullPages = 0;

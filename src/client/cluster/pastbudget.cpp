@@ -45,16 +45,21 @@ QFuture<bool> PastBudget::mayResume(const QByteArray &key, const QUrl &node, qin
            });
 }
 
-QFuture<Result<Backlog>> PastBudget::estimate(const QByteArray &key, const QList<QUrl> &nodes)
+QFuture<Result<Backlog>> PastBudget::keptRevisions(const QByteArray &key)
 {
-    if (nodes.isEmpty())
-        return ready(Result<Backlog>(Error{.code = Error::Code::Unreachable}));
     const KeyRange range{key, key + '\0'};
     const auto findOldest = [this, range](const Result<Listing> &first) {
         if (!first && isCompacted(first.error()))
             return findCompaction(range, QUrl(first.error().endpoint));
         return ready(first ? Result<Backlog>(Backlog{.revision = first->revision}) : first.error());
     };
+    return countKeys(m_store.calls(), range, 1) | then(this, findOldest);
+}
+
+QFuture<Result<Backlog>> PastBudget::estimate(const QByteArray &key, const QList<QUrl> &nodes)
+{
+    if (nodes.isEmpty())
+        return ready(Result<Backlog>(Error{.code = Error::Code::Unreachable}));
     const auto findSize = [this, nodes](const Result<Backlog> &found) {
         if (!found)
             return ready(found);
@@ -62,7 +67,7 @@ QFuture<Result<Backlog>> PastBudget::estimate(const QByteArray &key, const QList
         backlog.node = nodes.first();
         return measure(backlog, nodes);
     };
-    return countKeys(m_store.calls(), range, 1) | then(this, findOldest) | then(this, findSize);
+    return keptRevisions(key) | then(this, findSize);
 }
 
 /// Only a refused watch reports the compacted revision. The node must have compacted revision 1.

@@ -46,7 +46,9 @@ public:
 
     /// Joins the queue of replays. The future finishes when all earlier turns have ended.
     std::pair<Turn, QFuture<void>> queue();
-    /// key: any that the user may read. nodes: those to choose from, the preferred one first.
+    /// Only Backlog::revision and Backlog::oldest. key: any that the user may read.
+    QFuture<Result<Backlog>> keptRevisions(const QByteArray &key);
+    /// The same with the size. nodes: those to choose from, the preferred one first.
     QFuture<Result<Backlog>> estimate(const QByteArray &key, const QList<QUrl> &nodes);
     /// Whether a live view that knows revision `known` may catch up with a node that is at
     /// `current`.

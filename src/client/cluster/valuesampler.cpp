@@ -26,6 +26,8 @@ ValueSampler::ValueSampler(Connection &connection, Test isRegistration)
 void ValueSampler::begin(const QMap<QString, Entry> &keys, qint64 revision)
 {
     m_revision = revision;
+    if (revision > 0)
+        m_earlierDirectories += m_directories;
     m_directories.clear();
     m_bytesByDirectory.clear();
     m_bytesByKind.clear();
@@ -71,7 +73,8 @@ QFuture<Result<Listing>> ValueSampler::readListed(const Entry &entry)
              });
 }
 
-/// Reads up to `size` keys of each kind at once.
+/// Reads up to `size` keys of each kind at once, and those in directories that are known to have
+/// registrations at another revision.
 QFuture<Result<void>> ValueSampler::readBatch(qsizetype size)
 {
     const qsizetype maxReads = m_connection.transport().readsAtOnce();
@@ -86,7 +89,7 @@ QFuture<Result<void>> ValueSampler::readBatch(qsizetype size)
             || m_bytesByDirectory.value(directoryOf(entry.key)) > maxBytesPerDirectory
             || (m_isNeeded && !m_isNeeded(entry)))
             return true;
-        if (++readsByKind[kind] > size)
+        if (!m_earlierDirectories.contains(directoryOf(entry.key)) && ++readsByKind[kind] > size)
             return false;
         batch += entry;
         reads += readListed(entry);

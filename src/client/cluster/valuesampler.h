@@ -42,6 +42,7 @@ private:
     QList<Entry> m_waiting;
     QMap<QString, Entry> m_values;
     QSet<QString> m_directories;                  ///< with a registration
+    QSet<QString> m_earlierDirectories;           ///< the same at other past revisions
     QHash<QString, qsizetype> m_bytesByDirectory; ///< of other programs
     QHash<QString, qsizetype> m_bytesByKind;
 };

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: MIT
 #include "model/session/sessionhealth.h"
 
+#include "cluster/pastdetection.h"
 #include "etcd/etcderror.h"
 #include "layout/layouts.h"
 #include "layout/succession.h"
 #include "layout/titledlayout.h"
 #include "model/health/rowkeeper.h"
 #include "model/history/history.h"
-#include "model/history/pastdetection.h"
 #include "model/journal/journal.h"
 #include "model/rows/permanentkeys.h"
 #include "model/session/session.h"
@@ -290,17 +290,20 @@ QFuture<Result<void>> SessionHealth::detectAt(qint64 revision)
                                    .emplace_back(std::make_unique<PastDetection>(
                                        RegistryAccess::connectionTo(m_session.registry(), {})))
                                    .get();
-    return detection->run(revision) | then(this, [this, detection](const Result<void> &result) {
-               RegistryMoves found;
-               for (const RegistryId registry : detection->found())
-                   found.insert({registry, registry});
-               QTimer::singleShot(0, this, [this, detection] {
-                   std::erase_if(m_detections,
-                                 [detection](const auto &each) { return each.get() == detection; });
-               });
-               m_session.registries().recall(found);
-               return result || isFutureRevision(result.error()) ? Result<void>() : result;
-           });
+    const QList<RegistryId> known = m_session.registries().readable().keys();
+    return detection->run(revision, known)
+           | then(this, [this, detection](const Result<void> &result) {
+                 RegistryMoves found;
+                 for (const RegistryId registry : detection->found())
+                     found.insert({registry, registry});
+                 QTimer::singleShot(0, this, [this, detection] {
+                     std::erase_if(m_detections, [detection](const auto &each) {
+                         return each.get() == detection;
+                     });
+                 });
+                 m_session.registries().recall(found);
+                 return result || isFutureRevision(result.error()) ? Result<void>() : result;
+             });
 }
 
 /// For all registries at once, as a cause can span them; and again after each backfill.

@@ -2,7 +2,9 @@
 #pragma once
 
 #include "cluster/detectionv3.h"
-#include "cluster/pastbudget.h"
+
+#include <deque>
+#include <memory>
 
 namespace EtcdRegistry {
 
@@ -14,18 +16,23 @@ public:
     explicit PastDetection(Connection &first);
 
     /// At one revision or, for 0, at samples back to the compaction: the larger the store, the
-    /// fewer.
-    QFuture<Result<void>> run(qint64 revision);
+    /// fewer. found() may lack those that are `known`.
+    QFuture<Result<void>> run(qint64 revision, const QList<RegistryId> &known = {});
     const QList<RegistryId> &found() const { return m_found; }
 
 private:
-    QFuture<Result<Backlog>> estimate(const QByteArray &key);
+    QFuture<Result<void>> chooseRevisions();
+    std::unique_ptr<KeySurvey> takeSurvey();
+    void readAhead();
     QFuture<Result<void>> lookNext();
+    void noteKnown(const QList<RegistryId> &registries);
 
     Connection m_connection;
     DetectionV3 m_detection;
-    QList<qint64> m_revisions;
-    qint64 m_cost = 0; ///< in keys read
+    QList<qint64> m_revisions;                      ///< that have no survey yet
+    std::deque<std::unique_ptr<KeySurvey>> m_ahead; ///< the next ones
+    std::optional<KeySurvey::Overview> m_lastOverview;
+    QList<qint64> m_costs; ///< of each look, in keys read
     QList<RegistryId> m_found;
 };
 
