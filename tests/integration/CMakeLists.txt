@@ -101,6 +101,7 @@ etcd_registry_tests(integration
         rewrites
         spares
         resolver
+        pastdetection
 )
 
 etcd_registry_label(peers gopeer) # it needs what tests/peers.sh installs
@@ -108,4 +109,4 @@ etcd_registry_label(debian installed)
 # tests/lateretcds.sh repeats these with each later etcd
 etcd_registry_label(etcds
     authchanges cli doctor drains goodguest history holding holdingfaults keyreads keywrites live liveproof members
-    moves registry replace replay resolver restore rewrites secure sharedstore spares wires wrongnodes)
+    moves pastdetection registry replace replay resolver restore rewrites secure sharedstore spares wires wrongnodes)

@@ -66,9 +66,11 @@ QFuture<Result<qint64>> Replay::findDisappearance(const QString &prefix, qint64 
              });
 }
 
-QFuture<Result<Backlog>> Replay::prepare()
+QFuture<Result<Backlog>> Replay::prepare(std::chrono::milliseconds maxAge)
 {
     m_lanes.clear();
+    if (m_backlog.revision > 0 && since(m_estimated) < maxAge)
+        return ready(Result<Backlog>(m_backlog));
     const auto estimate = [this] {
         const QList<QUrl> all = m_connection.transport().pool().order();
         QList<QUrl> nodes = all;
@@ -78,6 +80,7 @@ QFuture<Result<Backlog>> Replay::prepare()
     };
     const auto keep = [this](const Result<Backlog> &backlog) {
         m_backlog = backlog ? *backlog : Backlog();
+        m_estimated = BootClock::now();
         return backlog;
     };
     return m_connection.withStore<Backlog>([=, this] {

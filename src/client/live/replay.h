@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "base/bootclock.h"
 #include "cluster/keyscope.h"
 #include "cluster/pastbudget.h"
 #include "live/replaylane.h"
@@ -36,8 +37,9 @@ public:
     QFuture<Result<qint64>> findDisappearance(const QString &prefix, qint64 from, qint64 to);
 
     /// Waits until no other Replay of the connection has its turn, which this one then keeps for
-    /// its lifetime, and estimates the backlog. It ends a running replay.
-    QFuture<Result<Backlog>> prepare();
+    /// its lifetime, and estimates the backlog unless it has done so within `maxAge`. It ends a
+    /// running replay.
+    QFuture<Result<Backlog>> prepare(std::chrono::milliseconds maxAge);
     /// After prepare(): selects the events after revision `from`, up to `to`. `anchor`: see
     /// ReplayLane. False: etcd has compacted some, or would scan more than `maxBytes` for them.
     [[nodiscard]] bool seek(qint64 from, qint64 to, qint64 anchor, qint64 maxBytes);
@@ -54,6 +56,7 @@ private:
     PastBudget::Turn m_turn;
     QFuture<void> m_earlierTurns;
     Backlog m_backlog;
+    BootClock::time_point m_estimated;
     std::vector<std::unique_ptr<ReplayLane>> m_lanes; ///< one scan by etcd serves all of them
     std::optional<Error> m_error;                     ///< why a lane has stopped
     std::optional<QPromise<Result<Page>>> m_promise;

@@ -6,6 +6,8 @@
 #include "etcd/rangesv3.h"
 #include "http/transport.h"
 
+#include <algorithm>
+
 namespace EtcdRegistry {
 
 using namespace std::chrono_literals;
@@ -17,6 +19,7 @@ constexpr auto replayPatience = 30s; ///< without a byte
 constexpr qint64 countsWithBarriers = 8;
 constexpr qint64 maxCountedRevisions = 500;
 constexpr qint64 maxCountedKeys = 5'000'000;
+constexpr qint64 maxKeysCountedAtOnce = 50'000;
 
 ReplayLane::ReplayLane(StoreV3 &store, QUrl node, KeyRange range, const Span &span)
     : m_store(store)
@@ -121,23 +124,34 @@ void ReplayLane::checkSilence()
 
 void ReplayLane::countAt(qint64 revision, qint64 stride, std::optional<qint64> expected)
 {
-    countKeys(m_store.calls(), m_range, revision)
-        | then(m_counting.get(), [=, this](const Result<Listing> &counted) {
-              if (m_watch->pendingBytes() > 0)
-                  return m_counting.reset();
-              const qint64 left = (revision - m_span.from - 1) / stride;
-              const bool isConfirming =
-                  counted && expected.value_or(counted->count) == counted->count
-                  && left <= maxCountedRevisions
-                  && (left <= countsWithBarriers || left * counted->count <= maxCountedKeys);
-              if (isConfirming && left > 0)
-                  return countAt(revision - stride, stride, counted->count);
-              close();
-              if (counted)
-                  finish(isConfirming);
-              else
-                  Q_EMIT failed(counted.error());
-          });
+    const qint64 atOnce = expected ? std::clamp<qint64>(maxKeysCountedAtOnce / (*expected + 1), 1,
+                                                        m_store.calls().transport().readsAtOnce())
+                                   : 1;
+    QList<QFuture<Result<Listing>>> counts;
+    for (; revision > m_span.from && counts.size() < atOnce; revision -= stride)
+        counts += countKeys(m_store.calls(), m_range, revision);
+    const auto compare = [=, this](const QList<Result<Listing>> &counted) {
+        if (m_watch->pendingBytes() > 0)
+            return m_counting.reset();
+        for (const Result<Listing> &each : counted) {
+            if (!each) {
+                close();
+                Q_EMIT failed(each.error());
+                return;
+            }
+        }
+        const qint64 count = expected.value_or(counted.first()->count);
+        const qint64 left = (revision + stride - m_span.from - 1) / stride;
+        const bool isConfirming =
+            std::ranges::all_of(counted, [count](const auto &each) { return each->count == count; })
+            && left <= maxCountedRevisions
+            && (left <= countsWithBarriers || left * count <= maxCountedKeys);
+        if (isConfirming && left > 0)
+            return countAt(revision, stride, count);
+        close();
+        finish(isConfirming);
+    };
+    whenAll(counts, m_counting.get()) | then(m_counting.get(), compare);
 }
 
 void ReplayLane::finish(bool isConfirmed)

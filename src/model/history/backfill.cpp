@@ -55,9 +55,11 @@ void Backfill::start()
             Q_EMIT finished(gaps ? QString() : gaps.error().message());
             return;
         }
-        m_replay->prepare() | then(this, [this, gaps](const Result<Backlog> &backlog) {
-            backlog ? choose(*gaps, *backlog) : fail(backlog.error());
-        });
+        // A failure may be due to a compaction since the last estimate.
+        m_replay->prepare(m_failures == 0 ? 1s : 0s)
+            | then(this, [this, gaps](const Result<Backlog> &backlog) {
+                  backlog ? choose(*gaps, *backlog) : fail(backlog.error());
+              });
     });
 }
 

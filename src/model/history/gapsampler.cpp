@@ -23,6 +23,8 @@ QFuture<GapSampler::Outcome> GapSampler::run(qint64 first, qint64 last)
     // In 128ths of the gap before its end: doubling, and evenly spaced in the older half
     constexpr std::array<int, maxGapSamples> distances{64, 32, 16, 96, 8, 112, 80, 4};
     m_waiting = {first, last};
+    if (first == 1) // a store begins empty
+        m_states[first] = {};
     for (qsizetype i = 0; i < m_maxSamples; ++i)
         m_waiting.insert(last - (last - first) * distances.at(i) / 128);
     return listNext();
