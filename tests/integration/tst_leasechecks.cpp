@@ -54,8 +54,13 @@ void TestLeaseChecks::reportsCrashesAndExits()
     LeaseFleet fleet(etcd, 200, {9s, 12s});
     QVERIFY(fleet.start());
     SeenCluster seen(text);
+    QSet<qsizetype> uncheckedAtSignals;
+    connect(&seen.cluster, &LiveCluster::leasesChecked, this,
+            [&] { uncheckedAtSignals += seen.unchecked(); });
     QTRY_COMPARE(seen.instances.size(), 200);
     QTRY_COMPARE(seen.unchecked(), 0);
+    QCOMPARE(uncheckedAtSignals, QSet<qsizetype>{0});
+    seen.cluster.disconnect(this);
     seen.changes = 0;
     fleet.crash(100);
     QTRY_VERIFY(seen.endings.contains(fleet.key(100)));

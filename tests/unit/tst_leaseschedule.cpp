@@ -95,6 +95,7 @@ struct Simulation
                 if (budget.take(now, QueryBudget::Urgency::Ordinary))
                     query(id);
             }
+            QCOMPARE(schedule.isAllChecked(), unchecked.isEmpty());
         }
     }
 
@@ -142,6 +143,16 @@ class TestLeaseSchedule : public QObject
 private Q_SLOTS:
     void findsCrashes_data();
     void findsCrashes();
+    void asksForAPlanWhenAReadingStandsForOthers()
+    {
+        const LeaseSchedule::Reading reading{t0, {9s, 10s, 1, t0}};
+        for (const int budget : {10, 1000}) {
+            Simulation many(100, budget, true);
+            many.schedule.plan(t0, budget);
+            QCOMPARE(many.schedule.read(0, reading, 3s, false), budget == 10);
+            QVERIFY(!many.schedule.read(20, reading, 3s, false)); // of the same service
+        }
+    }
     void findsAShortLeaseLate()
     {
         OneLease lease;

@@ -7,6 +7,7 @@
 #include "layout/semantics.h"
 #include "layout/servicenames.h"
 #include "layout/titledlayout.h"
+#include "live/livecluster.h"
 #include "model/history/history.h"
 #include "model/rows/registrytitles.h"
 #include "model/session/settings.h"
@@ -27,6 +28,11 @@ SurveyCommand::SurveyCommand(const Options &options)
     connect(&m_session, &Session::ticked, this, &SurveyCommand::awaitListing);
     connect(&m_session.model(), &RegistryModel::updated, this, &SurveyCommand::awaitLeases);
     connect(&m_session, &Session::ticked, this, &SurveyCommand::awaitLeases);
+    // The rows would get the last readings only with their next periodic update.
+    connect(&m_session.live(), &LiveCluster::leasesChecked, this, [this] {
+        if (m_afterLeases)
+            m_session.flush();
+    });
 }
 
 void SurveyCommand::start()
@@ -118,6 +124,7 @@ void SurveyCommand::checkLeases(std::function<void()> next, RowTest needsCheck)
     m_needsCheck = std::move(needsCheck);
     m_fewestUnchecked = std::numeric_limits<qsizetype>::max();
     m_totalLimit.setRemainingTime(1min);
+    m_session.flush();
     awaitLeases();
 }
 

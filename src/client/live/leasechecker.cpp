@@ -37,6 +37,13 @@ LeaseChecker::LeaseChecker(Connection &first)
     connect(&m_planTimer, &QTimer::timeout, this, &LeaseChecker::plan);
     m_sendTimer.setSingleShot(true);
     connect(&m_sendTimer, &QTimer::timeout, this, &LeaseChecker::send);
+    connect(&m_source, &LeaseSource::leaderFound, this, &LeaseChecker::send);
+}
+
+void LeaseChecker::setBudget(int queriesPerSecond)
+{
+    m_budget.setLimit(queriesPerSecond);
+    planSoon();
 }
 
 void LeaseChecker::setOnScreen(const QList<InstanceId> &instances)
@@ -64,8 +71,16 @@ void LeaseChecker::setBackground(bool isBackground)
             }
         }
     }
-    if (!changes.isEmpty())
-        Q_EMIT changed(changes);
+    report(changes);
+}
+
+void LeaseChecker::report(const QList<Change> &changes)
+{
+    if (changes.isEmpty())
+        return;
+    Q_EMIT changed(changes);
+    if (m_schedule.isAllChecked())
+        Q_EMIT allChecked();
 }
 
 void LeaseChecker::add(RegistryId registry, LiveSync &sync)
@@ -184,8 +199,7 @@ void LeaseChecker::plan()
                 changes.append(*change);
         }
     }
-    if (!changes.isEmpty())
-        Q_EMIT changed(changes);
+    report(changes);
 }
 
 void LeaseChecker::send()
@@ -249,8 +263,7 @@ void LeaseChecker::query(qint64 lease, bool isProbe)
         if (isProbe)
             probed(lease, reading);
         send();
-        if (!changes.isEmpty())
-            Q_EMIT changed(changes);
+        report(changes);
     });
 }
 
@@ -284,7 +297,8 @@ QList<Change> LeaseChecker::apply(qint64 lease, const LeaseSchedule::Reading &re
         }
         threshold = std::max(threshold, lateThreshold(*live));
     }
-    m_schedule.read(lease, reading, threshold, isLate);
+    if (m_schedule.read(lease, reading, threshold, isLate))
+        planSoon();
     return changes;
 }
 

@@ -25,7 +25,7 @@ class LeaseChecker : public QObject
 public:
     explicit LeaseChecker(Connection &first);
 
-    void setBudget(int queriesPerSecond) { m_budget.setLimit(queriesPerSecond); }
+    void setBudget(int queriesPerSecond);
     void setOnScreen(const QList<InstanceId> &instances);
     void setBackground(bool isBackground);
 
@@ -40,6 +40,7 @@ Q_SIGNALS:
     /// First readings, readings of visible or late instances, and flips of isUnchecked. In the
     /// background, first readings that change no state wait until it ends.
     void changed(const QList<EtcdRegistry::Change> &changes);
+    void allChecked(); ///< after a changed() that leaves no lease unchecked
 
 private:
     struct Round
@@ -55,6 +56,7 @@ private:
     void planSoon();
     void plan();
     void send();
+    void report(const QList<Change> &changes);
     void beginRound();
     void probed(qint64 lease, const std::optional<LeaseSchedule::Reading> &reading);
     void query(qint64 lease, bool isProbe);

@@ -30,6 +30,7 @@ void LeaseSchedule::add(qint64 id, size_t service, bool hasJoined)
     m_listedIndexes.clear();
     ServiceState &usual = m_services[service];
     ++usual.leases;
+    ++m_unchecked;
     m_leases.push_back({.id = id, .service = service, .usual = &usual, .hasJoined = hasJoined});
 }
 
@@ -38,6 +39,7 @@ void LeaseSchedule::remove(qint64 id)
     State *lease = find(id);
     if (!lease)
         return;
+    m_unchecked -= lease->isUnchecked;
     if (--lease->usual->leases == 0)
         m_services.erase(lease->service);
     *lease = m_leases.back();
@@ -77,11 +79,12 @@ void LeaseSchedule::postpone(qint64 id, TimePoint until)
         lease->notBefore = until;
 }
 
-void LeaseSchedule::read(qint64 id, const Reading &reading, Duration threshold, bool isLate)
+bool LeaseSchedule::read(qint64 id, const Reading &reading, Duration threshold, bool isLate)
 {
     State *lease = find(id);
     if (!lease)
-        return;
+        return false;
+    m_unchecked -= lease->isUnchecked;
     *lease = {.id = id,
               .service = lease->service,
               .usual = lease->usual,
@@ -94,7 +97,9 @@ void LeaseSchedule::read(qint64 id, const Reading &reading, Duration threshold, 
               .isLate = isLate,
               .isUnchecked = false};
     std::optional<Duration> &usual = lease->usual->threshold;
+    const bool isFirstOfService = !usual;
     usual = std::max(usual.value_or(threshold), threshold);
+    return isFirstOfService && m_presumesTtls && lease->usual->leases > 1;
 }
 
 std::pair<LeaseSchedule::Priority, LeaseSchedule::TimePoint>
@@ -138,6 +143,7 @@ LeaseSchedule::Plan LeaseSchedule::plan(TimePoint now, int budget)
         const std::optional<Duration> threshold = thresholdOf(lease);
         if (isUnchecked(lease, threshold, now) != lease.isUnchecked) {
             lease.isUnchecked = !lease.isUnchecked;
+            m_unchecked += lease.isUnchecked ? 1 : -1;
             plan.flips.append({id, lease.isUnchecked});
         }
         dueSoon += threshold && !lease.isLate && lease.minExpiry - *threshold < now + 2 * m_period;

@@ -59,13 +59,15 @@ public:
     void setBackground(bool isBackground) { m_isBackground = isBackground; }
     bool isBackground() const { return m_isBackground; }
     qsizetype size() const { return std::ssize(m_leases); }
+    bool isAllChecked() const { return m_unchecked == 0; }
 
     /// Takes time linear in size(). budget: queries per second.
     Plan plan(TimePoint now, int budget);
     /// Keeps the lease out of plans until this time or its next reading.
     void postpone(qint64 id, TimePoint until);
     /// threshold: the remaining time below which the lease is late. It counts as checked now.
-    void read(qint64 id, const Reading &reading, Duration threshold, bool isLate);
+    /// Returns whether a new plan could use the reading for other leases of its service.
+    bool read(qint64 id, const Reading &reading, Duration threshold, bool isLate);
 
     /// The leases of the round's list to query before finishRound().
     QList<qint64> beginRound(const Round &round, int budget);
@@ -120,6 +122,7 @@ private:
     std::vector<int> m_listedIndexes; ///< of the last round's list; empty: outdated
     std::unordered_map<size_t, ServiceState> m_services;
     QSet<qint64> m_onScreen;
+    qsizetype m_unchecked = 0;
     TimePoint m_listed{};
     Duration m_period = std::chrono::seconds(1); ///< between two lists
     TimePoint m_nextBackgroundList{};

@@ -81,6 +81,7 @@ bool LeaseSource::prepareList()
             m_leader = node.endpoint;
             m_leaderId = node.id.toULongLong(nullptr, 16);
             m_failed.remove(m_leader);
+            Q_EMIT leaderFound();
         });
     }
     return false;

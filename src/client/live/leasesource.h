@@ -13,6 +13,7 @@ namespace EtcdRegistry {
 /// contacts no other address. Lives in the thread that made it; `first` must outlive it.
 class LeaseSource : public QObject
 {
+    Q_OBJECT
 public:
     explicit LeaseSource(Connection &first);
 
@@ -29,6 +30,9 @@ public:
     QFuture<std::optional<LeaseList>> list();
     /// Reports whether the last list was in order. Repeated disorder suspends lists.
     void noteOrder(bool wasOrdered);
+
+Q_SIGNALS:
+    void leaderFound(); ///< by the search that prepareList() has started
 
 private:
     void noteTerm(qint64 term);

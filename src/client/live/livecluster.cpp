@@ -100,6 +100,7 @@ void LiveCluster::start()
     d->running->leases.setOnScreen(d->onScreen);
     d->running->leases.setBackground(d->isBackground);
     connect(&d->running->leases, &LeaseChecker::changed, this, &LiveCluster::changed);
+    connect(&d->running->leases, &LeaseChecker::allChecked, this, &LiveCluster::leasesChecked);
     connect(&d->running->retryTimer, &QTimer::timeout, this, [this] { d->running->open(); });
     d->running->open();
 }

@@ -81,6 +81,7 @@ Q_SIGNALS:
     void observed(EtcdRegistry::RegistryId registry, const EtcdRegistry::Observation &observation);
     void deadlinesRead(EtcdRegistry::RegistryId registry,
                        EtcdRegistry::Instance::Clock::time_point at);
+    void leasesChecked(); ///< after a changed() that leaves no lease unchecked
     void statusChanged(EtcdRegistry::RegistryId registry, const EtcdRegistry::LiveStatus &status);
     void happened(EtcdRegistry::RegistryId registry, const EtcdRegistry::LiveEvent &event);
 
