@@ -54,6 +54,11 @@
 #                  leases-100k; see docs/internals/leases.md
 #   status-follower  status on 4,000 leases through one follower, and with every member named
 #   first-verdict  status on 20,000 and 100,000 instances, against etcdctl's read and BASELINE_COMMAND
+#   compacted-verdict  the same on 2,000 instances with one lease each and no past, in 7 times that
+#                  read
+#   distant-verdict  the same on 200 instances after two deploys, with 50 ms round trips, in 10 times
+#                  that read; and the window's first verdict, against BASELINE_WINDOW, which may name
+#                  etcd-registry-browser of another commit
 #   no-quorum      `status` and `list --layout all` with two of three members killed or frozen,
 #                  through the survivor and with every member named, against 5 s
 #   doctor-hung    `doctor` on a frozen node, which must end within two deadlines
@@ -82,7 +87,7 @@ names=("$@")
     list list-100k list-kratos watch-burst watch-behind beats-10k idle start filter-100k expand-100k
     compare-20k undrain-1k recorder-20k lookup-miss resolver
     select-100k palette-100k hold-10k-v3 hold-5k-v2 failover-list failover-write leases-10k
-    status-follower first-verdict no-quorum doctor-hung
+    status-follower first-verdict compacted-verdict distant-verdict no-quorum doctor-hung
     ten-clusters overview-5k idle-guest keys-1m history-1m history-start history-backfill list-1m
     shared-store history-growth large-document changing-document highlight-10k
 )
@@ -126,9 +131,17 @@ for name in "${names[@]}"; do
         build bench_compare
         build/ci/bin/bench_compare
         ;;
-    status-follower | first-verdict)
+    status-follower)
         build bench_status
-        build/ci/bin/bench_status "$name"
+        build/ci/bin/bench_status
+        ;;
+    first-verdict | compacted-verdict)
+        build bench_verdict
+        build/ci/bin/bench_verdict "$name"
+        ;;
+    distant-verdict)
+        build bench_verdict etcd-registry-browser textprobe
+        build/ci/bin/bench_verdict "$name"
         ;;
     no-quorum)
         build bench_noquorum

@@ -19,6 +19,10 @@ add_executable(bench_status bench_status.cpp)
 target_link_libraries(bench_status PRIVATE measure testsupport)
 add_dependencies(bench_status etcd-registry)
 
+add_executable(bench_verdict bench_verdict.cpp)
+target_link_libraries(bench_verdict PRIVATE chaostools measure)
+add_dependencies(bench_verdict etcd-registry)
+
 add_executable(bench_noquorum bench_noquorum.cpp)
 target_link_libraries(bench_noquorum PRIVATE measure testsupport)
 add_dependencies(bench_noquorum etcd-registry)
@@ -49,6 +53,10 @@ add_executable(bench_leases bench_leases.cpp)
 target_link_libraries(bench_leases PRIVATE measure testsupport)
 
 if(ETCD_REGISTRY_GUI)
+    add_library(textprobe MODULE textprobe.cpp)
+    set_target_properties(textprobe PROPERTIES LIBRARY_OUTPUT_DIRECTORY generic)
+    target_link_libraries(textprobe PRIVATE Qt6::Widgets)
+
     add_executable(bench_live bench_live.cpp beatrecord.cpp beatrecord.h loads.cpp loads.h)
     target_link_libraries(bench_live PRIVATE measure testsupport)
 
