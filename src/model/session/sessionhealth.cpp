@@ -313,7 +313,7 @@ void SessionHealth::loadPast()
     if (!history.isRecording())
         return;
     const bool isComplete = readiness() != Readiness::Loading;
-    if (isComplete && m_session.freshness() == Session::Freshness::Live
+    if (m_session.freshness() == Session::Freshness::Live
         && !m_requested.testFlag(PastRegistries)) {
         m_requested |= PastRegistries;
         detectAt(0) | then(this, [this](const Result<void> &detected) {
