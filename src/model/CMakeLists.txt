@@ -6,6 +6,7 @@ etcd_registry_library(model
     SPLIT_AT health join
     LIBRARIES EtcdRegistry::Client Qt6::Sql
     SOURCES
+        base/callin.h
         base/changequeue.cpp base/changequeue.h
         base/clusterfile.cpp base/clusterfile.h
         base/documentdifference.cpp base/documentdifference.h

@@ -89,8 +89,7 @@ static int queries()
     }
     const double timeline = millisecondsOf([&] {
         isRight &=
-            store
-                .read([](Database &database) { return readTimeline(database, {source()}, {}, {}); })
+            store.read([](Database &database) { return readTimeline(database, {source()}, {}); })
                 ->series.size()
             == services;
     });

@@ -360,7 +360,7 @@ private Q_SLOTS:
                  u"etcd-registry, Kratos (/apps): events up to revision 9 are "
                  "missing: etcd has compacted them."_s);
         const auto timeline =
-            store.read([&](Database &database) { return readTimeline(database, sources, {}, {}); });
+            store.read([&](Database &database) { return readTimeline(database, sources, {}); });
         QCOMPARE(std::ranges::count_if(timeline->columns, &Timeline::Column::hasGap), 1);
         QVERIFY(timeline->columns.first().hasGap && !timeline->columns.first().when.isExact());
     }
@@ -380,7 +380,7 @@ private Q_SLOTS:
         QVERIFY(visit(sources[0], 9, 12, 5'000'000));
         QVERIFY(visit(sources[1], 1, 12, 5'000'000));
         const auto timeline =
-            store.read([&](Database &database) { return readTimeline(database, sources, {}, {}); });
+            store.read([&](Database &database) { return readTimeline(database, sources, {}); });
         QList<qint64> revisions;
         for (const Timeline::Column &column : timeline->columns) {
             if (!column.when.isExact())

@@ -48,11 +48,12 @@ struct Story
         return texts;
     }
 
-    Timeline timeline(const ServiceAlarms &alarms)
+    Timeline timeline(const QHash<ServiceId, ServiceState> &alarms)
     {
         return store
-            .read(
-                [&](Database &database) { return readTimeline(database, {source()}, {}, alarms); })
+            .read([&](Database &database) {
+                return readTimeline(database, {source()}, {.verdict = {.alarms = alarms}});
+            })
             .value();
     }
 
@@ -256,8 +257,7 @@ private Q_SLOTS:
                                          return QList{other};
                                      },
                                      [] { return std::nullopt; },
-                                     {cause},
-                                     {}};
+                                     {{cause}}};
         QCOMPARE(summarize(events, context).value(0).text, incident);
     }
 
@@ -299,7 +299,7 @@ private Q_SLOTS:
         story.happen(expired, checkout(0, "v1"), 1min, false);
         story.happen(expired, checkout(1, "v1"), 1s);
         const auto lastObservedState = [&](Database &database) {
-            const Timeline timeline = readTimeline(database, {source(), other}, {}, {});
+            const Timeline timeline = readTimeline(database, {source(), other}, {});
             const auto unobserved = std::ranges::find_if(
                 timeline.columns, [](const auto &each) { return !each.when.isExact(); });
             return HistoryReader(database, {source(), other}).stateAt(std::prev(unobserved)->end);

@@ -125,9 +125,9 @@ bool HistoryCommand::reportStored()
         return false;
     HistoryQuery stored = query();
     if (const Result<KeyClaims> claims = readClaims(ServiceFile::defaultFolder()))
-        stored.cluster.claims = *claims;
+        stored.verdict.cluster.claims = *claims;
     if (const Result<OwnExits> exits = readOwnExits(ServiceFile::defaultFolder()))
-        stored.cluster.ownExits = *exits;
+        stored.verdict.cluster.ownExits = *exits;
     HistorySpan span;
     const auto file = openHistory(paths.first(), Database::Mode::ReadOnly, {});
     const auto read = [&] {

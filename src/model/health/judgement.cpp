@@ -273,6 +273,7 @@ bool judgeService(ServiceCounts &service, const ServiceReview &review,
     service.symptoms.failed += stuckMembers(review, clock);
     service.inTraffic = review.trace.running + review.testProcesses;
     service.oursInTraffic = review.testProcesses;
+    service.hasOthersKeys = review.hasOthersKeys;
     service.lacksWeight = review.lacksWeight;
     service.restarts = review.trace.restarts;
     service.unobservedRestarts = service.restarts == 0 ? review.trace.unobservedRestarts : 0;

@@ -302,6 +302,7 @@ ServiceReview reviewService(const ServiceId &id, const Rows &rows, const Service
             continue;
         }
         review.hasKeys = true;
+        review.hasOthersKeys |= !ownership.wasRegistered;
         addSymptoms(review.symptoms, row.instance);
         process.wasRegistered = ownership.wasRegistered;
         if (!instance.siblingsView().isEmpty() && lacksSignOfLife(instance))

@@ -28,6 +28,7 @@ struct ServiceReview
     int testProcesses = 0;        ///< ours, which neither cause an outage nor end one
     int lifeless = 0;             ///< see lacksSignOfLife()
     bool hasKeys = false;         ///< other than ours
+    bool hasOthersKeys = false;   ///< see ServiceCounts
     bool isTextOnly = false;      ///< a DNS name whose records imply no address
     bool dependsOnOthers = false; ///< outdated when the rows of any service change
     bool wasAbsent = false;       ///< the stored departures left it without a process

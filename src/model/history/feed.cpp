@@ -184,8 +184,10 @@ QList<RevisionGap> Feed::gaps() const
     return gaps;
 }
 
-TimeBounds Feed::timeOf(qint64 revision) const
+TimeBounds Feed::timeOf(qint64 revision, qint64 time) const
 {
+    if (time != 0)
+        return {storedTime(time), storedTime(time)};
     qint64 earliest = 0;
     qint64 latest = 0;
     for (const CoveredSpan &span : spans) {

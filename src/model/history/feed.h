@@ -94,8 +94,8 @@ struct Feed
     bool covers(qint64 from, qint64 to) const;
     qint64 lastRevision() const;
     qint64 lastTime() const;
-    QList<RevisionGap> gaps() const;          ///< the oldest first
-    TimeBounds timeOf(qint64 revision) const; ///< of an event that has no time of its own
+    QList<RevisionGap> gaps() const;                           ///< the oldest first
+    TimeBounds timeOf(qint64 revision, qint64 time = 0) const; ///< of an event; 0: it has no time
 };
 
 } // namespace EtcdRegistry

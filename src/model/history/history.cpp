@@ -297,18 +297,13 @@ QList<HistorySource> History::sources() const
 template <typename Function>
 auto History::read(Function function)
 {
-    auto flushed = std::make_shared<QPromise<void>>();
-    flushed->start();
-    QMetaObject::invokeMethod(m_liveSide, [side = m_liveSide, flushed] {
-        side->flush();
-        flushed->finish();
-    });
-    return flushed->future() | then(this, [this, function] {
-               return m_store.run([function, sources = sources()](HistoryStore &store) {
-                   return store.read(
-                       [&](Database &database) { return function(database, sources); });
-               });
-           });
+    return callIn(m_liveSide, [side = m_liveSide] { side->flush(); })
+           | then(this, [this, function] {
+                 return m_store.run([function, sources = sources()](HistoryStore &store) {
+                     return store.read(
+                         [&](Database &database) { return function(database, sources); });
+                 });
+             });
 }
 
 QFuture<Result<PastState>> History::stateAt(const Moment &moment)
@@ -376,52 +371,43 @@ QFuture<Result<RecentPast>> History::recentPast()
 
 void History::setVerdict(const RowsUpdate &update)
 {
-    const bool wasDevelopment = std::exchange(m_isDevelopment, update.isDevelopment);
-    m_cluster = update.cluster;
-    const ServiceAlarms alarms = std::exchange(m_alarms, {});
-    const QHash<ServiceId, Expectation> expectations = std::exchange(m_expectations, {});
+    const HistoryVerdict before =
+        std::exchange(m_verdict, {update.causes, update.cluster, update.isDevelopment});
     for (const ServiceId &id : update.dormant)
-        m_expectations.insert(id, {.isOptional = true});
+        m_verdict.expectations.insert(id, {.isOptional = true});
     for (const ServiceCounts &service : update.services) {
         if (service.expectation != Expectation())
-            m_expectations.insert(service.id(), service.expectation);
+            m_verdict.expectations.insert(service.id(), service.expectation);
         if (service.counts.downServices + service.counts.shortServices > 0 || isQuestion(service))
-            m_alarms.insert(service.id(), stateOf(service));
+            m_verdict.alarms.insert(service.id(), stateOf(service));
     }
     m_titles = RegistryTitles(update.services);
-    const QList<Cause> causes = std::exchange(m_causes, update.causes);
     const auto textOf = [](const Cause &cause) { return cause.text(); };
-    if (alarms != m_alarms || expectations != m_expectations || wasDevelopment != m_isDevelopment
-        || !std::ranges::equal(causes, update.causes, {}, textOf, textOf))
+    if (before.alarms != m_verdict.alarms || before.expectations != m_verdict.expectations
+        || before.isDevelopment != update.isDevelopment
+        || !std::ranges::equal(before.causes, update.causes, {}, textOf, textOf))
         Q_EMIT eventsWritten();
-}
-
-HistoryQuery History::withVerdict(HistoryQuery query) const
-{
-    query.causes = m_causes;
-    query.editLog = m_editLog;
-    query.isDevelopment = m_isDevelopment;
-    query.cluster = m_cluster;
-    query.expectations = m_expectations;
-    return query;
 }
 
 QFuture<Result<HistorySpan>> History::span(HistoryQuery query)
 {
-    return read([full = withVerdict(std::move(query))](Database &database,
-                                                       const QList<HistorySource> &sources) {
-        return HistoryReader(database, sources).span(full);
+    query.verdict = m_verdict;
+    query.editLog = m_editLog;
+    return read([query](Database &database, const QList<HistorySource> &sources) {
+        return HistoryReader(database, sources).span(query);
     });
 }
 
 QFuture<Result<Timeline>> History::timeline(const QDateTime &since, const ServiceTest &isWanted)
 {
-    const HistoryQuery query =
-        withVerdict({.from = {since}, .isWanted = isWanted, .titles = m_titles});
-    return read(
-        [query, alarms = m_alarms](Database &database, const QList<HistorySource> &sources) {
-            return readTimeline(database, sources, query, alarms);
-        });
+    const HistoryQuery query{.from = {since},
+                             .isWanted = isWanted,
+                             .verdict = m_verdict,
+                             .editLog = m_editLog,
+                             .titles = m_titles};
+    return read([query](Database &database, const QList<HistorySource> &sources) {
+        return readTimeline(database, sources, query);
+    });
 }
 
 QFuture<std::optional<Instance>> History::lastVersion(const InstanceId &id)

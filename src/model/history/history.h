@@ -70,7 +70,6 @@ private:
     void record();
     void restartRecorders();
     QList<HistorySource> sources() const;
-    HistoryQuery withVerdict(HistoryQuery query) const;
     template <typename Function>
     auto read(Function function);
 
@@ -82,11 +81,7 @@ private:
     QMap<RegistryId, bool> m_isPartial;
     QMap<RegistryId, RecorderStatus> m_statuses;
     RegistryTitles m_titles;
-    QList<Cause> m_causes;
-    ServiceAlarms m_alarms;
-    bool m_isDevelopment = false;
-    ClusterPast m_cluster;
-    QHash<ServiceId, Expectation> m_expectations;
+    HistoryVerdict m_verdict;
     std::shared_ptr<EditLog> m_editLog;
     bool m_isOpen = false;
     bool m_isOnDisk = false;

@@ -55,11 +55,6 @@ InstancePtr storedInstance(const Feed &feed, const Entry &entry)
     return std::make_shared<const Instance>(layoutOf(registry).decode(entry, registry.api(), {}));
 }
 
-TimeBounds storedBounds(const Feed &feed, qint64 revision, qint64 time)
-{
-    return time != 0 ? TimeBounds{storedTime(time), storedTime(time)} : feed.timeOf(revision);
-}
-
 HistoryEvent beginningEvent(const Feed &feed, const Database::Cursor &row)
 {
     Entry entry = storedEntry(row);
@@ -69,7 +64,7 @@ HistoryEvent beginningEvent(const Feed &feed, const Database::Cursor &row)
                        .instance = storedInstance(feed, entry),
                        .era = feed.era,
                        .revision = entry.modRevision,
-                       .when = storedBounds(feed, entry.modRevision, row.integer(6))};
+                       .when = feed.timeOf(entry.modRevision, row.integer(6))};
     if (entry.value = row.bytes(7); !entry.value.isNull())
         event.before = storedInstance(feed, entry);
     return event;
@@ -190,7 +185,7 @@ HistoryEvent storedEnding(const Feed &feed, const Database::Cursor &row)
             .era = feed.era,
             .revision = row.integer(7),
             .isRevisionExact = ending != Ending::Vanished,
-            .when = storedBounds(feed, row.integer(7), row.integer(6))};
+            .when = feed.timeOf(row.integer(7), row.integer(6))};
 }
 
 HistoryReader::HistoryReader(Database &database, const QList<HistorySource> &sources)
@@ -342,16 +337,16 @@ HistorySpan HistoryReader::span(const HistoryQuery &query) const
     });
     if (!query.withSummaries)
         return span;
-    ClusterPast cluster = query.cluster;
-    cluster.testJoins = JournalTable::testJoins(m_database);
+    HistoryVerdict verdict = query.verdict;
+    verdict.cluster.testJoins = JournalTable::testJoins(m_database);
     span.summaries = summarize(
         span.events,
         {[this](const HistoryEvent &event) { return serviceAfter(event); },
          [&] { return query.isWanted ? std::nullopt : std::optional(clusterAfter(span.events)); },
-         query.causes, cluster, query.expectations, query.titles});
+         verdict, query.titles});
     for (HistorySummary &each : span.summaries) {
-        each.isTrouble &= !query.isDevelopment;
-        each.isOutage &= !query.isDevelopment;
+        each.isTrouble &= !verdict.isDevelopment;
+        each.isOutage &= !verdict.isDevelopment;
     }
     return span;
 }

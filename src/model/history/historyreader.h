@@ -2,6 +2,7 @@
 #pragma once
 
 #include "model/history/historyevent.h"
+#include "model/history/summaries.h"
 #include "model/rows/registrytitles.h"
 #include "model/rows/verdict.h"
 
@@ -16,11 +17,8 @@ struct HistoryQuery
     ServiceTest isWanted{};
     qsizetype maxEvents = 20'000; ///< the latest ones are kept
     bool withSummaries = true;
-    QList<Cause> causes{};                        ///< the current ones, which History supplies
-    std::shared_ptr<EditLog> editLog{};           ///< History supplies it too
-    bool isDevelopment = false;                   ///< likewise; then nothing is marked as trouble
-    ClusterPast cluster{};                        ///< likewise
-    QHash<ServiceId, Expectation> expectations{}; ///< likewise
+    HistoryVerdict verdict{};           ///< History supplies it
+    std::shared_ptr<EditLog> editLog{}; ///< likewise
     /// Spells the services in summaries for the window; no value: for files and commands.
     std::optional<RegistryTitles> titles{};
 };

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "model/base/callin.h"
 #include "model/history/feedwriter.h"
 #include "model/history/journaltable.h"
 #include "model/rows/past.h"
@@ -47,19 +48,10 @@ public:
 
     HistoryStore();
 
-    /// Calls the function in the store's thread. From any thread; the future is cancelled if the
-    /// store is deleted first.
     template <typename Function>
-    auto run(Function function)
+    auto run(Function function) ///< see callIn()
     {
-        auto promise = std::make_shared<QPromise<std::invoke_result_t<Function, HistoryStore &>>>();
-        promise->start();
-        auto work = [this, promise, function = std::move(function)] {
-            promise->addResult(function(*this));
-            promise->finish();
-        };
-        QMetaObject::invokeMethod(this, std::move(work), Qt::QueuedConnection);
-        return promise->future();
+        return callIn(this, [this, function = std::move(function)] { return function(*this); });
     }
 
     /// Keeps the database if only the limits differ.

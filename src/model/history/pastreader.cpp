@@ -13,11 +13,6 @@ namespace EtcdRegistry {
 constexpr int maxPastKeys = 50'000;
 constexpr int maxPastKeysPerService = 1000; ///< so that a crash loop displaces no other loss
 
-static Stamp storedStamp(const Feed &feed, qint64 revision, EpochMs time)
-{
-    return time != 0 ? Stamp{revision, time, time} : Stamp::of(revision, feed.timeOf(revision));
-}
-
 static Stamp storedStart(Database &database, const Feed &feed, qint64 version)
 {
     auto row =
@@ -31,7 +26,7 @@ static Stamp storedStart(Database &database, const Feed &feed, qint64 version)
         || (Beginning(row.integer(2)) == Beginning::Listed
             && feed.source.registry.api() == Api::V2))
         return {};
-    return storedStamp(feed, row.integer(0), row.integer(1));
+    return Stamp::of(row.integer(0), feed.timeOf(row.integer(0), row.integer(1)));
 }
 
 static Lifetime storedDeparture(Database &database, const Feed &feed,
@@ -122,7 +117,8 @@ static RegistryPast readRegistryPast(Database &database, const Feed &feed,
                 "= ? AND beginning != 3 ORDER BY revision DESC LIMIT 1",
                 {service});
             row.next())
-            known.lastChange = storedStamp(feed, row.integer(0), row.integer(1));
+            known.lastChange =
+                Stamp::of(row.integer(0), feed.timeOf(row.integer(0), row.integer(1)));
         if (!known.departures.isEmpty())
             known.lastChange = std::ranges::max(
                 known.lastChange, known.departures.constLast().ended, {}, &Stamp::revision);

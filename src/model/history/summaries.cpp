@@ -189,7 +189,7 @@ private:
         const ServiceId id = ServiceId::of(*m_events[indexes.first()].instance);
         const QList<Instance> last = m_context.serviceAfter(m_events[indexes.last()]);
         const QHash<qsizetype, qsizetype> gaps = findGaps(indexes, last);
-        ServiceRecord record{.hasMinimum = m_context.expectations.value(id).minimum > 0};
+        ServiceRecord record{.hasMinimum = m_context.verdict.expectations.value(id).minimum > 0};
         const auto pastOf = [&record](const ServiceId &) -> ServicePast & { return record.past; };
         QHash<QString, EventIndexes> running;
         QHash<const PackedInstance *, EventIndexes> ended;
@@ -200,14 +200,15 @@ private:
                     recordEvent(pastOf, event.kind, *event.instance, event.before.get(),
                                 Stamp::of(event.revision, event.when))) {
                 ended.insert(gone->instance.get(), running.take(event.instance->key));
-                if (const Ownership own = ownershipOf(*gone, m_context.cluster); own.wasEnded)
+                if (const Ownership own = ownershipOf(*gone, m_context.verdict.cluster);
+                    own.wasEnded)
                     m_ours.insert(i, own.isTest);
             }
             if (gaps.contains(i))
                 judgeGap(i, gaps[i], record.past);
         }
         const ServiceReview review =
-            reviewService(id, sortedRows(last), record, m_context.cluster, std::nullopt);
+            reviewService(id, sortedRows(last), record, m_context.verdict.cluster, std::nullopt);
         EventIndexes loop;
         for (const Process &process : review.notable) {
             const bool isRunning = process.exit == Exit::Running;
@@ -240,8 +241,8 @@ private:
             past.departures.last(std::min(past.departures.size(), maxDepartures)), past.starts,
             Stamp::of(event.revision, event.when)};
         const ServiceCounts verdict =
-            judgePast(id, m_context.serviceAfter(event), recent, m_context.expectations.value(id),
-                      m_context.cluster);
+            judgePast(id, m_context.serviceAfter(event), recent,
+                      m_context.verdict.expectations.value(id), m_context.verdict.cluster);
         if (releasedStateOf(verdict) != ServiceState::Down)
             return;
         m_outages.insert(i, recovery);
@@ -254,7 +255,7 @@ private:
     QList<HistorySummary> currentCauses()
     {
         QList<HistorySummary> summaries;
-        for (const Cause &cause : m_context.causes) {
+        for (const Cause &cause : m_context.verdict.causes) {
             QSet<std::pair<qint64, QString>> departures;
             for (const Lifetime &each : cause.members)
                 departures.insert({each.ended.revision, each.instance->key()});
@@ -388,7 +389,7 @@ private:
             else if (event.kind == Change::Kind::Joined)
                 m_state->remove(event.instance->id());
         }
-        Fleet fleet{.outages = m_context.cluster.outages};
+        Fleet fleet{.outages = m_context.verdict.cluster.outages};
         for (const Process &each : lost)
             fleet.troubled.push_back(&each);
         for (const PackedInstancePtr &each : std::as_const(*m_state)) {

@@ -3,9 +3,20 @@
 
 #include "model/history/historyevent.h"
 #include "model/rows/registrytitles.h"
+#include "model/rows/servicestate.h"
 #include "model/rows/verdict.h"
 
 namespace EtcdRegistry {
+
+/// What the current verdict knows, so that earlier events are judged alike.
+struct HistoryVerdict
+{
+    QList<Cause> causes{};
+    ClusterPast cluster{};
+    bool isDevelopment = false; ///< then nothing is marked as trouble
+    QHash<ServiceId, Expectation> expectations{};
+    QHash<ServiceId, ServiceState> alarms{}; ///< and questions
+};
 
 struct SummaryContext
 {
@@ -13,9 +24,7 @@ struct SummaryContext
     std::function<QList<Instance>(const HistoryEvent &)> serviceAfter;
     /// Returns all instances after the last event; no value: the events cover only some services.
     std::function<std::optional<QList<Instance>>()> clusterAfter;
-    QList<Cause> causes; ///< of the current alarms
-    ClusterPast cluster{};
-    QHash<ServiceId, Expectation> expectations{};
+    HistoryVerdict verdict{};
     std::optional<RegistryTitles> titles{}; ///< see HistoryQuery
 };
 

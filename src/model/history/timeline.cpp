@@ -313,8 +313,9 @@ void addNotes(Timeline &timeline, qint64 since)
 } // namespace
 
 Timeline readTimeline(Database &database, const QList<HistorySource> &sources,
-                      const HistoryQuery &query, const ServiceAlarms &alarms)
+                      const HistoryQuery &query)
 {
+    const auto &alarms = query.verdict.alarms;
     const QDateTime &since = query.from.time;
     const HistoryReader reader(database, sources);
     const QList<Stretch> stretches =
@@ -331,7 +332,8 @@ Timeline readTimeline(Database &database, const QList<HistorySource> &sources,
     for (qsizetype i = 0; i < events.size(); ++i) {
         if (const auto found = all.find(ServiceId::of(*events[i].instance)); found != all.end())
             markEvent(found->second, events[i], places[i],
-                      alarms.value(found->first) >= ServiceState::Degraded, query.isDevelopment);
+                      alarms.value(found->first) >= ServiceState::Degraded,
+                      query.verdict.isDevelopment);
     }
     for (auto &[service, series] : all) {
         series.states.last() = alarms.value(service, ServiceState::Healthy);

@@ -6,9 +6,6 @@
 
 namespace EtcdRegistry {
 
-/// The services that are down or degraded and, as Unknown, those with an open question.
-using ServiceAlarms = QHash<ServiceId, ServiceState>;
-
 /// Instance counts per service over a row of columns. Where the cluster was observed, columns are
 /// equal lengths of time. Elsewhere etcd gives no times, so they are equal numbers of revisions.
 /// A value; any thread.
@@ -45,9 +42,9 @@ struct Timeline
     HistorySpan span{};          ///< of the whole period
 };
 
-/// The period begins at the time of `query.from`, or covers all that is stored. `alarms`: the
-/// current ones. Call it in a transaction.
+/// The period begins at the time of `query.from`, or covers all that is stored. Call it in a
+/// transaction.
 Timeline readTimeline(Database &database, const QList<HistorySource> &sources,
-                      const HistoryQuery &query, const ServiceAlarms &alarms);
+                      const HistoryQuery &query);
 
 } // namespace EtcdRegistry

@@ -89,7 +89,8 @@ struct ServiceCounts
     QList<Lifetime> missing{}; ///< the departures behind `lost`
     ServiceStats stats{};
     Symptoms symptoms{};
-    int oursInTraffic = 0; ///< of `inTraffic`; test registrations make up for no loss
+    int oursInTraffic = 0;      ///< of `inTraffic`; test registrations make up for no loss
+    bool hasOthersKeys = false; ///< that no program on this machine and no scenario has registered
 
     ServiceId id() const { return {registry, nameSpace, service}; }
     bool operator==(const ServiceCounts &) const = default;

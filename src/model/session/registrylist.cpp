@@ -7,7 +7,6 @@
 #include "layout/succession.h"
 #include "live/livecluster.h"
 #include "model/facts/detectionnotes.h"
-#include "model/health/ownership.h"
 #include "model/rows/registrytitles.h"
 
 #include <algorithm>
@@ -51,6 +50,7 @@ RegistryList::RegistryList(const ConnectionString &connection, LiveCluster &live
                     && connection.nameSpace.isEmpty())
     , m_coversBothStores(!connection.api && (m_isAutomatic || mayBeInEitherStore(connection)))
     , m_onlyStore(connection.api)
+    , m_nameSpace(connection.nameSpace)
     , m_search(m_isAutomatic || m_coversBothStores ? Search::NotStarted : Search::Done)
 {
     connect(&live, &LiveCluster::openFailed, this, [this](const Error &error) {
@@ -134,6 +134,12 @@ void RegistryList::unfollow(RegistryId registry)
     m_statuses.remove(registry);
     QMetaObject::invokeMethod(&m_live, [live = &m_live, registry] { live->unfollow(registry); });
     Q_EMIT hidden(registry);
+}
+
+bool RegistryList::isOutside(RegistryId registry, const QString &nameSpace) const
+{
+    return (registry.isNull() || registry == m_own) && !m_nameSpace.isEmpty()
+           && !isBelow(nameSpace, m_nameSpace);
 }
 
 void RegistryList::setShown(RegistryId registry, bool shown)
@@ -248,21 +254,11 @@ void RegistryList::noteInstances(const RowsUpdate &update)
             && namesItsService(instance))
             m_selfNaming += instance.registry;
     };
-    const auto isReal = [&](const Row &row) {
-        return !row.ours && !ownershipOf({row.instance}, update.cluster).wasRegistered;
-    };
     m_hasKnownInstances = false;
-    for (auto row = update.registered.cbegin(); row != update.registered.cend();) {
-        const RegistryId registry = row->instance->registry;
-        const auto end = std::partition_point(row, update.registered.cend(), [=](const Row &each) {
-            return each.instance->registry == registry;
-        });
-        m_hasKnownInstances |= !isInferred(registry) && std::any_of(row, end, isReal);
-        row = end;
-    }
     for (const int index : update.added)
         note(*update.rows[index].instance);
     for (const ServiceCounts &service : update.services) {
+        m_hasKnownInstances |= service.hasOthersKeys && !isInferred(service.registry);
         if (!service.missing.isEmpty())
             note(*service.missing.constLast().instance);
     }

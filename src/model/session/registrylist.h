@@ -43,6 +43,7 @@ public:
     /// other writable framework at its default root.
     QList<RegistryId> joinable() const;
     bool isShown(RegistryId registry) const { return m_statuses.contains(registry); }
+    bool isOutside(RegistryId registry, const QString &nameSpace) const; ///< of the connection's
     const Choices &choices() const { return m_choices; }
     /// The last registry that is shown can't be hidden.
     void setShown(RegistryId registry, bool shown);
@@ -100,6 +101,7 @@ private:
     const bool m_isAutomatic;
     const bool m_coversBothStores;
     const std::optional<Api> m_onlyStore;
+    const QString m_nameSpace;
     RegistryId m_own;
     bool m_isOwnFound = false;
     Detection::Found m_found;

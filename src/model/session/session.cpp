@@ -140,16 +140,14 @@ void Session::connectHistory()
     shareEditLog();
     connect(m_journal, &Journal::recorded, m_historyStore, &HistoryStore::append);
     connect(m_historyStore, &HistoryStore::errorChanged, m_journal, &Journal::recordStoreError);
-    connect(
-        m_historyStore, &HistoryStore::entriesLoaded, this, [this](QList<JournalEntry> entries) {
-            const QString &scope = connection().nameSpace;
-            entries.removeIf([&](const JournalEntry &entry) {
-                const bool isOwn = entry.registry.isNull() || entry.registry == m_registries.own();
-                return isOwn && !entry.key.isEmpty() && !scope.isEmpty()
-                       && !isBelow(entry.nameSpace, scope);
+    connect(m_historyStore, &HistoryStore::entriesLoaded, this,
+            [this](QList<JournalEntry> entries) {
+                entries.removeIf([this](const JournalEntry &entry) {
+                    return !entry.key.isEmpty()
+                           && m_registries.isOutside(entry.registry, entry.nameSpace);
+                });
+                m_journalModel.prepend(entries);
             });
-            m_journalModel.prepend(entries);
-        });
     connect(m_history.get(), &History::registriesFound, &m_registries, &RegistryList::recall);
     connect(this, &Session::servicesAssessed, this,
             [this](const RowsUpdatePtr &update) { m_history->setVerdict(*update); });
@@ -238,13 +236,8 @@ void Session::identifyCluster()
 
 QFuture<void> Session::flush()
 {
-    const auto promise = std::make_shared<QPromise<void>>();
-    promise->start();
-    QMetaObject::invokeMethod(m_keeper, [this, promise] {
-        m_keeper->flush();
-        QMetaObject::invokeMethod(this, [promise] { promise->finish(); }); // behind the update
-    });
-    return promise->future();
+    // It finishes in this thread, and so behind the update.
+    return callIn(m_keeper, [this] { m_keeper->flush(); }) | then(this, [] {});
 }
 
 void Session::start(const RegistryList::Choices &choices)

@@ -25,8 +25,6 @@ SessionHealth::SessionHealth(Session &session, RowKeeper &keeper, Journal &journ
     connect(&session.history(), &History::statusChanged, this, &SessionHealth::loadPast);
 }
 
-SessionHealth::~SessionHealth() = default;
-
 SessionHealth::Readiness SessionHealth::readiness() const
 {
     if (!m_session.registries().isComplete() || m_missing.testAnyFlags({Answers, Expectations}))
@@ -110,9 +108,8 @@ void SessionHealth::restore(ServiceRecords records)
 {
     RegistryList &registries = m_session.registries();
     // A service outside the connection's namespace is not listed, and would seem down.
-    const auto isOutside = [&, scope = m_session.connection().nameSpace](const auto &entry) {
-        return entry.first.registry == registries.own() && !scope.isEmpty()
-               && !isBelow(entry.first.nameSpace, scope);
+    const auto isOutside = [&registries](const auto &entry) {
+        return registries.isOutside(entry.first.registry, entry.first.nameSpace);
     };
     std::erase_if(records.shortages, isOutside);
     std::erase_if(records.expectations, isOutside);
@@ -136,16 +133,12 @@ QFuture<QString> SessionHealth::save()
 {
     if (!m_file)
         return ready(QString());
-    const auto promise = std::make_shared<QPromise<QString>>();
-    promise->start();
-    QMetaObject::invokeMethod(&m_keeper, [file = m_file, promise] { // behind the changes
-        QMetaObject::invokeMethod(file, [file, promise] {
-            file->flush();
-            promise->addResult(file->error());
-            promise->finish();
-        });
-    });
-    return promise->future();
+    return m_session.flush() | then(this, [file = m_file] { // behind the changes
+               return callIn(file, [file] {
+                   file->flush();
+                   return file->error();
+               });
+           });
 }
 
 void SessionHealth::journal(const QList<ServiceId> &services, JournalEntry::What what, int minimum)
@@ -286,21 +279,15 @@ QFuture<Result<void>> SessionHealth::detectAt(qint64 revision)
 {
     if (!m_session.registries().isAutomatic() || m_session.connection().api == Api::V2)
         return ready(Result<void>());
-    PastDetection *detection = m_detections
-                                   .emplace_back(std::make_unique<PastDetection>(
-                                       RegistryAccess::connectionTo(m_session.registry(), {})))
-                                   .get();
+    auto *detection = new PastDetection(RegistryAccess::connectionTo(m_session.registry(), {}));
+    detection->setParent(this);
     const QList<RegistryId> known = m_session.registries().readable().keys();
     return detection->run(revision, known)
            | then(this, [this, detection](const Result<void> &result) {
                  RegistryMoves found;
                  for (const RegistryId registry : detection->found())
                      found.insert({registry, registry});
-                 QTimer::singleShot(0, this, [this, detection] {
-                     std::erase_if(m_detections, [detection](const auto &each) {
-                         return each.get() == detection;
-                     });
-                 });
+                 detection->deleteLater();
                  m_session.registries().recall(found);
                  return result || isFutureRevision(result.error()) ? Result<void>() : result;
              });

@@ -10,7 +10,6 @@ namespace EtcdRegistry {
 
 class HealthMonitor;
 class Journal;
-class PastDetection;
 class RowKeeper;
 class Session;
 
@@ -27,7 +26,6 @@ public:
     };
 
     SessionHealth(Session &session, RowKeeper &keeper, Journal &journal);
-    ~SessionHealth() override;
 
     Readiness readiness() const;
     QStringList errors() const;       ///< sentences about the answers and expectations
@@ -85,7 +83,6 @@ private:
     ExpectationsFile m_expectations;
     std::optional<QList<RegistryId>> m_expectedIn; ///< the readable registries when it was applied
     QTimer m_expectationsTimer;
-    std::vector<std::unique_ptr<PastDetection>> m_detections;
 };
 
 } // namespace EtcdRegistry
