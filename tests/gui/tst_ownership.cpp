@@ -29,6 +29,7 @@
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QTest>
+#include <QTimer>
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
@@ -49,6 +50,7 @@ class TestOwnership : public IsolatedTest
     std::optional<MainWindow> m_window;
     std::optional<NpmPeer> m_npm;
     qint64 m_ownersLease = 0;
+    QTimer m_renewals; ///< of that lease
     Api m_api = Api::V2;
 
     Session &session() { return *m_window->session(); }
@@ -62,9 +64,12 @@ class TestOwnership : public IsolatedTest
     {
         return m_etcd->connectionString(m_api == Api::V2 ? u"?api=v2"_s : u"?layout=kitex"_s);
     }
-    static Service orders(int port = ownersPort)
+    Service orders(int port = ownersPort) const
     {
+        const QByteArray inNpmsOrder =
+            uR"({"hostname":"127.7.0.1","port":%1})"_s.arg(port).toUtf8();
         return {.name = u"orders"_s,
+                .document = m_api == Api::V2 ? inNpmsOrder : "{}",
                 .hostname = u"127.7.0.1"_s,
                 .port = port,
                 .ttl = 600s,
@@ -95,7 +100,7 @@ class TestOwnership : public IsolatedTest
         connect(batch, &Batch::failed, batch, [&code](const Error &error) { code = error.code; });
         return QSignalSpy(batch, &QObject::destroyed).wait(hangLimit) ? code : Error::Code::Timeout;
     }
-    [[nodiscard]] bool join(const Service &service = orders())
+    [[nodiscard]] bool join(const Service &service)
     {
         return !outcomeOf(model().join({service})) && eventually([this] {
             return std::ranges::any_of(session().rows(), &Row::ours)
@@ -110,21 +115,22 @@ class TestOwnership : public IsolatedTest
     [[nodiscard]] bool startOwner(const Instance &key)
     {
         if (m_api == Api::V3) {
-            m_ownersLease = RawKeys::grant(*m_etcd, 600);
+            m_ownersLease = RawKeys::grant(*m_etcd, 8);
+            m_renewals.start(500ms);
             return RawKeys::put(*m_etcd, key.key.toUtf8(), key.document, m_ownersLease);
         }
         const QJsonObject fields{{u"hostname"_s, u"127.7.0.1"_s}, {u"port"_s, ownersPort}};
         return m_npm.emplace(m_etcd->connectionString())
                    .ask({u"join"_s, u"orders"_s, fields})
                    .isObject()
-               && m_etcd->get(Api::V2, key.key).has_value();
+               && m_etcd->get(Api::V2, key.key) == key.document;
     }
     [[nodiscard]] bool killOwner(const Instance &key)
     {
         if (m_api == Api::V2)
             m_npm->kill();
         else
-            m_etcd->post(u"/v3/lease/revoke"_s, {{u"ID"_s, QString::number(m_ownersLease)}});
+            m_renewals.stop();
         return eventually([&] { return !m_etcd->get(m_api, key.key); });
     }
     /// With the exit status.
@@ -176,6 +182,13 @@ private Q_SLOTS:
         QTest::newRow("kitex") << false;
     }
 
+    void initTestCase()
+    {
+        connect(&m_renewals, &QTimer::timeout, this, [this] {
+            m_etcd->post(u"/v3/lease/keepalive"_s, {{u"ID"_s, QString::number(m_ownersLease)}});
+        });
+    }
+
     void init()
     {
         IsolatedTest::init();
@@ -198,6 +211,7 @@ private Q_SLOTS:
 
     void cleanup()
     {
+        m_renewals.stop();
         m_window.reset();
         m_npm.reset();
     }
@@ -252,7 +266,7 @@ private Q_SLOTS:
 
     void undoOfLeaveLeavesItAlone()
     {
-        QVERIFY(join());
+        QVERIFY(join(orders()));
         QVERIFY(
             !outcomeOf(model().leave({model().instanceOf(model().registrations().constLast())})));
         QVERIFY(startOwner(ownersKey()));
@@ -274,7 +288,7 @@ private Q_SLOTS:
     {
         QFETCH(const bool, isOwnerFirst);
         const Instance key = ownersKey();
-        QVERIFY(join());
+        QVERIFY(join(orders()));
         QTRY_VERIFY(
             !QDir(m_settings->servicesFolder() + "/registrations"_L1, u"*.json"_s).isEmpty());
         m_window.reset();
@@ -297,7 +311,7 @@ private Q_SLOTS:
     void aRecordedOwnerIsNoTest()
     {
         const Instance key = ownersKey();
-        QVERIFY(join());
+        QVERIFY(join(orders()));
         m_window.reset();
         QVERIFY(startOwner(key));
         QCOMPARE(status({u"--record"_s}), u"0 healthy"_s);
@@ -309,9 +323,9 @@ private Q_SLOTS:
     void yieldsToTheCommand()
     {
         const Instance key = ownersKey();
-        QVERIFY(join());
-        Held command({u"-e"_s, connection(), u"join"_s, u"orders"_s, u"-h127.7.0.1"_s, u"-p6102"_s,
-                      u"--ttl=2"_s});
+        QVERIFY(join(orders()));
+        Held command({u"-e"_s, connection() + "&ttl=4"_L1, u"join"_s, u"orders"_s, u"-h127.7.0.1"_s,
+                      u"-p6102"_s});
         QVERIFY(command.joined);
         QTRY_VERIFY(model().registrations().isEmpty());
         QTRY_VERIFY(model().row(key) && !model().row(key)->ours);
@@ -333,7 +347,9 @@ private Q_SLOTS:
         model().toggleBeats({key.id()});
         QTRY_VERIFY(!model().row(key));
         QVERIFY(!windowReportsADeath() && !historyReportsADeath());
-        QTRY_VERIFY2(bytesInFile(metrics).contains("state=\"finished\"} 1"), bytesInFile(metrics));
+        const QRegularExpression hasState(uR"(orders.*state="\w+"\} 1)"_s);
+        QTRY_VERIFY2(!QString::fromUtf8(bytesInFile(metrics)).contains(hasState),
+                     bytesInFile(metrics));
         QCOMPARE(status(), u"0"_s);
     }
 

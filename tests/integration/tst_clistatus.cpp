@@ -156,7 +156,7 @@ void TestCliStatus::includesStoredOutages()
         Session window(oneNode);
         window.storeServicesIn(m_data.filePath(u"etcd-registry-browser/services"_s),
                                ServiceFile::Access::ReadWrite);
-        window.setDevelopment(false); // although its instances are on this machine
+        window.health().setDevelopment(false); // although its instances are on this machine
         window.start();
         QTRY_VERIFY(window.isComplete());
         for (int i = 0; i < ReferenceCluster::instancesPerService; ++i)

@@ -317,7 +317,8 @@ private Q_SLOTS:
         QVERIFY2(run(u"status"_s) == 1 && !m_text.contains("do not count"), m_text);
         run(u"status --output prometheus"_s);
         QVERIFY2(m_output.contains("stock"), m_text);
-        QVERIFY(m_api == Api::V2 || run(u"diff rev:4 now"_s) == 1);
+        run(u"diff rev:4 now"_s);
+        QVERIFY2(m_api == Api::V2 || m_output.contains("stock"), m_text);
     }
 
     void targetsFollowTheStoredAnswers()
