@@ -827,6 +827,7 @@ void TestMainWindow::asksBeforeItTakesAKey()
     QTRY_VERIFY(!dialog);
     QCOMPARE(m_cluster.get(api, record.key), record.value);
     QVERIFY(m_cluster.remove(api, record.key));
+    QVERIFY(await(m_window->session()->registry().leaveAll())); // or the next row finds its key
 }
 
 void TestMainWindow::disconnectsWithoutAsking()

@@ -319,11 +319,21 @@ private Q_SLOTS:
         QCOMPARE(status(), u"1 down"_s);
     }
 
-    /// In v2, the command adopts an equal key by renewing it.
+    void yieldsToTheCommand_data()
+    {
+        QTest::addColumn<QByteArray>("document");
+        QTest::newRow("equal") << "{}"_ba;
+        QTest::newRow("different") << R"({"zone":"a"})"_ba;
+    }
+
+    /// In v2, the command renews or overwrites the key without creating it again.
     void yieldsToTheCommand()
     {
+        QFETCH(const QByteArray, document);
         const Instance key = ownersKey();
-        QVERIFY(join(orders()));
+        Service service = orders();
+        service.document = document;
+        QVERIFY(join(service));
         Held command({u"-e"_s, connection() + "&ttl=4"_L1, u"join"_s, u"orders"_s, u"-h127.7.0.1"_s,
                       u"-p6102"_s});
         QVERIFY(command.joined);

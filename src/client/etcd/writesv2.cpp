@@ -132,10 +132,9 @@ QFuture<Result<HttpReply>> WritesV2::sendWrite(const QString &key, const HttpReq
 bool WritesV2::mustYield(const Kept &own, const Entry &found) const
 {
     const OwnWrites writes = m_ownWrites.value(found.key);
-    // With another value it was edited, which keeps nothing alive.
-    const bool wasRenewed = own.yields && writes.underWay == 0 && !writes.isUncertain
-                            && found.modRevision > writes.last && own.isOurs(found.value);
-    return own.sparesOwner() && (found.createRevision > writes.put || wasRenewed);
+    const bool wasWritten = own.yields && writes.underWay == 0 && !writes.isUncertain
+                            && found.modRevision > writes.last;
+    return own.sparesOwner() && (found.createRevision > writes.put || wasWritten);
 }
 
 // ---- putting

@@ -53,7 +53,7 @@ private:
     QFuture<Result<HttpReply>> sendWrite(const QString &key, const HttpRequest &request);
     void noteSending(const QString &key);
     void noteReply(const QString &key, const Result<HttpReply> &reply);
-    /// Whether the key must be left to another client, which has created or renewed it.
+    /// Whether the key must be left to another client, which has written or renewed it.
     bool mustYield(const Kept &own, const Entry &found) const;
 
     /// v2 has no leases, so only its indexes show that another client has written a key.
