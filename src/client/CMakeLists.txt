@@ -118,6 +118,7 @@ etcd_registry_library(client
         layout/entryreader.cpp layout/entryreader.h
         layout/fieldtype.cpp layout/fieldtype.h
         layout/inference.cpp layout/inference.h
+        layout/inferredlayout.cpp layout/inferredlayout.h
         layout/keypattern.cpp layout/keypattern.h
         layout/keyroles.cpp layout/keyroles.h
         layout/layout.cpp layout/layout.h
@@ -128,6 +129,7 @@ etcd_registry_library(client
         layout/ownids.cpp layout/ownids.h
         layout/packedinstance.cpp layout/packedinstance.h
         layout/registryid.cpp layout/registryid.h
+        layout/roots.cpp layout/roots.h
         layout/semantics.cpp layout/semantics.h
         layout/service.h
         layout/serviceaddress.cpp layout/serviceaddress.h

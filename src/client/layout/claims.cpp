@@ -31,25 +31,6 @@ bool repeatsItsKey(const LayoutDescription &about)
     return std::ranges::any_of(about.fields, [](auto &field) { return field.samePart >= 0; });
 }
 
-/// The default root of the layout that the key is below; null: none.
-const QString *usualRootOf(const LayoutDescription &about, const QString &key)
-{
-    const auto isAbove = [&](const QString &root) {
-        return !root.isEmpty() && key.size() > root.size()
-               && (key[root.size()] == u'/' || root.endsWith(u'/')) && key.startsWith(root);
-    };
-    if (isAbove(about.root))
-        return &about.root;
-    const auto former = std::ranges::find_if(about.formerRoots, isAbove);
-    return former == about.formerRoots.end() ? nullptr : &*former;
-}
-
-bool isCommonRoot(const QString &root)
-{
-    return root == "/services"_L1 || root == "/service"_L1 || root == "/microservices"_L1
-           || root == "/ms"_L1;
-}
-
 bool namesField(const LayoutDescription &about, qsizetype field, const QByteArray &value)
 {
     return QLatin1StringView(value).contains(QLatin1StringView(about.fields[field].path.first()),
@@ -305,32 +286,6 @@ std::optional<Claim> detectedClaim(const Entry &entry, Api api)
         return claim;
     const std::optional<Claim> claim = inferredClaim(entry, api);
     return claim && claim->score > 0 ? claim : std::nullopt;
-}
-
-RegistryId registryOf(const Claim &claim, Api api)
-{
-    return layoutOf(ConnectionString{.api = api,
-                                     .layout = claim.about ? claim.about->name : u"native"_s,
-                                     .root = claim.root})
-        .id(api);
-}
-
-QString asDirectory(const QString &root)
-{
-    return root.isEmpty() || root.endsWith(u'/') ? root : root + u'/';
-}
-
-QString rootedKey(const QString &key, Api api)
-{
-    return api == Api::V2 && !key.startsWith(u'/') ? u'/' + key : key;
-}
-
-bool isBelowFrameworkRoot(const QString &key)
-{
-    return std::ranges::any_of(describedLayouts(), [&](const LayoutDescription &about) {
-        const QString *root = about.isBuiltIn ? usualRootOf(about, key) : nullptr;
-        return root && !isCommonRoot(*root);
-    });
 }
 
 ExclusiveLayout::ExclusiveLayout(const Layout &layout, Api api, const QString &root)

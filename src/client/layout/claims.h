@@ -2,17 +2,9 @@
 #pragma once
 
 #include "layout/layout.h"
-#include "layout/layoutdescription.h"
+#include "layout/roots.h"
 
 namespace EtcdRegistry {
-
-/// The registry that an entry fits best.
-struct Claim
-{
-    const LayoutDescription *about = nullptr; ///< null: the native layout
-    QString root;                             ///< as users write it; in v2 with a leading slash
-    int score = 0;                            ///< how unlikely it is that the entry fits by chance
-};
 
 /// No value: no layout can read the entry, or it might fit by chance. A pure function; any thread.
 std::optional<Claim> bestClaim(const Entry &entry, Api api);
@@ -25,12 +17,6 @@ std::optional<Claim> suspectedClaim(const Entry &entry, Api api);
 std::optional<Claim> frameworkClaim(const Entry &entry, Api api);
 /// The same, or else a convincing inferredClaim().
 std::optional<Claim> detectedClaim(const Entry &entry, Api api);
-
-RegistryId registryOf(const Claim &claim, Api api);
-QString asDirectory(const QString &root);       ///< with a final slash, or empty
-QString rootedKey(const QString &key, Api api); ///< as roots are written
-/// Whether the key is below a default root that no other program would choose, unlike /services.
-bool isBelowFrameworkRoot(const QString &key);
 
 /// A layout without the entries that belong to another registry, so that registries whose prefixes
 /// overlap can be shown together.

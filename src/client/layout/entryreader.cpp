@@ -6,6 +6,7 @@
 #include "layout/addresssearch.h"
 #include "layout/fieldtype.h"
 #include "layout/inference.h"
+#include "layout/inferredlayout.h"
 #include "layout/layout.h"
 #include "layout/lockkeys.h"
 #include "layout/servicenames.h"

@@ -2,14 +2,13 @@
 #include "layout/inference.h"
 
 #include "layout/addresssearch.h"
+#include "layout/inferredlayout.h"
 #include "layout/keyroles.h"
 #include "layout/layouts.h"
 #include "layout/lockkeys.h"
 #include "layout/nativelayout.h"
 
-#include <QMutex>
-
-#include <array>
+#include <algorithm>
 #include <map>
 #include <vector>
 
@@ -17,19 +16,6 @@ using namespace Qt::StringLiterals;
 
 namespace EtcdRegistry {
 namespace {
-
-constexpr auto inferredName = "inferred"_L1;
-constexpr auto usualPattern = "{service}/{instance}"_L1;
-constexpr std::array<std::pair<const char *, char>, 10> patternCodes{{{"{service}", 'S'},
-                                                                      {"{service*}", 'M'},
-                                                                      {"{instance}", 'I'},
-                                                                      {"{instance*}", 'R'},
-                                                                      {"{instance:uuid}", 'U'},
-                                                                      {"{namespace}", 'N'},
-                                                                      {"{version}", 'V'},
-                                                                      {"{other}", 'X'},
-                                                                      {"/", '.'},
-                                                                      {"\n", 'W'}}};
 
 /// An entry that may be a registration, whatever its key calls things.
 class Applicant
@@ -165,24 +151,6 @@ struct Proposal
 
 } // namespace
 
-QString inferredNameOf(const KeyRoles &roles)
-{
-    const QString pattern = roles.pattern();
-    if (pattern == usualPattern)
-        return inferredName;
-    const QString whole =
-        pattern.contains("{service"_L1) ? pattern : pattern + u'\n' + roles.nameField;
-    QByteArray code = whole.toUtf8().toPercentEncoding("{}*:/\n", ".SMIRUNVXW", '~');
-    for (const auto &[text, letter] : patternCodes)
-        code.replace(text, QByteArray(1, letter));
-    return inferredName + u'-' + QString::fromLatin1(code.replace(':', "~3A"));
-}
-
-bool isInferredName(const QString &name)
-{
-    return name.section(u'-', 0, 0) == inferredName;
-}
-
 std::optional<Claim> inferredClaim(const Entry &entry, Api api)
 {
     return Applicant(entry, api).claim();
@@ -246,47 +214,6 @@ QList<InferredRegistry> inferRegistries(const QList<Entry> &entries, Api api)
     for (InferredRegistry &registry : registries)
         registry.replaced -= chosen;
     return registries;
-}
-
-const LayoutDescription *inferredLayout(const QString &name)
-{
-    if (!isInferredName(name))
-        return nullptr;
-    static QBasicMutex mutex;
-    static auto *const made = new std::map<QString, LayoutDescription>;
-    const QMutexLocker lock(&mutex);
-    if (const auto known = made->find(name); known != made->end())
-        return &known->second;
-    QByteArray code = name.section(u'-', 1).toUtf8();
-    for (const auto &[text, letter] : patternCodes)
-        code.replace(letter, text);
-    const QString whole =
-        code.isEmpty() ? usualPattern : QString::fromUtf8(code.percentDecoded('~'));
-    const Json::Fields head{{u"name"_s, Json::quoted(name)},
-                            {u"title"_s, R"("Inferred")"},
-                            {u"address"_s, R"("auto")"}};
-    const Result<LayoutDescription> parsed = LayoutDescription::parse(
-        Json::object(head + layoutFieldsFor(whole.section(u'\n', 0, 0), whole.section(u'\n', 1))));
-    if (!parsed)
-        return nullptr;
-    LayoutDescription &added = (*made)[name] = *parsed;
-    added.isInferred = added.isMinimal = added.mayLackValue = true;
-    return &added;
-}
-
-Json::Fields layoutFieldsFor(const QString &pattern, const QString &nameField)
-{
-    // The clients' heartbeat is unknown, so an instance is late only just before it expires.
-    Json::Fields fields{{u"key"_s, Json::quoted(pattern)},
-                        {u"anyCase"_s, "true"},
-                        {u"ttl"_s, "10"},
-                        {u"heartbeat"_s, "9"},
-                        {u"columns"_s, R"(["/version","/zone","/weight"])"}};
-    if (pattern.contains("{version"_L1))
-        fields.append({u"keyFields"_s, R"({"version":"version"})"});
-    if (!pattern.contains("{service"_L1) && !nameField.isEmpty())
-        fields.append({u"services"_s, Json::quoted(u'/' + nameField)});
-    return fields;
 }
 
 } // namespace EtcdRegistry

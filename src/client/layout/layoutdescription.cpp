@@ -4,7 +4,7 @@
 #include "base/audience.h"
 #include "base/duration.h"
 #include "base/json.h"
-#include "layout/inference.h"
+#include "layout/inferredlayout.h"
 #include "layout/ownids.h"
 
 #include <QCoreApplication>

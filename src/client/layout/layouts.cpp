@@ -4,7 +4,7 @@
 #include "base/sentence.h"
 #include "base/userfile.h"
 #include "layout/claims.h"
-#include "layout/inference.h"
+#include "layout/inferredlayout.h"
 #include "layout/lockkeys.h"
 #include "layout/nativelayout.h"
 #include "layout/succession.h"

@@ -2,7 +2,7 @@
 #include "model/health/expectedservices.h"
 
 #include "base/plaintext.h"
-#include "layout/inference.h"
+#include "layout/inferredlayout.h"
 #include "layout/layouts.h"
 #include "layout/servicenames.h"
 #include "layout/succession.h"

@@ -3,7 +3,9 @@
 
 #include "base/secrets.h"
 #include "layout/addresssearch.h"
+#include "layout/claims.h"
 #include "layout/inference.h"
+#include "layout/inferredlayout.h"
 #include "layout/layouts.h"
 #include "layout/lockkeys.h"
 #include "layout/ownids.h"
