@@ -128,6 +128,7 @@ etcd_registry_library(client
         layout/nativelayout.cpp layout/nativelayout.h
         layout/ownids.cpp layout/ownids.h
         layout/packedinstance.cpp layout/packedinstance.h
+        layout/processidentity.cpp layout/processidentity.h
         layout/registryid.cpp layout/registryid.h
         layout/roots.cpp layout/roots.h
         layout/semantics.cpp layout/semantics.h

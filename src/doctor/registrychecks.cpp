@@ -7,6 +7,7 @@
 #include "layout/layouts.h"
 #include "layout/lockkeys.h"
 #include "layout/nativelayout.h"
+#include "layout/processidentity.h"
 #include "layout/semantics.h"
 #include "layout/usability.h"
 #include "layout/valuerules.h"
@@ -372,8 +373,9 @@ Findings AddressCheck::run(const PackedInstances &registry, const ConnectionStri
         isOneMachine &= faults.host <= Host::Loopback;
         hosts[faults.host] += instance;
         if (faults.host != Host::None)
-            processes.emplace_back(qHashMulti(key, instance->nameSpace, instance->service),
-                                   &instance);
+            processes.emplace_back(
+                qHashMulti(addressHash(*instance), instance->nameSpace, instance->service),
+                &instance);
         else if (layout && layout->dns && faults.form == Form::Undialable)
             continue; // a TXT record
         if (faults.form != Form::Valid)

@@ -2,7 +2,6 @@
 #include "model/health/processes.h"
 
 #include "layout/semantics.h"
-#include "model/health/review.h"
 
 #include <set>
 #include <unordered_map>
@@ -13,7 +12,7 @@ namespace {
 
 bool isInPlace(const Process &a, const Process &b)
 {
-    return addressHash(*a.instance) == addressHash(*b.instance);
+    return isSameAddress(*a.instance, *b.instance);
 }
 
 bool isShortLife(const Process &process, std::chrono::minutes limit)
@@ -530,16 +529,6 @@ bool followsOutage(const Process &process, const QList<TimeSpan> &outages)
                           >= process.instance->ttl.value_or(std::chrono::seconds(0)).count());
     };
     return process.hasFailed() && std::ranges::any_of(outages, fits);
-}
-
-size_t addressHash(const PackedInstance &instance)
-{
-    const QAnyStringView url = instance.view(PackedInstance::Url);
-    // The nodes of a framework with shared keys have a host, but no port of their own.
-    const bool isNode =
-        instance.view(PackedInstance::Port).isEmpty() && hasSharedKeys(instance.registry);
-    const QAnyStringView address = url.isEmpty() || isNode ? keyView(instance) : url;
-    return qHashBits(address.data(), address.size_bytes());
 }
 
 ProcessTrace traceProcesses(Processes &processes, const ClusterPast &cluster, HealthClock *clock)

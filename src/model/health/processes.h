@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "layout/processidentity.h"
 #include "model/health/rules.h"
 #include "model/rows/past.h"
 
@@ -48,8 +49,6 @@ struct ProcessTrace
 
 /// Whether it ended when leases do that nobody renewed during an outage or a stall of etcd.
 bool followsOutage(const Process &process, const QList<TimeSpan> &outages);
-
-size_t addressHash(const PackedInstance &instance); ///< identifies a process within its service
 
 /// Pairs the departures of one service with their replacements, and finds its crash loops: the
 /// current ones, or all if `clock` is null. Revisions give only the order. Pure; any thread.

@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: MIT
+#include "layout/processidentity.h"
+
+#include "layout/layouts.h"
+
+namespace EtcdRegistry {
+
+static size_t hashOfText(QAnyStringView text)
+{
+    return qHashBits(text.data(), text.size_bytes());
+}
+
+static bool lacksPort(const PackedInstance &instance)
+{
+    return instance.view(PackedInstance::Port).isEmpty();
+}
+
+size_t addressHash(const PackedInstance &instance)
+{
+    const QAnyStringView url = instance.view(PackedInstance::Url);
+    if (url.isEmpty())
+        return hashOfText(keyView(instance));
+    // The native layout derives the key from the URL, so it has no second key for one address.
+    const LayoutDescription *about =
+        lacksPort(instance) ? descriptionOf(instance.registry) : nullptr;
+    if (!about)
+        return hashOfText(url);
+    // A key that lists its services stands for a node. In v2, each key has its own TTL.
+    if (about->servicesField >= 0 || (instance.api == Api::V2 && !about->mayBePermanent))
+        return hashOfText(keyView(instance));
+    return qHashMulti(hashOfText(url), instance.lease);
+}
+
+bool isSameAddress(const PackedInstance &a, const PackedInstance &b)
+{
+    return addressHash(a) == addressHash(b)
+           || (lacksPort(a) && keyView(a) == keyView(b)
+               && a.view(PackedInstance::Url) == b.view(PackedInstance::Url));
+}
+
+} // namespace EtcdRegistry

@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "layout/packedinstance.h"
+
+namespace EtcdRegistry {
+
+// Which keys belong to one process. Pure functions; any thread.
+
+/// Identifies a process within its service. That is its address, but a host can run several
+/// processes: without a port, the lease counts too, or in v2 the key.
+size_t addressHash(const PackedInstance &instance);
+
+/// Whether both are one process, or one is a restart of the other in the same place.
+bool isSameAddress(const PackedInstance &a, const PackedInstance &b);
+
+} // namespace EtcdRegistry
