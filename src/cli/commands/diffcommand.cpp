@@ -4,6 +4,7 @@
 #include "base/continuation.h"
 #include "base/plaintext.h"
 #include "cli/commands/historycommands.h"
+#include "cli/options/selection.h"
 #include "cli/output/output.h"
 #include "cli/output/resulttable.h"
 #include "cli/output/servicestatus.h"
@@ -102,7 +103,7 @@ void DiffCommand::report(const Comparison &comparison)
             continue;
         }
         const InEnglish english;
-        const QString layout = RegistryTitles().layout(registry);
+        const QString layout = layoutText({}, registry, stdout);
         const QString path = nameSpace.isEmpty() ? name : nameSpace + u'/' + name;
         const bool isOnOneSide = service.count[0] == 0 || service.count[1] == 0;
         QList<DifferenceLine> lines = linesOf(service);

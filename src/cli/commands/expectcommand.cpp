@@ -4,6 +4,7 @@
 #include "base/continuation.h"
 #include "base/plaintext.h"
 #include "cli/commands/historycommands.h"
+#include "cli/options/selection.h"
 #include "cli/output/output.h"
 #include "cli/output/resulttable.h"
 #include "model/health/expectedservices.h"
@@ -328,7 +329,7 @@ void ExpectCommand::save(const QMap<ServiceId, QString> &confirmations)
     ResultTable table(m_options, {u"LAYOUT"_s, u"NAMESPACE"_s, u"NAME"_s, u"RESULT"_s});
     for (auto each = confirmations.cbegin(); each != confirmations.cend(); ++each) {
         const ServiceId &id = each.key();
-        table.add(id.name, {id.registry.layout(), id.nameSpace, id.name, *each}, [&] {
+        table.add(id.name, {layoutCell(id.registry), id.nameSpace, id.name, *each}, [&] {
             return Json::object({{u"layout"_s, Json::quoted(id.registry.layout())},
                                  {u"namespace"_s, Json::quoted(id.nameSpace)},
                                  {u"name"_s, Json::quoted(id.name)},

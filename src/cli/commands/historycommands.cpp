@@ -2,6 +2,7 @@
 #include "cli/commands/historycommands.h"
 
 #include "base/plaintext.h"
+#include "cli/options/selection.h"
 #include "cli/output/historyoutput.h"
 #include "cli/output/output.h"
 #include "cli/output/resulttable.h"
@@ -270,14 +271,19 @@ QByteArray ListAtCommand::output(const QList<Instance> &instances) const
         return text(instances, m_options, Output::Names);
     ResultTable table(m_options, {u"LAYOUT"_s, u"NAMESPACE"_s, u"NAME"_s, u"URL"_s, u"VERSION"_s},
                       3);
-    for (const Instance &each : instances) {
-        table.add(each.service,
-                  {each.registry.layout(), each.nameSpace, each.service, each.url, versionOf(each)},
-                  [&each] {
-                      return Json::object(identityFields(each)
-                                          + Json::Fields{{u"document"_s, documentJson(each)}}
-                                          + permanenceFields(each));
-                  });
+    QList<Instance> sorted = instances;
+    if (isForPeople(m_options))
+        std::ranges::stable_sort(
+            sorted, [](const Instance &a, const Instance &b) { return isShownBefore(a, b); });
+    for (const Instance &each : std::as_const(sorted)) {
+        table.add(
+            each.service,
+            {layoutCell(each.registry), each.nameSpace, each.service, each.url, versionOf(each)},
+            [&each] {
+                return Json::object(identityFields(each)
+                                    + Json::Fields{{u"document"_s, documentJson(each)}}
+                                    + permanenceFields(each));
+            });
     }
     return table.text();
 }

@@ -7,6 +7,7 @@
 #include "cli/commands/historycommands.h"
 #include "cli/commands/namesearch.h"
 #include "cli/commands/scope.h"
+#include "cli/options/selection.h"
 #include "cli/output/output.h"
 #include "cli/output/resulttable.h"
 #include "layout/layouts.h"
@@ -38,18 +39,22 @@ static bool showsStates(const Options &options)
     return options.output == Options::Output::Table || (options.coversAll() && options.isJson());
 }
 
-static QByteArray rowsWithStates(const Rows &rows, const Session &session, const Options &options)
+static QByteArray rowsWithStates(Rows rows, const Session &session, const Options &options)
 {
     const InEnglish english;
     const RegistryTitles titles(session.services());
     QStringList header{u"LAYOUT"_s, u"NAMESPACE"_s, u"NAME"_s, u"URL"_s, u"STATE"_s, u"VERSION"_s};
     if (!options.namesLayout) // scripts may read the table of --layout all
         header += u"EXPIRES IN"_s;
+    if (isForPeople(options))
+        std::ranges::stable_sort(rows, [](const Row &a, const Row &b) {
+            return isShownBefore(*a.instance, *b.instance);
+        });
     ResultTable table(options, header, 3);
-    for (const Row &row : rows) {
+    for (const Row &row : std::as_const(rows)) {
         const Instance &instance = *row.instance;
         const QStringList cells{
-            titles.layout(instance.registry),
+            layoutText(titles, instance.registry, stdout),
             instance.nameSpace,
             instance.service,
             instance.url,

@@ -54,7 +54,8 @@ QList<ServiceId> NameSearch::readingsIn(RegistryId registry) const
     const QStringList parts = QString(typed).replace(" / "_L1, "/"_L1).split(u'/');
     // Only the registry's title, with its root, can stand before the namespace.
     const qsizetype maxTitleParts =
-        2 + layoutOf(registry).prefix({}).count(u'/') + (about ? about->title.count(u'/') : 0);
+        2 + layoutOf(registry).prefix({}).count(u'/')
+        + (about ? QString(about->title + about->key.shape()).count(u'/') : 0);
     constexpr qsizetype maxParts = 16; // of the shorter one of place and name
     for (qsizetype nameAt = 1; nameAt < parts.size(); ++nameAt) {
         if (std::min(nameAt, parts.size() - nameAt) > maxParts)

@@ -6,6 +6,8 @@
 #include "layout/layouts.h"
 #include "layout/nativelayout.h"
 #include "model/join/copyas.h"
+#include "model/rows/registrytitles.h"
+#include "process/terminal.h"
 
 #include <QTimer>
 
@@ -148,8 +150,14 @@ QFuture<FoundRegistries> RegistrySearch::result(std::chrono::milliseconds limit)
     return promise->future();
 }
 
-QString layoutOptions(const FoundRegistry &registry)
+QString layoutOptions(const FoundRegistry &registry, const QList<FoundRegistry> &all)
 {
+    if (isInferred(registry.id()) && registry.layout != "inferred"_L1 && isTerminal(stderr)) {
+        QList<RegistryId> others;
+        for (const FoundRegistry &each : all)
+            others += each.id();
+        return "--layout "_L1 + shellWord(RegistryTitles(others).readableLayout(registry.id()));
+    }
     QString options = "--layout "_L1 + shellWord(registry.layout);
     if (!registry.isUsualRoot() && !registry.root.isEmpty())
         options += " --root "_L1 + shellWord(registry.root);
@@ -165,7 +173,7 @@ QString skippedText(const QList<FoundRegistry> &registries)
     QStringList options;
     for (const FoundRegistry &each : registries) {
         sentences += Command::tr("Skipped %1.").arg(each.toString());
-        options += layoutOptions(each);
+        options += layoutOptions(each, registries);
     }
     if (!registries.isEmpty())
         sentences +=

@@ -60,7 +60,8 @@ QFuture<std::optional<bool>> hasKeysOf(const QString &name, ConnectionString tex
                                        QObject *context);
 
 /// The options that select this registry, as they are typed in a shell: "--layout kratos".
-QString layoutOptions(const FoundRegistry &registry);
+/// `all`: those from which they must tell it apart.
+QString layoutOptions(const FoundRegistry &registry, const QList<FoundRegistry> &all = {});
 /// One line that names these registries and the options that select them; empty for none.
 QString skippedText(const QList<FoundRegistry> &registries);
 

@@ -10,6 +10,7 @@
 #include "cli/output/output.h"
 #include "layout/layouts.h"
 #include "layout/succession.h"
+#include "model/rows/namefit.h"
 #include "process/terminal.h"
 
 #include <QCoreApplication>
@@ -165,7 +166,8 @@ static QFuture<Options> withStore(Options options, QObject *context)
 static QFuture<Options> withInferredRoot(Options options, QObject *context)
 {
     const LayoutDescription *about = descriptionOf(options.connection);
-    if (!about || !about->isInferred || !options.connection.root.isEmpty())
+    if (!about || !about->isInferred
+        || (!options.connection.root.isEmpty() && options.inferredTitle.isEmpty()))
         return ready(options);
     const auto refuse = [options](const QString &reason, ExitStatus status) {
         complain(reason);
@@ -176,6 +178,10 @@ static QFuture<Options> withInferredRoot(Options options, QObject *context)
     const auto choose = [options, refuse](FoundRegistries found) mutable {
         ConnectionString &connection = options.connection;
         const bool isAny = connection.layout == "inferred"_L1;
+        const QString &title = options.inferredTitle;
+        found.all.removeIf([&](const FoundRegistry &each) {
+            return !title.isEmpty() && registryFit(title, each.id()) != NameFit::Full;
+        });
         const auto isMeant = [&](const FoundRegistry &each) {
             return isInferred(each.id()) && (isAny || each.layout == connection.layout);
         };
@@ -186,22 +192,23 @@ static QFuture<Options> withInferredRoot(Options options, QObject *context)
         });
         QStringList choices;
         for (const FoundRegistry &each : std::as_const(found.all)) {
-            if (each.layout == connection.layout && each.root.isEmpty())
+            if (each.layout == connection.layout && each.root.isEmpty() && title.isEmpty())
                 return ready(options);
-            choices += layoutOptions(each);
+            choices += layoutOptions(each, found.all);
         }
         if (choices.size() > 1) {
             return refuse(Command::tr("Several registries are inferred. To select one, use %1.")
                               .arg(choices.join(Command::tr(" or "))),
                           WrongUsage);
         }
-        if (choices.isEmpty() && (found.hasFailed || found.isRestricted)) {
+        if (choices.isEmpty() && (found.hasFailed || found.isRestricted || !title.isEmpty())) {
             return refuse(Command::tr("The inferred registry could not be detected. Check the "
                                       "connection, or name its key prefix with --root."),
                           Failed);
         }
         for (const FoundRegistry &only : std::as_const(found.all)) {
-            complain(Command::tr("Using %1.").arg(choices.constFirst()));
+            if (title.isEmpty())
+                complain(Command::tr("Using %1.").arg(choices.constFirst()));
             connection.layout = only.layout;
             connection.root = only.root;
             connection.api = only.api;

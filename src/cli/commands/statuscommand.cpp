@@ -4,6 +4,7 @@
 #include "base/json.h"
 #include "base/plaintext.h"
 #include "cli/commands/historycommands.h"
+#include "cli/options/selection.h"
 #include "cli/output/output.h"
 #include "cli/output/prometheus.h"
 #include "cli/output/resulttable.h"
@@ -133,6 +134,12 @@ void StatusCommand::report()
     if (m_options.name().isEmpty())
         std::erase_if(all, [](const ServiceStatus &each) { return each.service.isFinished; });
 
+    if (isForPeople(m_options))
+        std::ranges::sort(all, [](const ServiceStatus &a, const ServiceStatus &b) {
+            return a.state == b.state ? isNaturallyBefore(a.service.id(), b.service.id())
+                                      : a.state > b.state;
+        });
+
     const RegistryTitles titles(m_session.services());
     ResultTable table(m_options, {u"STATE"_s, u"LAYOUT"_s, u"NAMESPACE"_s, u"NAME"_s,
                                   u"INSTANCES"_s, u"VERSIONS"_s, u"DETAILS"_s});
@@ -140,9 +147,9 @@ void StatusCommand::report()
     for (const ServiceStatus &each : all) {
         const ServiceCounts &service = each.service;
         table.add(service.service,
-                  {stateWord(each.state), titles.layout(service.registry), service.nameSpace,
-                   service.service, QString::number(service.counts.total()), each.versionsText(),
-                   each.details()},
+                  {stateWord(each.state), layoutText(titles, service.registry, stdout),
+                   service.nameSpace, service.service, QString::number(service.counts.total()),
+                   each.versionsText(), each.details()},
                   [&each] { return Json::object(each.fields()); });
     }
     if (!printsMetrics && (!all.empty() || m_options.output == Options::Output::Json)

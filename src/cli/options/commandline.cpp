@@ -125,6 +125,9 @@ bool CommandLine::readLayout()
         connection.layout = value(u"layout"_s);
         connection.isNativeOnly = options.detectsRegistries() && connection.layout == "native"_L1;
     }
+    if (connection.layout.startsWith("inferred"_L1, Qt::CaseInsensitive)
+        && connection.layout.contains(u'('))
+        options.inferredTitle = std::exchange(connection.layout, u"inferred"_s);
     connection.layout = layoutNamed(connection.layout).value_or(connection.layout);
     if (isSet(u"root"_s))
         connection.root = value(u"root"_s);

@@ -46,6 +46,7 @@ struct Options
     Coverage coverage = Coverage::Own; ///< decided by withScope()
     bool namesLayout = true;           ///< the user chose a layout, or all
     bool hasDefaultApi = false;        ///< v3 is only its layout's default
+    QString inferredTitle;             ///< --layout as a terminal shows it; withScope() resolves it
     NameFit fit = NameFit::AnyLayout;  ///< the weakest reading of NAME that selects a service
     InstanceFilter filter;             ///< --where
     QString url;

@@ -9,7 +9,7 @@
 #include "layout/succession.h"
 #include "layout/titledlayout.h"
 #include "model/join/copyas.h"
-#include "model/rows/registrytitles.h"
+#include "process/terminal.h"
 
 #include <QCoreApplication>
 
@@ -67,6 +67,17 @@ NameFit resolveName(const QList<ServiceId> &services, const Options &options)
     return bestFit(services, [&](const ServiceId &id) { return selectionFit(id, options); });
 }
 
+QString layoutText(const RegistryTitles &titles, RegistryId registry, std::FILE *stream)
+{
+    return isTerminal(stream) ? titles.readableLayout(registry) : titles.layout(registry);
+}
+
+QString layoutCell(RegistryId registry)
+{
+    return isInferred(registry) && isTerminal(stdout) ? RegistryTitles().readableLayout(registry)
+                                                      : registry.layout();
+}
+
 static QStringList pathsOf(const QList<ServiceId> &services)
 {
     QList<RegistryId> registries;
@@ -75,7 +86,8 @@ static QStringList pathsOf(const QList<ServiceId> &services)
     const RegistryTitles titles(registries);
     QStringList names;
     for (const ServiceId &id : services)
-        names += titles.layout(id.registry) + u'/' + servicePath({{}, id.nameSpace, id.name});
+        names += layoutText(titles, id.registry, stderr) + u'/'
+                 + servicePath({{}, id.nameSpace, id.name});
     names.removeDuplicates();
     return names;
 }

@@ -2,9 +2,12 @@
 #pragma once
 
 #include "cli/options/options.h"
+#include "model/rows/registrytitles.h"
 #include "model/rows/serviceid.h"
 
 /// Which instances a command means by NAME, its namespace and --url. Pure functions; any thread.
+#include <cstdio>
+
 namespace EtcdRegistry::Cli {
 
 /// The connection with which a RegistryList shows the registries that the command covers.
@@ -48,5 +51,9 @@ QString namesakeNote(QList<ServiceId> services, const Options &options);
 /// Drops those of other namespaces, unless the connection has none and their registry has no
 /// choice, or NAME is a path to them.
 QList<Instance> preferOwnNamespace(QList<Instance> instances, const Options &options);
+
+/// Scripts get the layout's name. A terminal shows an inferred registry by its prefix.
+QString layoutText(const RegistryTitles &titles, RegistryId registry, std::FILE *stream);
+QString layoutCell(RegistryId registry); ///< likewise, for tables that give scripts no root
 
 } // namespace EtcdRegistry::Cli

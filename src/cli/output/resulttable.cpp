@@ -3,8 +3,16 @@
 
 #include "base/plaintext.h"
 #include "cli/output/output.h"
+#include "process/terminal.h"
 
 namespace EtcdRegistry::Cli {
+
+bool isForPeople(const Options &options)
+{
+    return isTerminal(stdout)
+           && (options.output == Options::Output::Default
+               || options.output == Options::Output::Table);
+}
 
 ResultTable::ResultTable(const Options &options, const QStringList &header, int wide)
     : m_options(options)

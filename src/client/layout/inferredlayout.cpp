@@ -41,6 +41,20 @@ bool isInferredName(const QString &name)
     return name.section(u'-', 0, 0) == inferredName;
 }
 
+/// The pattern, and in a second line the field with the service.
+static QString decodedName(const QString &name)
+{
+    QByteArray code = name.section(u'-', 1).toUtf8();
+    for (const auto &[text, letter] : patternCodes)
+        code.replace(letter, text);
+    return code.isEmpty() ? usualPattern : QString::fromUtf8(code.percentDecoded('~'));
+}
+
+QString inferredPatternOf(const QString &name)
+{
+    return decodedName(name).replace(u'\n', u' ');
+}
+
 const LayoutDescription *inferredLayout(const QString &name)
 {
     if (!isInferredName(name))
@@ -50,11 +64,7 @@ const LayoutDescription *inferredLayout(const QString &name)
     const QMutexLocker lock(&mutex);
     if (const auto known = made->find(name); known != made->end())
         return &known->second;
-    QByteArray code = name.section(u'-', 1).toUtf8();
-    for (const auto &[text, letter] : patternCodes)
-        code.replace(letter, text);
-    const QString whole =
-        code.isEmpty() ? usualPattern : QString::fromUtf8(code.percentDecoded('~'));
+    const QString whole = decodedName(name);
     const Json::Fields head{{u"name"_s, Json::quoted(name)},
                             {u"title"_s, R"("Inferred")"},
                             {u"address"_s, R"("auto")"}};

@@ -14,6 +14,9 @@ namespace EtcdRegistry {
 QString inferredNameOf(const KeyRoles &roles);
 bool isInferredName(const QString &name);
 
+/// "{service}/{instance}", followed by a space and the field with the service if the key has none.
+QString inferredPatternOf(const QString &name);
+
 /// Null if it is not the name of an inferred layout. The result lives as long as the program.
 const LayoutDescription *inferredLayout(const QString &name);
 

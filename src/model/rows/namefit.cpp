@@ -13,8 +13,7 @@ using namespace Qt::StringLiterals;
 
 namespace EtcdRegistry {
 
-/// For the forms of RegistryTitles, in any language: "kratos" or "Kratos (/staging, v3)".
-static NameFit registryFit(const QString &typed, RegistryId id)
+NameFit registryFit(const QString &typed, RegistryId id)
 {
     const auto compact = [](const QString &text) {
         return halfWidth(text).remove(u' ').replace("/)"_L1, ")"_L1);
@@ -27,8 +26,13 @@ static NameFit registryFit(const QString &typed, RegistryId id)
         const QString details = compact(typed.sliced(title.size()));
         if (details.isEmpty() || details == u"(%1)"_s.arg(api))
             return root.isEmpty() ? NameFit::Full : NameFit::AnyRoot;
-        if (details == compact(u"(%1)"_s.arg(root))
-            || details == compact(u"(%1,%2)"_s.arg(root, api)))
+        const auto isPlace = [&](const QString &place) {
+            return details == compact(u"(%1)"_s.arg(place))
+                   || details == compact(u"(%1,%2)"_s.arg(place, api));
+        };
+        if (isPlace(root)
+            || (about && about->isInferred
+                && (isPlace(inferredPrefix(id)) || isPlace(inferredKeys(id)))))
             return NameFit::Full;
     }
     // The same keys may have had another layout.
@@ -37,7 +41,9 @@ static NameFit registryFit(const QString &typed, RegistryId id)
         compact(typed).section(u'(', 1).section(u')', 0, 0).section(u',', 0, 0);
     if (!about || about->isBuiltIn || title.isEmpty())
         return NameFit::None;
-    const bool isAtRoot = typedRoot == compact(about->isInferred ? root : about->root);
+    const bool isAtRoot =
+        typedRoot == compact(about->isInferred ? root : about->root)
+        || (about->root.size() < 2 && typedRoot == compact(about->root + about->key.make({})));
     if (wasSavedFrom(id, title.left(1).toLower() + title.sliced(1)))
         return isAtRoot ? NameFit::Full : typedRoot.isEmpty() ? NameFit::AnyRoot : NameFit::None;
     return isAtRoot && !typedRoot.isEmpty() && layoutNamed(title) ? NameFit::AnyRoot

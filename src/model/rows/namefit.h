@@ -20,6 +20,8 @@ enum class NameFit {
     Literal,      ///< the service's own name, or its servicePath()
 };
 
+/// For the forms of RegistryTitles, in any language: "kratos" or "Kratos (/staging, v3)".
+NameFit registryFit(const QString &typed, RegistryId id);
 /// The namespace in `typed` may be relative to `scope`. Never returns Widened.
 NameFit nameFit(const QString &typed, const ServiceId &service, const QString &scope = {});
 /// The strongest fit. AnyRoot counts only if that layout has no service at its default root.

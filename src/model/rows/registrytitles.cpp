@@ -2,7 +2,9 @@
 #include "model/rows/registrytitles.h"
 
 #include "base/plaintext.h"
+#include "layout/inferredlayout.h"
 #include "layout/layouts.h"
+#include "layout/roots.h"
 
 #include <QCoreApplication>
 
@@ -38,6 +40,18 @@ QString registryPath(const ServiceId &id)
                                   : plainLine(servicePath({id.registry, {}, id.nameSpace}));
 }
 
+QString inferredPrefix(RegistryId registry)
+{
+    const LayoutDescription *layout = descriptionOf(registry);
+    return registry.root().size() > 1 || !layout ? registry.root()
+                                                 : QString(registry.root() + layout->key.make({}));
+}
+
+QString inferredKeys(RegistryId registry)
+{
+    return asDirectory(registry.root()) + inferredPatternOf(registry.layout());
+}
+
 RegistryTitles::RegistryTitles(QList<RegistryId> registries)
     : m_registries(std::move(registries))
 {}
@@ -61,20 +75,36 @@ QString RegistryTitles::registry(RegistryId id) const
 {
     const LayoutDescription *layout = descriptionOf(id);
     if (layout && layout->isInferred)
-        return qualified(RegistryTitlesText::tr("Inferred"), id);
-    return qualified(layout ? layout->title : isNative(id) ? u"etcd-registry"_s : id.layout(), id);
+        return qualified(RegistryTitlesText::tr("Inferred"), id, id.root());
+    return qualified(layout         ? layout->title
+                     : isNative(id) ? u"etcd-registry"_s
+                                    : id.layout(),
+                     id, id.root());
 }
 
 QString RegistryTitles::layout(RegistryId id) const
 {
-    return qualified(id.layout(), id);
+    return qualified(id.layout(), id, id.root());
 }
 
-QString RegistryTitles::qualified(const QString &title, RegistryId id) const
+QString RegistryTitles::readableLayout(RegistryId id) const
+{
+    if (!isInferred(id))
+        return layout(id);
+    const QString prefix = inferredPrefix(id);
+    const bool hasNamesake = std::ranges::any_of(m_registries, [&](RegistryId other) {
+        return other.layout() != id.layout() && isInferred(other)
+               && inferredPrefix(other) == prefix;
+    });
+    return qualified(u"inferred"_s, id,
+                     hasNamesake || prefix.isEmpty() ? inferredKeys(id) : prefix);
+}
+
+QString RegistryTitles::qualified(const QString &title, RegistryId id, const QString &place) const
 {
     QStringList details;
-    if (!id.root().isEmpty())
-        details.append(id.root());
+    if (!place.isEmpty())
+        details.append(place);
     if (isInBothStores(id))
         details.append(id.api() == Api::V2 ? u"v2"_s : u"v3"_s);
     return plainLine(details.isEmpty()
@@ -109,7 +139,8 @@ QString RegistryTitles::service(const ServiceId &id) const
 
 QString RegistryTitles::prefixOrTitle(RegistryId id) const
 {
-    return isInferred(id) && !id.root().isEmpty() ? plainLine(id.root()) : registry(id);
+    const QString prefix = isInferred(id) ? inferredPrefix(id) : QString();
+    return prefix.isEmpty() ? registry(id) : plainLine(prefix);
 }
 
 QString RegistryTitles::label(RegistryId id) const
@@ -118,7 +149,7 @@ QString RegistryTitles::label(RegistryId id) const
     const bool hasNamesake = std::ranges::any_of(m_registries, [&](RegistryId other) {
         return other != id && other.root() == id.root() && prefixOrTitle(other) == title;
     });
-    return hasNamesake ? layout(id) : title;
+    return hasNamesake ? readableLayout(id) : title;
 }
 
 static QStringList segmentsOf(const QString &nameSpace)

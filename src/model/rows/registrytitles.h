@@ -13,6 +13,11 @@ QString servicePath(const ServiceId &id);
 /// The same without the name: "shop", "Kratos" or "etcd-registry". A plain line.
 QString registryPath(const ServiceId &id);
 
+/// What the keys of an inferred registry begin with: "/myco/svc" or "discovery.". May be empty.
+QString inferredPrefix(RegistryId registry);
+/// What tells inferred registries with one prefix apart: "/myco/svc/{service}/{instance}".
+QString inferredKeys(RegistryId registry);
+
 /// Separates the parts of a place in the window.
 inline constexpr QLatin1StringView placeSeparator(" / ");
 
@@ -29,6 +34,8 @@ public:
 
     QString registry(RegistryId id) const; ///< "Kratos", "Kratos (/staging)", "Patroni (v2)"
     QString layout(RegistryId id) const;   ///< the same with the name that --layout takes
+    /// The same for people: "inferred (/myco/svc)", without the code in such a layout's name.
+    QString readableLayout(RegistryId id) const;
     /// "shop", "Kratos", "go-zero / shop", or "(no namespace)" in a native registry that is alone.
     QString group(RegistryId id, const QString &nameSpace) const;
     /// The same for a column titled Registry, in which a namespace never stands alone.
@@ -49,7 +56,7 @@ public:
 
 private:
     QString prefixOrTitle(RegistryId id) const;
-    QString qualified(const QString &title, RegistryId id) const;
+    QString qualified(const QString &title, RegistryId id, const QString &place) const;
     bool isInBothStores(RegistryId id) const;
 
     QList<RegistryId> m_registries;

@@ -2,6 +2,7 @@
 #include "model/rows/serviceid.h"
 
 #include "holding/registration.h"
+#include "model/base/naturalorder.h"
 
 namespace EtcdRegistry {
 
@@ -11,6 +12,14 @@ bool ServiceId::operator<(const ServiceId &other) const
         return registry < other.registry;
     const int order = compareShared(nameSpace, other.nameSpace);
     return order == 0 ? name < other.name : order < 0;
+}
+
+bool isNaturallyBefore(const ServiceId &a, const ServiceId &b)
+{
+    if (a.registry != b.registry)
+        return a.registry < b.registry;
+    const int order = compareNames(a.nameSpace, b.nameSpace);
+    return (order == 0 ? compareNames(a.name, b.name) : order) < 0;
 }
 
 InstanceId idOf(const Registration &registration)

@@ -30,6 +30,9 @@ struct ServiceId
     }
 };
 
+/// The order for people, in which shard-2 comes before shard-10.
+bool isNaturallyBefore(const ServiceId &a, const ServiceId &b);
+
 /// Registries as they were stored, each with one that has its keys today, which is usually itself.
 using RegistryMoves = QSet<std::pair<RegistryId, RegistryId>>;
 
