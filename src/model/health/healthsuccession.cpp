@@ -30,11 +30,12 @@ void HealthMonitor::handOver(const ServiceId &from, const ServiceId &to)
 {
     Tracked &former = touch(from);
     Tracked &current = touch(to);
-    if (const Expectation expectation = former.expectation; expectation != Expectation()) {
+    // A minimum that cannot move stays, and so is reported.
+    if (former.expectation != Expectation() && current.expectation == Expectation())
+        expect(to, former.expectation);
+    if (former.expectation != Expectation()
+        && former.expectation.minimum <= current.expectation.minimum)
         expect(from, {});
-        if (current.expectation == Expectation())
-            expect(to, expectation);
-    }
     if (const Dismissal dismissal = std::exchange(former.dismissal, {}); !dismissal.isEmpty()) {
         Dismissal &both = current.dismissal;
         both = {std::max(both.revision, dismissal.revision),
@@ -94,7 +95,7 @@ void HealthMonitor::followDepartures()
                 std::swap(current.past, record.past);
             }
             current.past.merge(record.past);
-            if (departures.isEmpty() && rowsOfService(m_rows, id).empty())
+            if (departures.isEmpty() && to.name == id.name && rowsOfService(m_rows, id).empty())
                 handOver(id, to);
         }
         touch(id);
@@ -111,7 +112,9 @@ void HealthMonitor::followAnswers()
         return service.past.departures.isEmpty() ? PackedInstancePtr()
                                                  : service.past.departures.constLast().instance;
     };
-    // For a layout and root: today's service for each one that it would have read.
+    // For a layout and root: today's service for each one that it would have read. One that has
+    // been split keeps its name, so that its minimum is reported instead of going to any of the
+    // parts.
     using Successors = std::map<ServiceId, ServiceId>;
     std::map<std::pair<QString, std::optional<QString>>, Successors> known;
     const auto successors = [&](const QString &layout, const std::optional<QString> &root) {
@@ -124,8 +127,13 @@ void HealthMonitor::followAnswers()
                 || !m_listed.contains(each->first.registry))
                 continue;
             const PackedInstancePtr sample = sampleOf(each->first, each->second);
-            if (const auto read = sample ? formerReading(*sample, layout, root) : std::nullopt)
-                found->second.emplace(ServiceId::of(*read), each->first);
+            const auto read = sample ? formerReading(*sample, layout, root) : std::nullopt;
+            if (!read)
+                continue;
+            // If documents name the services, more of them may turn up in the past.
+            const auto [to, isFirst] = found->second.emplace(ServiceId::of(*read), each->first);
+            if (!isFirst || about->servicesField >= 0)
+                to->second = {each->first.registry, to->second.nameSpace, read->service};
         }
         return &found->second;
     };

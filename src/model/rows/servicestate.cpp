@@ -326,6 +326,11 @@ QString evidenceText(const ServiceCounts &service)
             "A quiet connection, or a cluster on this machine, raises no alarm for this.");
     if (service.expectation.minimum > 0)
         parts += ServiceStateText::tr("Minimum: %L1.").arg(service.expectation.minimum);
+    if (const LayoutDescription *layout = descriptionOf(service.registry);
+        layout && !layout->isBuiltIn && service.reasons.testFlag(Reason::Absent)
+        && service.expectation.minimum > 0 && service.departed == 0)
+        parts += ServiceStateText::tr(
+            "If its keys now belong to other services, set minimums on those and remove this one.");
     if (service.oursInTraffic > 0 && !service.missing.isEmpty())
         parts += ServiceStateText::tr("Your test registrations do not count as a recovery.");
     if (const QString addresses = lostAddressesText(service); !addresses.isEmpty())
