@@ -24,6 +24,7 @@ set(long_tst_keyreads MOVED largeRangesLoseNoKey referenceCluster treeIsReadWith
 set(long_tst_longlisting WHOLE)
 set(long_tst_registry MOVED lists20000)
 set(long_tst_replace SCALED racesWithoutLosingAnEdit)
+set(long_tst_savedlayouts SCALED otherFieldsChangeNoVerdict)
 set(long_tst_rewrites SCALED succeedsInProduction commandsOutrunAnOwner racesWithAnOwner)
 
 # Further faults and set-ups of features that other classes test in the first tier

@@ -131,6 +131,7 @@ etcd_registry_library(client
         layout/processidentity.cpp layout/processidentity.h
         layout/registryid.cpp layout/registryid.h
         layout/roots.cpp layout/roots.h
+        layout/savedlayout.cpp layout/savedlayout.h
         layout/semantics.cpp layout/semantics.h
         layout/service.h
         layout/serviceaddress.cpp layout/serviceaddress.h

@@ -4,13 +4,17 @@
 #include "gui/widgets/tableview.h"
 #include "isolatedtest.h"
 #include "layout/layouts.h"
+#include "layout/semantics.h"
 #include "model/base/savefile.h"
+#include "model/rows/registrytitles.h"
 #include "testmain.h"
 #include "testwindow.h"
 
 #include <QCheckBox>
 #include <QComboBox>
 #include <QLabel>
+#include <QLineEdit>
+#include <QListWidget>
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
@@ -22,6 +26,16 @@ static QString servicesIn(const TestWindow &window)
     QStringList all;
     for (const ServiceCounts &each : window->session()->services())
         all += each.registry.layout() + u' ' + each.service;
+    return all.join(u',');
+}
+
+/// "SERVICE ADDRESS" for each registered instance.
+static QString instancesIn(const TestWindow &window)
+{
+    QStringList all;
+    for (const Row &row : window->session()->update()->registered)
+        all += row.instance->service + u' ' + row.instance->host();
+    all.sort();
     return all.join(u',');
 }
 
@@ -69,6 +83,119 @@ private Q_SLOTS:
         dialog = window->findChild<LayoutDialog *>();
         QTRY_COMPARE(dialog->findChild<TableView *>()->model()->index(0, 1).data(), u"web"_s);
         QVERIFY(dialog->findChild<QCheckBox *>()->isChecked());
+    }
+
+    void correctsWhatInferenceMisreads_data()
+    {
+        QTest::addColumn<QString>("key"); // NAME and # are replaced
+        QTest::addColumn<QString>("value");
+        QTest::addColumn<QString>("separators");
+        QTest::addColumn<QStringList>("choices"); // of service, host and port; empty: unchanged
+        QTest::newRow("a nested name")
+            << u"/fleet/members/m#"_s
+            << uR"({"metadata":{"labels":{"app.kubernetes.io/a-rather-long-name-of-the-component-that-runs":"NAME"}},"ip":"127.7.0.#","port":808#})"_s
+            << QString() << QStringList{u"Field metadata.labels"_s, {}, {}};
+        QTest::newRow("the second listener")
+            << u"/mesh/NAME/n#"_s
+            << uR"({"listeners":[{"host":"127.7.9.9","port":9100},{"host":"127.7.0.#","port":808#}]})"_s
+            << QString()
+            << QStringList{{}, u"Field listeners.1.host"_s, u"Field listeners.1.port"_s};
+        QTest::newRow("host and port in segments")
+            << u"/racks/127.7.0.#/NAME/808#"_s << uR"({"gateway":{"address":"127.7.9.9:80"}})"_s
+            << QString() << QStringList{u"Segment 3"_s, u"Segment 2"_s, u"Segment 4"_s};
+        QTest::newRow("one segment for all")
+            << u"/grid/cells/808#|NAME|127.7.0.#"_s << uR"({"parent":"127.7.9.9:80"})"_s << u"|"_s
+            << QStringList{u"Segment 4"_s, u"Segment 5"_s, u"Segment 3"_s};
+        QTest::newRow("a name that is not the service")
+            << u"/registry-eu/w#"_s
+            << uR"({"name":"worker#","role":"NAME","server":"127.7.9.9:2379","bind":{"nic":"127.7.0.#","tcp":808#}})"_s
+            << QString() << QStringList{u"Field role"_s, u"Field bind.nic"_s, u"Field bind.tcp"_s};
+    }
+
+    void correctsWhatInferenceMisreads()
+    {
+        QFETCH(const QString, key);
+        QFETCH(const QString, value);
+        QFETCH(const QString, separators);
+        QFETCH(const QStringList, choices);
+        EtcdCluster etcd;
+        QVERIFY(etcd.start());
+        const auto put = [&](const QString &name, int number) {
+            const auto filled = [&](QString text) {
+                return text.replace("NAME"_L1, name).replace(u'#', QString::number(number));
+            };
+            return etcd.put(Api::V3, filled(key), filled(value).toUtf8(), 600);
+        };
+        QVERIFY(put(u"cart"_s, 1) && put(u"cart"_s, 2) && put(u"pay"_s, 3));
+        const QString right = u"cart 127.7.0.1:8081,cart 127.7.0.2:8082,pay 127.7.0.3:8083"_s;
+        const TestWindow window;
+        QVERIFY(window.open(etcd.connectionString()));
+        QTRY_COMPARE(instancesIn(window).count(u' '), 3);
+        QVERIFY2(instancesIn(window) != right, qPrintable(right));
+
+        const auto sourceBoxes = [](const LayoutDialog &dialog) {
+            return QList{child<QComboBox>(dialog, u"serviceSource"_s),
+                         child<QComboBox>(dialog, u"hostSource"_s),
+                         child<QComboBox>(dialog, u"portSource"_s)};
+        };
+        window.trigger("showAsServices");
+        auto *dialog = window->findChild<LayoutDialog *>();
+        QTRY_VERIFY(sourceBoxes(*dialog).constFirst()->count() > 0);
+        QTest::keyClicks(child<QLineEdit>(*dialog, u"separators"_s), separators);
+        for (int i = 0; i < choices.size(); ++i) {
+            QComboBox *box = sourceBoxes(*dialog).at(i);
+            if (!choices[i].isEmpty())
+                box->setCurrentIndex(box->findText(choices[i], Qt::MatchStartsWith));
+        }
+        child<QCheckBox>(*dialog, u"allowWrites"_s)->click();
+        if (const QString folder = qEnvironmentVariable("LAYOUT_PICTURES"); !folder.isEmpty()) {
+            QTest::qWait(500);
+            dialog->grab().save(folder + u'/' + QString::fromLatin1(QTest::currentDataTag())
+                                + ".png"_L1);
+        } // TEMP
+        auto *save = child<QPushButton>(*dialog, u"saveLayoutButton"_s);
+        QVERIFY2(save->isEnabled(), qPrintable(child<QLabel>(*dialog, u"message"_s)->text()));
+        save->click();
+        QTRY_COMPARE(instancesIn(window), right);
+        QVERIFY(put(u"web"_s, 4));
+        QTRY_COMPARE(instancesIn(window), right + ",web 127.7.0.4:8084"_L1);
+        QTRY_COMPARE(window->session()->services().size(), 3); // the guess has left no loss
+
+        QTRY_VERIFY(!window->findChild<LayoutDialog *>());
+        window.trigger("showAsServices");
+        dialog = window->findChild<LayoutDialog *>();
+        for (int i = 0; i < choices.size(); ++i)
+            QTRY_VERIFY2(sourceBoxes(*dialog).at(i)->currentText().startsWith(choices[i]),
+                         qPrintable(sourceBoxes(*dialog).at(i)->currentText()));
+    }
+
+    void marksAFieldAsNoise()
+    {
+        EtcdCluster etcd;
+        QVERIFY(etcd.start());
+        QVERIFY(etcd.put(Api::V3, u"/myco/web/n1"_s,
+                         R"({"ip":"127.7.0.1","port":80,"load":{"at":1}})", 600));
+        const TestWindow window;
+        QVERIFY(window.open(etcd.connectionString()));
+        window.trigger("showAsServices");
+        const auto *dialog = window->findChild<LayoutDialog *>();
+        const auto *fields = child<QListWidget>(*dialog, u"noise"_s);
+        QTRY_COMPARE(fields->count(), 3);
+        fields->findItems(u"load.at"_s, Qt::MatchExactly).constFirst()->setCheckState(Qt::Checked);
+        child<QPushButton>(*dialog, u"saveLayoutButton"_s)->click();
+        QTRY_COMPARE(servicesIn(window), u"myco web"_s);
+        QVERIFY(isNoiseField({Api::V3, u"myco"_s}, u"load.at"_s));
+        QVERIFY(!isNoiseField({Api::V3, u"myco"_s}, u"port"_s));
+    }
+
+    void titlesRegistriesWithoutCodes()
+    {
+        const RegistryId nodes(Api::V3, u"inferred-S.nodes.I"_s, u"/myco"_s);
+        const RegistryId versions(Api::V3, u"inferred-S.V.I"_s, u"/myco"_s);
+        const RegistryId flat(Api::V3, u"inferred-discovery~2EIWserviceid"_s);
+        const RegistryTitles titles(QList{nodes, versions, flat});
+        QCOMPARE(titles.label(nodes), u"inferred (/myco/{service}/nodes/{instance})"_s);
+        QCOMPARE(titles.label(flat), u"discovery."_s);
     }
 
     void reportsUnknownKeysAndFaultyFiles()

@@ -101,6 +101,7 @@ etcd_registry_tests(integration
         rewrites
         spares
         resolver
+        savedlayouts
 )
 
 etcd_registry_label(peers gopeer) # it needs what tests/peers.sh installs

@@ -406,7 +406,7 @@ void TestLayouts::schemaKnowsEachField()
         return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
     };
     QSet<QString> known;
-    QSet<QString> used{u"version"_s, u"savedFrom"_s}; // by saved layouts
+    QSet<QString> used{u"version"_s, u"savedFrom"_s, u"sharedRoot"_s}; // by saved layouts
     const auto schema = Json::fields(read(u"layout.schema.json"_s));
     QVERIFY(schema);
     for (const Json::Field &field : *schema) {

@@ -3,12 +3,11 @@
 
 #include "base/json.h"
 #include "base/plaintext.h"
+#include "cli/options/selection.h"
 #include "cli/output/output.h"
 #include "cli/output/resulttable.h"
 #include "layout/claims.h"
 #include "layout/layouts.h"
-#include "model/keys/keysample.h"
-#include "model/keys/layoutdraft.h"
 
 #include <QFile>
 #include <QLocale>
@@ -46,8 +45,10 @@ Message listLayouts(const Options &options)
 CommandFactory DetectCommand::parse(CommandLine &line)
 {
     line.options.warnings += layoutFileErrors();
-    return factoryOf<DetectCommand>(
-        Request{line.isSet(u"print"_s), line.value(u"save"_s), line.isSet(u"writable"_s)});
+    return factoryOf<DetectCommand>(Request{
+        line.isSet(u"print"_s), line.value(u"save"_s), line.isSet(u"writable"_s),
+        line.value(u"service-from"_s), line.value(u"host-from"_s), line.value(u"port-from"_s),
+        line.value(u"split-at"_s), line.parser.values(u"noise"_s)});
 }
 
 DetectCommand::DetectCommand(const Options &options, Request request)
@@ -62,6 +63,11 @@ void DetectCommand::start()
     if (!makesLayout && (!prefix.isEmpty() || m_layout.isWritable))
         return fail({.code = Error::Code::InvalidArgument,
                      .detail = tr("PREFIX and --writable need --print or --save.")});
+    if (prefix.isEmpty() && m_layout.hasCorrections())
+        return fail(
+            {.code = Error::Code::InvalidArgument,
+             .detail =
+                 tr("To correct a layout, give the PREFIX of its keys, and --print or --save.")});
     if (!prefix.isEmpty()) {
         QList<Keyspace *> stores{&m_v3, &m_v2};
         stores.removeIf([api = m_options.connection.api](const Keyspace *each) {
@@ -70,7 +76,7 @@ void DetectCommand::start()
         sampleKeys(stores, prefix, &m_request)
             | then(this, [this, prefix](const Result<KeySample> &sample) {
                   if (sample)
-                      describe(sample->entries.first(), sample->api, sample->inferred);
+                      describe(*sample);
                   else if (programOf(prefix).isEmpty())
                       fail(sample.error());
                   else // only detection finds the leases there that etcd 3.7 does not list
@@ -98,9 +104,17 @@ void DetectCommand::describeInferred(const Detection::Found &found)
     });
     if (inferred.isEmpty() && !prefix.isEmpty())
         return fail(noSampleError(prefix));
-    if (inferred.size() == 1)
-        return describe(inferred.constFirst().sample, inferred.constFirst().api,
-                        inferred.constFirst().id());
+    if (inferred.size() == 1) {
+        const FoundRegistry &only = inferred.constFirst();
+        Keyspace *const store = only.api == Api::V2 ? static_cast<Keyspace *>(&m_v2) : &m_v3;
+        sampleKeys({store}, layoutOf(only.id()).prefix({}), &m_request)
+            | then(this, [this, only](const Result<KeySample> &siblings) {
+                  describe({only.api,
+                            QList{only.sample} + (siblings ? siblings->entries : QList<Entry>()),
+                            only.id()});
+              });
+        return;
+    }
     for (const FoundRegistry &each : std::as_const(inferred))
         complain(each.toString());
     fail({.code = Error::Code::InvalidArgument,
@@ -108,11 +122,63 @@ void DetectCommand::describeInferred(const Detection::Found &found)
                         .arg(inferred.size())});
 }
 
-void DetectCommand::describe(const Entry &sample, Api api, RegistryId inferred)
+Result<void> DetectCommand::correct(LayoutDraft &draft) const
 {
-    LayoutDraft draft = LayoutDraft::guess(sample, api, inferred);
+    using Source = LayoutDraft::Source;
+    if (!m_layout.separators.isEmpty())
+        draft.splitAt(m_layout.separators);
+    const QList<LayoutDraft::Choice> choices = draft.choices();
+    const auto unknown = [&draft](const QString &typed, const QStringList &known) {
+        return Error{.code = Error::Code::InvalidArgument,
+                     .detail = tr("The sample key %1 has no segment or field %2. Choose from: %3.")
+                                   .arg(plainLine(draft.sample.key), plainLine(typed),
+                                        plainText(known.join(u", "), 2000))};
+    };
+    Source service;
+    for (const auto &[typed, source] :
+         {std::pair(m_layout.service, &service), std::pair(m_layout.host, &draft.host),
+          std::pair(m_layout.port, &draft.port)}) {
+        const auto found = std::ranges::find_if(choices, [&wanted = typed](const auto &each) {
+            return each.name == wanted || each.source.field == wanted;
+        });
+        if (typed.isEmpty())
+            continue;
+        if (source == &draft.port && typed == "none"_L1) {
+            *source = {.kind = Source::Kind::None};
+        } else if (found != choices.end()) {
+            *source = found->source;
+        } else {
+            QStringList known;
+            for (const LayoutDraft::Choice &each : choices)
+                known += each.source.field.isEmpty() ? u"%1 (%2)"_s.arg(each.name, each.text)
+                                                     : each.name;
+            return unknown(typed, known);
+        }
+    }
+    if (service != Source())
+        draft.setService(service);
+    const QStringList fields = draft.noiseChoices();
+    for (const QString &path : m_layout.noise) {
+        const auto isMeant = [&path](const QString &field) {
+            return QString(field + u'.').startsWith(path + u'.');
+        };
+        if (std::ranges::none_of(fields, isMeant))
+            return unknown(path, fields);
+        draft.noise += path;
+    }
+    draft.noise.removeDuplicates();
+    return {};
+}
+
+void DetectCommand::describe(const KeySample &keys)
+{
+    const Entry &sample = keys.entries.first();
+    LayoutDraft draft = LayoutDraft::guess(sample, keys.api, keys.inferred);
+    draft.siblings = keys.entries;
+    if (const Result<void> corrected = correct(draft); !corrected)
+        return fail(corrected.error());
     const bool saves = !m_layout.savedName.isEmpty();
-    if (const std::optional<Claim> claim = saves ? bestClaim(sample, api) : std::nullopt;
+    if (const std::optional<Claim> claim = saves ? bestClaim(sample, keys.api) : std::nullopt;
         claim && claim->about && !claim->about->isBuiltIn && !m_options.yes
         && claim->about->name != m_layout.savedName)
         return fail({.code = Error::Code::InvalidArgument,
@@ -145,7 +211,7 @@ void DetectCommand::tell(const Detection::Found &found)
     for (const FoundRegistry &each : found.registries) {
         const QString api = each.api == Api::V2 ? u"v2"_s : u"v3"_s;
         table.add(each.layout,
-                  {each.layout, each.root, api, QString::number(each.services),
+                  {layoutCell(each.id()), each.root, api, QString::number(each.services),
                    QString::number(each.instances)},
                   [&] {
                       return Json::object(

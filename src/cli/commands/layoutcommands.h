@@ -5,6 +5,8 @@
 #include "cluster/detection.h"
 #include "keys/keyspacev2.h"
 #include "keys/keyspacev3.h"
+#include "model/keys/keysample.h"
+#include "model/keys/layoutdraft.h"
 
 namespace EtcdRegistry::Cli {
 
@@ -22,6 +24,17 @@ public:
         bool prints = false;
         QString savedName{}; ///< empty: it is not saved
         bool isWritable = false;
+        // Corrections of the guess, as typed; empty: none
+        QString service{};
+        QString host{};
+        QString port{};
+        QString separators{};
+        QStringList noise{};
+
+        bool hasCorrections() const
+        {
+            return !QString(service + host + port + separators).isEmpty() || !noise.isEmpty();
+        }
     };
 
     static CommandFactory parse(CommandLine &line);
@@ -32,7 +45,8 @@ private:
     void tell(const Detection::Found &found);
     void detect(void (DetectCommand::*report)(const Detection::Found &));
     void describeInferred(const Detection::Found &found);
-    void describe(const Entry &sample, Api api, RegistryId inferred);
+    void describe(const KeySample &keys);
+    Result<void> correct(LayoutDraft &draft) const;
 
     const Request m_layout;
     Connection m_connection{m_options.connection};

@@ -312,8 +312,13 @@ QList<CommandInfo> CommandTable::commands()
          tr("Samples keys from across the cluster. With --json, prints the values to pass to "
             "--layout and --root.\n"
             "--print and --save make a layout file for the inferred registry, or for the keys "
-            "under PREFIX."),
-         0, 1, QStringList{u"print"_s, u"save"_s, u"writable"_s, u"yes"_s} + output,
+            "under PREFIX.\n"
+            "With PREFIX, you can correct the guess. A SOURCE is the number of a key segment, from "
+            "1, or the dotted path of a field, such as ports.tcp.0."),
+         0, 1,
+         QStringList{u"print"_s, u"save"_s, u"writable"_s, u"service-from"_s, u"host-from"_s,
+                     u"port-from"_s, u"split-at"_s, u"noise"_s, u"yes"_s}
+             + output,
          DetectCommand::parse, Scopes::cluster},
         {u"layouts"_s,
          {},

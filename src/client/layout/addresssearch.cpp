@@ -11,21 +11,6 @@ using namespace Qt::StringLiterals;
 namespace EtcdRegistry {
 namespace {
 
-FoundAddress parsedAddress(const QString &text)
-{
-    static const QRegularExpression form(
-        uR"(^(\w[\w+.-]*:///?(?:[^/\s]*@)?)?(\[[\w:.%]+\]|[\w.-]*)(?::(\d{2,5}))?(?(1)(?:[/?]\S*)?)$)"_s);
-    const QRegularExpressionMatch match = form.match(text);
-    if (!match.hasMatch())
-        return QHostAddress(text).isNull() ? FoundAddress()
-                                           : FoundAddress{Layout::addressOf(text, {}), text, {}};
-    bool isNumber = false; // as in the time 12:30
-    match.captured(2).toDouble(&isNumber);
-    return isNumber || match.captured(3).toInt() > 65535
-               ? FoundAddress()
-               : FoundAddress{text, match.captured(2), match.captured(3)};
-}
-
 bool hasIpHost(const FoundAddress &address)
 {
     return address.text.startsWith(u'[')
@@ -41,6 +26,84 @@ FoundAddress withFoundPort(const FoundAddress &address, const QString &port)
                : address;
 }
 
+/// Whether a field is the first in a list of ports for one protocol, as in /ports/tcp/0.
+bool isListedPort(const QString &path)
+{
+    static const QRegularExpression listed(u"/ports/[^/]+/0$"_s,
+                                           QRegularExpression::CaseInsensitiveOption);
+    return path.contains(listed);
+}
+
+/// The port beside a field, or else any. A field that is named just "port" wins, and a list loses.
+Json::Field portBeside(const QString &path, const Json::Fields &fields)
+{
+    static const QRegularExpression portName(u"port$|/ports?/[^/]+$"_s,
+                                             QRegularExpression::CaseInsensitiveOption);
+    const QString parent = path.first(path.lastIndexOf(u'/') + 1);
+    Json::Field port;
+    int best = -1;
+    for (const Json::Field &field : fields) {
+        if (Json::text(field.value).remove(u':').toUShort() == 0)
+            continue;
+        const bool isNamedPort = field.name.endsWith("/port"_L1, Qt::CaseInsensitive);
+        const int rank = field.name.contains(portName)
+                             ? 1 + (field.name.startsWith(parent) ? 2 : 0) + (isNamedPort ? 1 : 0)
+                         : isListedPort(field.name) ? 0
+                                                    : -1;
+        if (rank > best) {
+            best = rank;
+            port = field;
+        }
+    }
+    return port;
+}
+
+Json::Fields leavesOf(const QByteArray &json, bool wantsAll)
+{
+    const qsizetype maxFields = wantsAll ? 2000 : 200;
+    const qsizetype maxDepth = wantsAll ? 16 : 5;
+    Json::Fields all{{{}, json.trimmed()}};
+    Json::Fields leaves;
+    for (qsizetype i = 0; i < std::min(all.size(), maxFields); ++i) {
+        const Json::Field each = all.at(i);
+        if (each.name.count(u'/') > maxDepth)
+            break;
+        if (i == 0 || each.value.startsWith('{')) {
+            const Result<Json::Fields> inner = Json::fields(each.value);
+            for (qsizetype j = 0; inner && j < inner->size(); ++j) {
+                const auto &[name, value] = inner->at(j);
+                all.append(
+                    {each.name + (wantsAll ? pointerStep(name) : QString(u'/' + name)), value});
+            }
+        } else if (each.value.startsWith('[')) {
+            Json::forEachElement(each.value, [&, first = all.size()](QByteArrayView element) {
+                if (const qsizetype index = all.size() - first; wantsAll || index == 0)
+                    all.append({each.name + u'/' + QString::number(index), element.toByteArray()});
+            });
+        } else if (each.value != "null" && each.value != "true" && each.value != "false") {
+            leaves += each;
+        }
+    }
+    return leaves;
+}
+
+} // namespace
+
+FoundAddress parsedAddress(const QString &text)
+{
+    static const QRegularExpression form(
+        uR"(^(\w[\w+.-]*:///?(?:[^/\s]*@)?)?(\[[\w:.%]+\]|[\w.-]*)(?::(\d{2,5}))?(?(1)(?:[/?]\S*)?)$)"_s);
+    const QRegularExpressionMatch match = form.match(text);
+    if (!match.hasMatch())
+        return QHostAddress(text).isNull() ? FoundAddress()
+                                           : FoundAddress{Layout::addressOf(text, {}), text, {}};
+    bool isNumber = false; // as in the time 12:30
+    match.captured(2).toDouble(&isNumber);
+    return isNumber || match.captured(3).toInt() > 65535
+               ? FoundAddress()
+               : FoundAddress{text, match.captured(2), match.captured(3)};
+}
+
 FoundAddress addressInKey(const QString &key)
 {
     static const QRegularExpression ip(
@@ -51,52 +114,36 @@ FoundAddress addressInKey(const QString &key)
                             : parsedAddress(named.match(key).captured(1));
 }
 
-/// The port beside a field, or else any. A field that is named just "port" wins.
-QString portBeside(const QString &path, const Json::Fields &fields)
+FoundAddress withPort(const FoundAddress &address, const QString &port)
 {
-    static const QRegularExpression portName(u"port$|/ports?/[^/]+$"_s,
-                                             QRegularExpression::CaseInsensitiveOption);
-    const QString parent = path.first(path.lastIndexOf(u'/') + 1);
-    QString port;
-    int best = -1;
-    for (const Json::Field &field : fields) {
-        const int rank = (field.name.startsWith(parent) ? 2 : 0)
-                         + (field.name.endsWith("/port"_L1, Qt::CaseInsensitive) ? 1 : 0);
-        const QString text = Json::text(field.value).remove(u':');
-        if (rank > best && text.toUShort() > 0 && field.name.contains(portName)) {
-            best = rank;
-            port = text;
-        }
-    }
-    return port;
+    const QString number = port.section(u':', -1);
+    if (address.text.isEmpty() || number.toUShort() == 0)
+        return address;
+    // The host of a URL may also occur in its login or path.
+    static const QRegularExpression authority(
+        uR"(^((?:[^/]*://(?:[^/]*@)?)?(?:\[[^\]]*\]|[^:/?]*))(?::\d+)?)"_s);
+    return {QString(address.text).replace(authority, "\\1:"_L1 + number), address.host, number};
 }
 
-} // namespace
+QString pointerStep(const QString &name)
+{
+    return u'/' + QString(name).replace(u'~', "~0"_L1).replace(u'/', "~1"_L1);
+}
+
+QStringList pointerNames(const QString &pointer)
+{
+    QStringList names = pointer.section(u'/', 1).split(u'/');
+    return names.replaceInStrings(u"~1", u"/").replaceInStrings(u"~0", u"~");
+}
 
 Json::Fields leafFields(const QByteArray &json)
 {
-    constexpr qsizetype maxFields = 200;
-    constexpr qsizetype maxDepth = 5;
-    Json::Fields all{{{}, json.trimmed()}};
-    Json::Fields leaves;
-    for (qsizetype i = 0; i < std::min(all.size(), maxFields); ++i) {
-        const Json::Field each = all.at(i);
-        if (each.name.count(u'/') > maxDepth)
-            break;
-        if (i == 0 || each.value.startsWith('{')) {
-            const Result<Json::Fields> inner = Json::fields(each.value);
-            for (qsizetype j = 0; inner && j < inner->size(); ++j)
-                all.append({each.name + u'/' + inner->at(j).name, inner->at(j).value});
-        } else if (each.value.startsWith('[')) {
-            Json::forEachElement(each.value, [&, size = all.size()](QByteArrayView element) {
-                if (all.size() == size)
-                    all.append({each.name + "/0"_L1, element.toByteArray()});
-            });
-        } else if (each.value != "null" && each.value != "true" && each.value != "false") {
-            leaves += each;
-        }
-    }
-    return leaves;
+    return leavesOf(json, false);
+}
+
+Json::Fields allLeafFields(const QByteArray &json)
+{
+    return leavesOf(json, true);
 }
 
 FoundAddress findAddress(QStringView key, const QByteArray &value)
@@ -113,15 +160,23 @@ FoundAddress findAddress(QStringView key, const QByteArray &value)
 
     FoundAddress found;
     // Of equal candidates the first counts. A host name is often only a label.
-    auto consider = [&found, best = -1](const FoundAddress &bare, const QString &port) mutable {
-        const FoundAddress each = withFoundPort(bare, port);
+    auto consider = [&found, best = -1](const FoundAddress &bare, const QString &hostField,
+                                        const Json::Field &port) mutable {
+        const QString number = Json::text(port.value).remove(u':');
+        const FoundAddress each = withFoundPort(bare, number);
+        const bool hasPortField = each.port != bare.port;
         const bool isExplicit = hasIpHost(bare) || !bare.port.isEmpty();
-        const int rank =
-            (each.port.isEmpty() ? 0 : 4) + (each.host.isEmpty() ? 0 : 2) + (isExplicit ? 1 : 0);
-        if (!each.text.isEmpty() && rank > best) {
-            best = rank;
-            found = each;
-        }
+        // Listed ports are those that the process has opened, and machines share external
+        // addresses.
+        const bool isInternal = hasPortField && isListedPort(port.name)
+                                && hostField.contains("internal"_L1, Qt::CaseInsensitive);
+        const int rank = (each.port.isEmpty() ? 0 : 8) + (each.host.isEmpty() ? 0 : 4)
+                         + (isInternal ? 2 : 0) + (isExplicit ? 1 : 0);
+        if (each.text.isEmpty() || rank <= best)
+            return false;
+        best = rank;
+        found = {each.text, each.host, each.port, hostField, hasPortField ? port.name : QString()};
+        return true;
     };
     Json::Fields fields = leafFields(value);
     if (fields.isEmpty() && value.size() <= maxTextSize) {
@@ -134,19 +189,22 @@ FoundAddress findAddress(QStringView key, const QByteArray &value)
         for (const QString &word : words) {
             if (const FoundAddress each = parsedAddress(word);
                 each.text != each.host || hasIpHost(each))
-                consider(each, words.size() == 2 ? words.last() : QString());
+                consider(each, {},
+                         {{}, words.size() == 2 ? Json::quoted(words.last()) : QByteArray()});
         }
     }
     fields.removeIf([](const Json::Field &field) { return field.name.contains(otherPurpose); });
     for (const Json::Field &field : std::as_const(fields)) {
         if (field.name.contains(addressName))
-            consider(parsedAddress(Json::text(field.value)), portBeside(field.name, fields));
+            consider(parsedAddress(Json::text(field.value)), field.name,
+                     portBeside(field.name, fields));
     }
-    consider(addressInKey(key.toString()), portBeside({}, fields));
+    if (consider(addressInKey(key.toString()), {}, portBeside({}, fields)))
+        found.isInKey = true;
     for (qsizetype i = 0; i < fields.size() && found.text.isEmpty(); ++i) { // under any other name
         if (const FoundAddress each = parsedAddress(Json::text(fields.at(i).value));
             hasIpHost(each) && !each.port.isEmpty())
-            found = each;
+            found = {each.text, each.host, each.port, fields.at(i).name};
     }
     return found;
 }

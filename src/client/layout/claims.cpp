@@ -9,6 +9,7 @@
 #include "layout/layouts.h"
 #include "layout/lockkeys.h"
 #include "layout/nativelayout.h"
+#include "layout/savedlayout.h"
 #include "layout/semantics.h"
 
 #include <algorithm>
@@ -132,12 +133,23 @@ public:
     std::optional<Claim> run()
     {
         search([](const LayoutDescription &) { return true; });
-        if (!m_best || m_best->about->isBuiltIn || !m_best->about->searchesAddress())
+        if (!m_best)
+            return m_best;
+        if (const Claim best = *m_best; best.about->isBuiltIn) {
+            // Further fields must not move a document from its saved layout to a framework.
+            if (isExactDocument(*best.about, m_entry.value) && usualRootOf(*best.about, m_key))
+                return best;
+            m_best.reset();
+            search([this](const auto &about) { return hasAddressField(about, m_entry.value); });
+            return m_best.value_or(best);
+        }
+        if (!m_best->about->sharesRoot)
             return m_best;
         // A saved layout takes any document with an address, but not a framework's own.
         const Claim saved = *std::exchange(m_best, std::nullopt);
+        const bool isOwn = hasAddressField(*saved.about, m_entry.value);
         search([&](const LayoutDescription &about) {
-            return isExactDocument(about, m_entry.value)
+            return (!isOwn || usualRootOf(about, m_key)) && isExactDocument(about, m_entry.value)
                    && !isExactDocument(about, saved.about->written);
         });
         return m_best.value_or(saved);
@@ -181,10 +193,12 @@ private:
 
     void tryAt(const LayoutDescription &about, const QString &root, int least, int bonus = 0)
     {
-        const EntryReader reader(about, QStringView(m_key).sliced(asDirectory(root).size()),
-                                 m_entry.value);
+        const QStringView key = QStringView(m_key).sliced(asDirectory(root).size());
+        const EntryReader reader(about, key, m_entry.value);
         Instance read;
-        if (!reader.describe(read) || !reader.isRegistration(m_entry))
+        if (!reader.describe(read)
+            || !(about.isSaved() ? savedKeyOf(about, key, m_entry) == SavedKey::Instance
+                                 : reader.isRegistration(m_entry)))
             return;
         if (read.port.isEmpty()) {
             const qsizetype field = tellingField(about);
@@ -256,7 +270,17 @@ std::optional<Claim> suspectedClaim(const Entry &entry, Api api)
 {
     const QString key = rootedKey(entry.key, api);
     for (const LayoutDescription &about : describedLayouts()) {
-        const QString *root = about.api.value_or(api) == api ? usualRootOf(about, key) : nullptr;
+        if (about.api.value_or(api) != api)
+            continue;
+        if (about.isSaved()) {
+            const QString directory = asDirectory(about.root);
+            if (key.startsWith(directory)
+                && savedKeyOf(about, QStringView(key).sliced(directory.size()), entry)
+                       == SavedKey::Broken)
+                return Claim{&about, about.root, 0};
+            continue;
+        }
+        const QString *root = usualRootOf(about, key);
         if (!root || looksLikeLock(entry) || isCoordinationKey(key))
             continue;
         KeyPattern::Parts parts;
@@ -326,6 +350,8 @@ bool ExclusiveLayout::isClaimed(const Claim &claim) const
 /// Whether an entry is a home-made registration or other data, rather than a broken one of ours.
 bool ExclusiveLayout::isOtherFormat(const Entry &entry) const
 {
+    if (m_about && m_about->isSaved()) // it has told them apart already
+        return false;
     if (m_about && m_about->value == LayoutDescription::Value::Text && m_root.size() > 1) {
         const Instance read = m_layout.decode(entry, m_api, {});
         if (read.problem == Instance::Problem::None) // whatever the service is called

@@ -4,6 +4,7 @@
 #include "base/localaddress.h"
 #include "layout/entryreader.h"
 #include "layout/lockkeys.h"
+#include "layout/savedlayout.h"
 #include "layout/semantics.h"
 #include "layout/servicenames.h"
 #include "layout/valuerules.h"
@@ -154,7 +155,11 @@ bool DescribedLayout::has(const QString &key) const
 bool DescribedLayout::owns(const Entry &entry) const
 {
     KeyPattern::Parts parts;
-    if (!split(entry.key, parts) || (m_about.servicesField >= 0 && entry.value.isEmpty()))
+    if (!split(entry.key, parts))
+        return false;
+    if (m_about.isSaved())
+        return savedKeyOf(m_about, belowRoot(entry.key), entry) >= SavedKey::Broken;
+    if (m_about.servicesField >= 0 && entry.value.isEmpty())
         return false;
     // Where documents are expected, an empty value is more likely a broken one than a lock.
     const bool mayBeLock = m_about.value == Value::Text
@@ -162,23 +167,20 @@ bool DescribedLayout::owns(const Entry &entry) const
                                : isSessionKey(entry) || isElectionKey(entry.key);
     const bool hasOwnPrefix = m_root.size() > 1 || (m_about.isRootFixed && prefix({}).size() > 1);
     const bool mayBeOtherData =
-        m_about.searchesAddress() && (!hasExpiry(entry) || isCoordinationKey(entry.key));
+        m_about.sharesRoot && (!hasExpiry(entry) || isCoordinationKey(entry.key));
     const bool isDistinct =
         hasOwnPrefix && !m_about.key.lacksLast(parts) && !mayBeLock && !mayBeOtherData;
-    // A saved layout shares its root with other data, such as sessions.
-    const bool isSaved = m_about.searchesAddress() && m_about.isRootFixed;
-    if (isDistinct && m_about.servicesField < 0 && !isSaved)
+    if (isDistinct && m_about.servicesField < 0)
         return true;
     const EntryReader reader(m_about, belowRoot(entry.key), entry.value);
     Instance read;
-    return reader.describe(read) ? reader.isRegistration(entry) : isDistinct && !isSaved;
+    return reader.describe(read) ? reader.isRegistration(entry) : isDistinct;
 }
 
 bool DescribedLayout::ownsAmongInstances(const Entry &entry) const
 {
-    return m_about.searchesAddress() && m_about.isRootFixed && m_about.savedFrom.isEmpty()
-           && m_root.size() > 1 && has(entry.key) && hasExpiry(entry)
-           && !isCoordinationKey(entry.key) && !isSessionKey(entry) && !isElectionKey(entry.key);
+    return m_about.isSaved() && has(entry.key)
+           && savedKeyOf(m_about, belowRoot(entry.key), entry) == SavedKey::BrokenAmongInstances;
 }
 
 Instance DescribedLayout::decode(const Entry &entry, Api api,
@@ -191,10 +193,12 @@ Instance DescribedLayout::decode(const Entry &entry, Api api,
     instance.mayBePermanent = m_about.mayBePermanent;
     const EntryReader reader(m_about, belowRoot(entry.key), entry.value);
     reader.describe(instance);
-    if (reader.hasKeyShape())
-        setPlace(instance, reader.service(), reader.nameSpace());
-    else
+    if (!reader.hasKeyShape())
         setPlace(instance, entry.key, {});
+    else if (const QString service = reader.service(); service.isEmpty() && m_about.isSaved())
+        setPlace(instance, belowRoot(entry.key), reader.nameSpace()); // its document had the name
+    else
+        setPlace(instance, service, reader.nameSpace());
     return instance;
 }
 

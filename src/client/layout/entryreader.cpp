@@ -5,8 +5,6 @@
 #include "base/secrets.h"
 #include "layout/addresssearch.h"
 #include "layout/fieldtype.h"
-#include "layout/inference.h"
-#include "layout/inferredlayout.h"
 #include "layout/layout.h"
 #include "layout/lockkeys.h"
 #include "layout/servicenames.h"
@@ -65,8 +63,11 @@ public:
               std::ranges::none_of(literal, [](char c) { return c == '\\' || uchar(c) > 127; }))
     {}
 
+    /// `other`: a literal too, or a number.
     bool is(QByteArrayView other) const
     {
+        if (!other.startsWith('"'))
+            return m_literal.sliced(1).chopped(1) == other;
         return m_isPlain ? m_literal.size() == other.size()
                                && m_literal.compare(other, m_sensitivity) == 0
                          : Json::text(m_literal).compare(Json::text(other), m_sensitivity) == 0;
@@ -218,6 +219,8 @@ QString EntryReader::text(const LayoutDescription::Source &source) const
         return m_about.key.textOf(source.part, m_parts[source.part]);
     if (source.field >= 0)
         return hasField(source.field) ? Json::text(m_found[source.field]) : QString();
+    if (source.isKey)
+        return addressInKey(m_key.toString()).text;
     return source.isValue ? QString::fromUtf8(m_value) : source.constant;
 }
 
@@ -237,23 +240,17 @@ QStringView EntryReader::nameSpace() const
 
 bool EntryReader::isRegistration(const Entry &entry) const
 {
-    if (const LayoutDescription *inferred =
-            m_about.savedFrom.isEmpty() ? nullptr : inferredLayout(m_about.savedFrom)) {
-        const Api api = m_about.api.value_or(Api::V3);
-        return isInferredInstance(entry, api, *inferred,
-                                  rootedKey(entry.key, api).chopped(m_key.size()));
-    }
     // Some frameworks name instances by their lease too, but only they write their kind of
     // document.
     const bool mayBeLock = m_about.value == LayoutDescription::Value::Text
                                ? looksLikeLock(entry)
-                               : m_about.searchesAddress() && m_isText && isSessionKey(entry);
+                               : m_about.sharesRoot && m_isText && isSessionKey(entry);
     // Below the root of a custom layout, the user knows better.
     if (mayBeLock
         && (m_about.isBuiltIn || m_about.root.size() < 2 || !entry.key.startsWith(m_about.root)
             || hasLockWord(entry.key)))
         return false;
-    if (m_about.searchesAddress()
+    if (m_about.sharesRoot
         && (isLockOrLeader(entry, service()) || !(hasExpiry(entry) || m_about.mayBePermanent)))
         return false;
     if (m_about.markerField >= 0 && !hasField(m_about.markerField)
@@ -279,7 +276,8 @@ bool EntryReader::describe(Instance &instance) const
     const QString addresses = m_about.allowsIpv6 ? QString() : text(m_about.address);
     const bool isUnfit =
         (m_about.value == LayoutDescription::Value::Text && !isAddress(instance))
-        || (m_about.searchesAddress() && instance.url.isEmpty())
+        || (m_about.sharesRoot && instance.url.isEmpty())
+        || (m_about.isSaved() && service().isEmpty())
         || (!m_about.allowsIpv6
             && !areSimpleAddresses(addresses.isEmpty() ? instance.host : addresses))
         || fault();
@@ -288,17 +286,36 @@ bool EntryReader::describe(Instance &instance) const
     return !isUnfit;
 }
 
-void EntryReader::describeAddress(Instance &instance) const
+/// The sources come before the search, so that other fields cannot change an instance's address.
+QString EntryReader::homeMadeAddress() const
 {
     const bool searches = m_about.searchesAddress();
-    instance.url = searches ? findAddress(m_key, m_value).text : text(m_about.url);
-    instance.host = searches ? QString() : text(m_about.address);
-    const QString host = text(m_about.host);
-    const QString port = text(m_about.port);
-    if (const bool hasPort = !port.isEmpty() && port != "0"_L1; !host.isEmpty())
-        instance.host = Layout::addressOf(host, hasPort ? port : QString());
-    else if (hasPort && !instance.host.isEmpty())
-        instance.host = Layout::addressOf(instance.host, port);
+    QString given = text(m_about.url.isSet() ? m_about.url : m_about.host);
+    if (given.isEmpty() && !searches)
+        given = text(m_about.address);
+    const FoundAddress address = withPort(parsedAddress(given), text(m_about.port));
+    if (!searches)
+        return address.text.isEmpty() ? given : address.text;
+    return address.text.isEmpty() || m_about.lacksExpectedPort(address.text, address.port)
+               ? findAddress(m_key, m_value).text
+               : address.text;
+}
+
+void EntryReader::describeAddress(Instance &instance) const
+{
+    if (m_about.sharesRoot) {
+        instance.url = homeMadeAddress();
+        instance.host.clear();
+    } else {
+        instance.url = text(m_about.url);
+        instance.host = text(m_about.address);
+        const QString host = text(m_about.host);
+        const QString port = text(m_about.port);
+        if (const bool hasPort = !port.isEmpty() && port != "0"_L1; !host.isEmpty())
+            instance.host = Layout::addressOf(host, hasPort ? port : QString());
+        else if (hasPort && !instance.host.isEmpty())
+            instance.host = Layout::addressOf(instance.host, port);
+    }
     if (const auto comma = instance.host.indexOf(u','); comma > 0) // the first of several
         instance.host.truncate(comma);
     if (m_about.isMinimal && instance.url.isEmpty() && instance.host.isEmpty())

@@ -53,6 +53,7 @@ public:
 private:
     bool hasField(qsizetype field) const;
     void readField(qsizetype field, qsizetype depth, QByteArrayView value);
+    QString homeMadeAddress() const;
     void describeAddress(Instance &instance) const;
 
     const LayoutDescription &m_about;

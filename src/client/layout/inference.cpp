@@ -58,8 +58,12 @@ public:
         if (m_address.text.isEmpty() || !m_key.startsWith(directory)
             || !about.key.match(QStringView(m_key).sliced(directory.size()), parts))
             return false;
-        if (isIt(claim()))
+        const std::optional<Claim> own = claim();
+        if (isIt(own))
             return true;
+        // Its key has no name, though an earlier release took a fixed word in it for one.
+        if (own && own->about->name.endsWith(KeyRoles::serviceIdField))
+            return false;
         const qsizetype part = about.key.indexOf(u"service");
         const QString name = part < 0 ? QString() : parts[part].toString();
         if (name.isEmpty() || isLockOrLeader(m_entry, name)

@@ -167,21 +167,13 @@ KeyRoles KeyRoles::guess(const QString &key, const QByteArray &value, const QStr
     return guess(key, value, host, {});
 }
 
-KeyRoles KeyRoles::guess(const QString &key, const QByteArray &value, const QString &host,
-                         const QString &name)
+static KeyRoles rolesWithName(const QString &key, const QString &host, const QString &nameField,
+                              const QString &declared)
 {
     using enum SegmentKind;
-    KeyRoles roles{keySegments(key), {}};
+    using Role = KeyRoles::Role;
+    KeyRoles roles{keySegments(key), nameField, declared};
     KeySegments &segments = roles.segments;
-    QString &declared = roles.declaredName;
-    for (const QString &field : {u"servicename"_s, u"service_name"_s, u"service"_s, u"name"_s}) {
-        const QByteArrayView text = Json::valueAt(value, field, Qt::CaseInsensitive);
-        if (declared = text.startsWith('"') ? Json::text(text) : QString(); !declared.isEmpty()) {
-            declared = withName(declared, name, ordinaryName);
-            roles.nameField = field;
-            break;
-        }
-    }
     const auto kindAt = [&](qsizetype i) { return segmentKind(segments.value(i).text); };
     qsizetype last = segments.size() - 1;
     if (last > 1 && kindAt(last - 1) != Registry
@@ -226,6 +218,26 @@ KeyRoles KeyRoles::guess(const QString &key, const QByteArray &value, const QStr
     return roles;
 }
 
+KeyRoles KeyRoles::guess(const QString &key, const QByteArray &value, const QString &host,
+                         const QString &name)
+{
+    const auto nameIn = [&](const QString &field) {
+        const QByteArrayView text = Json::valueAt(value, field, Qt::CaseInsensitive);
+        return text.startsWith('"') ? withName(Json::text(text), name, ordinaryName) : QString();
+    };
+    for (const QString &field : {u"servicename"_s, u"service_name"_s, u"service"_s, u"name"_s}) {
+        if (const QString declared = nameIn(field); !declared.isEmpty())
+            return rolesWithName(key, host, field, declared);
+    }
+    if (const QString declared = nameIn(serviceIdField);
+        !declared.isEmpty() && !isGeneratedId(declared)) {
+        if (KeyRoles roles = rolesWithName(key, host, serviceIdField, declared);
+            roles.textOf(Role::Service).isEmpty())
+            return roles;
+    }
+    return rolesWithName(key, host, {}, {});
+}
+
 QString KeyRoles::root() const
 {
     const qsizetype count = rootSegments(segments);
@@ -252,7 +264,9 @@ QString KeyRoles::pattern() const
             return id.separator == u'-' && !QUuid::fromString(id.text).isNull();
         };
         bool isMany = each.text.contains(u'/');
-        for (; each.role != Role::Other && segments.value(i + 1).role == each.role; ++i)
+        for (; each.role != Role::Other && segments.value(i + 1).role == each.role
+               && segments[i + 1].part.isEmpty();
+             ++i)
             isMany |= segments[i + 1].separator == u'/';
         // Other names may contain the separator, so the key is split from its end.
         const Segment next = segments.value(i + 1);

@@ -15,7 +15,8 @@ struct KeyRoles
         QString separator; ///< before it
         QString text;
         Role role = Role::Fixed;
-        QString part = {}; ///< its place in a KeyPattern; empty: it follows from the role
+        QString part = {};    ///< its place in a KeyPattern; empty: it follows from the role
+        bool isPiece = false; ///< the user has split it off the one before it
     };
 
     QList<Segment> segments;
@@ -29,6 +30,9 @@ struct KeyRoles
     static KeyRoles guess(const QString &key, const QByteArray &value, const QString &host,
                           const QString &name);
     static constexpr QLatin1StringView ordinaryName{"example"};
+    /// Spring Cloud's name of a service. Others use it for an instance, so it counts only if the
+    /// key has no name.
+    static constexpr QLatin1StringView serviceIdField{"serviceid"};
 
     QString root() const;            ///< the fixed directories, as in a layout file
     QString pattern() const;         ///< of the rest

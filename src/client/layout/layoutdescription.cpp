@@ -4,6 +4,7 @@
 #include "base/audience.h"
 #include "base/duration.h"
 #include "base/json.h"
+#include "layout/addresssearch.h"
 #include "layout/inferredlayout.h"
 #include "layout/ownids.h"
 
@@ -38,8 +39,9 @@ public:
         if (!read)
             return read.error();
         const bool hasKey = fields.contains(u"key"_s);
-        if (const QByteArrayView version = fields.value(u"version"_s);
-            !version.isNull() && positiveInteger(version) > LayoutDescription::formatVersion)
+        const QByteArrayView version = fields.value(u"version"_s);
+        m_version = version.isNull() ? 0 : positiveInteger(version);
+        if (m_version > LayoutDescription::formatVersion)
             fail(version, tr("this file is from a newer release; upgrade the program"));
         // The key comes first, as others name its parts; then the fields, which sources may name.
         for (const QString &name :
@@ -58,6 +60,7 @@ public:
         if (!fields.contains(u"url"_s) && !fields.contains(u"address"_s)
             && !fields.contains(u"host"_s))
             setDefaultAddress(fields.contains(u"value"_s));
+        m_result.sharesRoot |= m_result.searchesAddress();
         m_result.drained += m_result.failed + m_result.busy + m_result.stopped;
         // Release 1.2.0 saved the ID of the sample as a constant.
         if (!fields.contains(u"version"_s) && m_result.isRootFixed
@@ -161,6 +164,8 @@ private:
         LayoutDescription &to = m_result;
         if (name == "anyCaseKey"_L1)
             to.isKeyAnyCase = boolean(value);
+        else if (name == "sharedRoot"_L1)
+            to.sharesRoot = boolean(value);
         else if (name == "ipv6"_L1)
             to.allowsIpv6 = boolean(value);
         else if (name == "permanent"_L1)
@@ -268,7 +273,14 @@ private:
         return pointer;
     }
 
-    QString pathIn(QByteArrayView value) { return pointerIn(value).mid(1).replace(u'/', u'.'); }
+    QStringList namesIn(const QString &pointer) const
+    {
+        constexpr int firstWithEscapes = 6;
+        return m_version >= firstWithEscapes ? pointerNames(pointer)
+                                             : pointer.section(u'/', 1).split(u'/');
+    }
+
+    QString pathIn(QByteArrayView value) { return namesIn(pointerIn(value)).join(u'.'); }
 
     QStringList pathsIn(QByteArrayView list)
     {
@@ -446,7 +458,7 @@ private:
     qsizetype fieldAt(const QString &pointer)
     {
         QByteArrayList path;
-        const QStringList names = pointer.section(u'/', 1).split(u'/');
+        const QStringList names = namesIn(pointer);
         for (const QString &name : names) {
             bool isIndex = false;
             name.toInt(&isIndex);
@@ -519,11 +531,14 @@ private:
             source.part = partAt(value, text.sliced(1).chopped(1));
         else if (text == "value"_L1)
             source.isValue = true;
+        else if (text == "key"_L1)
+            source.isKey = true;
         else
             source.constant = text;
     }
 
     QByteArrayView m_text;
+    qint64 m_version = 0;
     LayoutDescription m_result;
     QString m_error;
 };
@@ -536,6 +551,14 @@ QString LayoutDescription::Field::dottedPath() const
     for (const QByteArray &name : path)
         names += Json::text(name);
     return names.join(u'.');
+}
+
+QString LayoutDescription::Field::pointer() const
+{
+    QString pointer;
+    for (const QByteArray &name : path)
+        pointer += pointerStep(Json::text(name));
+    return pointer;
 }
 
 QStringList LayoutDescription::commonFields() const

@@ -45,15 +45,19 @@ struct LayoutDescription
         qsizetype samePart = -1; ///< the part of the key that says the same
 
         QString dottedPath() const; ///< "metadata.weight"
+        QString pointer() const;    ///< "/metadata/weight"
     };
-    /// Where something stands: in a part of the key, in a field, in the whole value, or always as
-    /// it is here.
+    /// Where something stands: in a part of the key, in a field, in the whole value, anywhere in
+    /// the key, or always as it is here.
     struct Source
     {
         qsizetype part = -1;
         qsizetype field = -1;
         bool isValue = false;
+        bool isKey = false;
         QString constant;
+
+        bool isSet() const { return part >= 0 || field >= 0 || isValue || isKey; } ///< no constant
     };
     /// Applies to an instance that meets all of its conditions.
     struct Rule
@@ -94,7 +98,7 @@ struct LayoutDescription
         std::optional<QRegularExpression> recordType; ///< in the name of such a record
     };
 
-    static constexpr int formatVersion = 5; ///< earlier files state none
+    static constexpr int formatVersion = 6; ///< files before 5 state none
 
     QString name;             ///< as in `layout=NAME`
     QString title;            ///< of the framework
@@ -116,7 +120,8 @@ struct LayoutDescription
     Source http;      ///< the URL or port of an HTTP endpoint beside those
     QString defaultProtocol;
 
-    QString savedFrom; ///< the inferred layout that decides which keys are instances; may be empty
+    QString savedFrom;       ///< the inferred layout whose shape of keys it keeps to; may be empty
+    bool sharesRoot = false; ///< with other data, such as locks; true if it searchesAddress()
     bool isBuiltIn = false;
     bool isInferred = false;   ///< see inference.h
     bool isKeyAnyCase = false; ///< the fixed text of `key` matches in any letter case
@@ -171,6 +176,12 @@ struct LayoutDescription
     }
 
     bool searchesAddress() const { return address.constant == u"auto"; } ///< see findAddress()
+    bool isSaved() const { return sharesRoot && isRootFixed; }           ///< see savedlayout.h
+    /// Whether the sources promise a port that an address neither has nor implies by its scheme.
+    bool lacksExpectedPort(const QString &address, const QString &itsPort) const
+    {
+        return (url.isSet() || port.isSet()) && itsPort.isEmpty() && !address.contains(u"://");
+    }
 
     QString usualProtocol() const ///< of a service that tells none
     {

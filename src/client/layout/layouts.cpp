@@ -243,7 +243,7 @@ const Layout &layoutOf(const ConnectionString &connection)
 {
     const LayoutDescription *about = connection.isExclusive ? nullptr : find(connection.layout);
     // Even if it is named, such a layout must not list or delete the keys of frameworks.
-    const bool fitsAnyKey = about && about->searchesAddress() && about->root.size() < 2;
+    const bool fitsAnyKey = about && about->sharesRoot && about->root.size() < 2;
     const Layout &layout = connection.isExclusive || fitsAnyKey ? exclusiveLayoutOf(connection)
                                                                 : plainLayoutOf(connection);
     if (connection.title.isEmpty())

@@ -51,7 +51,7 @@ bool wasSavedFrom(RegistryId registry, const QString &layout)
     const LayoutDescription *about = descriptionOf(registry);
     if (!about || about->isBuiltIn || about->isInferred)
         return false;
-    return (layout == u"inferred" && about->isRootFixed && about->searchesAddress())
+    return (layout == u"inferred" && about->isSaved())
            || successorOf(RegistryId(registry.api(), layout, about->root)) == registry;
 }
 

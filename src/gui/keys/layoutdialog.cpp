@@ -1,20 +1,14 @@
 // SPDX-License-Identifier: MIT
 #include "gui/keys/layoutdialog.h"
 
-#include "base/secrets.h"
+#include "base/plaintext.h"
 #include "gui/style/fonts.h"
 #include "gui/style/measures.h"
-#include "gui/widgets/fieldmessage.h"
-#include "gui/widgets/tableview.h"
-#include "layout/addresssearch.h"
+#include "gui/widgets/elidedlabel.h"
 #include "layout/claims.h"
+#include "ui_layoutdialog.h"
 
-#include <QCheckBox>
-#include <QComboBox>
-#include <QDialogButtonBox>
 #include <QFile>
-#include <QFormLayout>
-#include <QLineEdit>
 #include <QPushButton>
 #include <QTimer>
 
@@ -22,143 +16,194 @@ namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
 
+static LayoutDraft::Source sourceAt(const QComboBox &box, int index)
+{
+    return box.itemData(index).value<LayoutDraft::Source>();
+}
+
 LayoutDialog::LayoutDialog(const QList<Keyspace *> &stores, const QString &prefix, QWidget *parent)
     : QDialog(parent)
+    , m_ui(std::make_unique<Ui::LayoutDialog>())
     , m_stores(stores)
     , m_rows({{tr("Namespace"), &Instance::nameSpace, ColumnFormat{12, 8}},
               {tr("Service"), &Instance::service, ColumnFormat::name(16, 10)},
               {tr("Address"), &Instance::url,
                ColumnFormat{.width = 20, .minWidth = 14, .isName = true, .isShownIfEmpty = true}},
               {tr("Key"), &Instance::key, {30, 10}}})
-    , m_prefix(new QLineEdit(prefix))
-    , m_keys(new QComboBox)
-    , m_segments(new QGridLayout)
-    , m_address(new QComboBox)
-    , m_port(new QComboBox)
-    , m_name(new QLineEdit)
-    , m_writes(new QCheckBox(tr("Allow &writes: join, edit and leave")))
-    , m_message(new FieldMessage(this))
 {
+    m_ui->setupUi(this);
+    Measures::fit(*this);
     setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(tr("Show as services"));
-    m_name->setObjectName(u"layoutName"_s);
-    for (QComboBox *box : {m_keys, m_address, m_port})
-        box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-    auto *form = new QFormLayout;
-    form->addRow(tr("Key &prefix"), m_prefix);
-    form->addRow(tr("Sample &key"), m_keys);
-    form->addRow(tr("Segments"), m_segments);
-    form->addRow(tr("&Address"), m_address);
-    form->addRow(tr("P&ort"), m_port);
-    form->addRow(tr("Layout &name"), m_name);
-    form->addRow(QString(), m_writes);
-    auto *preview = new TableView;
-    preview->setTable(m_rows, u"layoutPreview"_s, tr("Preview"));
-    auto *buttons = new QDialogButtonBox;
-    m_save = buttons->addButton(tr("&Save layout"), QDialogButtonBox::AcceptRole);
+    m_ui->prefix->setText(prefix);
+    m_ui->noiseHelp->setHelp(tr("Check the fields that change constantly, such as a time stamp. "
+                                "Their changes are not events."));
+    m_ui->preview->setTable(m_rows, u"layoutPreview"_s, tr("Preview"));
+    m_save = m_ui->buttons->addButton(tr("&Save layout"), QDialogButtonBox::AcceptRole);
     m_save->setObjectName(u"saveLayoutButton"_s);
-    buttons->addButton(tr("&Cancel"), QDialogButtonBox::RejectRole);
-    auto *layout = new QVBoxLayout(this);
-    Measures::fitDialog(*layout);
-    layout->addLayout(form);
-    layout->addWidget(preview, 1);
-    layout->addWidget(m_message);
-    layout->addWidget(buttons);
     m_save->setDefault(true);
     m_save->setProperty("primary", true);
+    m_ui->buttons->addButton(tr("&Cancel"), QDialogButtonBox::RejectRole);
 
-    connect(m_prefix, &QLineEdit::textEdited, this, &LayoutDialog::load);
-    connect(m_keys, &QComboBox::activated, this, &LayoutDialog::guess);
-    connect(m_address, &QComboBox::activated, this, &LayoutDialog::showPreview);
-    connect(m_port, &QComboBox::activated, this, &LayoutDialog::showPreview);
-    connect(m_name, &QLineEdit::textEdited, this, &LayoutDialog::showPreview);
-    connect(m_writes, &QCheckBox::toggled, this, &LayoutDialog::showPreview);
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
-    connect(buttons, &QDialogButtonBox::accepted, this, &LayoutDialog::save);
+    connect(m_ui->prefix, &QLineEdit::textEdited, this, &LayoutDialog::load);
+    connect(m_ui->sampleKey, &QComboBox::activated, this, &LayoutDialog::guess);
+    connect(m_ui->separators, &QLineEdit::textEdited, this, [this](const QString &characters) {
+        if (m_sample.entries.isEmpty())
+            return;
+        m_draft.splitAt(characters);
+        offerSegments();
+        offerSources();
+        showChoices();
+    });
+    for (QComboBox *box : {m_ui->serviceSource, m_ui->hostSource, m_ui->portSource}) {
+        connect(box, &QComboBox::currentIndexChanged, this, [this, box](int index) {
+            if (box == m_ui->serviceSource)
+                m_draft.setService(sourceAt(*box, index));
+            else
+                (box == m_ui->hostSource ? m_draft.host : m_draft.port) = sourceAt(*box, index);
+            showChoices();
+        });
+    }
+    connect(m_ui->noise, &QListWidget::itemChanged, this, [this](const QListWidgetItem *item) {
+        const QString path = item->data(Qt::UserRole).toString();
+        m_draft.noise.removeAll(path);
+        if (item->checkState() == Qt::Checked)
+            m_draft.noise += path;
+        showPreview();
+    });
+    connect(m_ui->layoutName, &QLineEdit::textEdited, this, &LayoutDialog::showPreview);
+    connect(m_ui->allowWrites, &QCheckBox::toggled, this, &LayoutDialog::showPreview);
+    connect(m_ui->buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    connect(m_ui->buttons, &QDialogButtonBox::accepted, this, &LayoutDialog::save);
     load();
-    Measures::resizeOnScreen(*this, {Measures::characters(104), 21 * Measures::rowHeight()});
 }
+
+LayoutDialog::~LayoutDialog() = default;
 
 void LayoutDialog::load()
 {
     const std::chrono::milliseconds typingPause(m_request ? 400 : 0);
     m_request = std::make_unique<QObject>();
     m_sample = {};
-    m_keys->clear();
+    m_ui->sampleKey->clear();
     m_rows.setRows({});
     m_save->setEnabled(false);
-    m_message->say(FieldMessage::Kind::Help, tr("Sampling keys..."));
+    m_ui->message->say(FieldMessage::Kind::Help, tr("Sampling keys..."));
     const auto show = [this](const Result<KeySample> &sample) {
         if (!sample)
-            return m_message->say(FieldMessage::Kind::Error, sample.error().message());
+            return m_ui->message->say(FieldMessage::Kind::Error, sample.error().message());
         m_sample = *sample;
         for (const Entry &entry : sample->entries)
-            m_keys->addItem(plainLine(entry.key));
+            m_ui->sampleKey->addItem(plainLine(entry.key));
         guess();
     };
     QTimer::singleShot(typingPause, m_request.get(), [this, show] {
-        sampleKeys(m_stores, m_prefix->text(), m_request.get()) | then(m_request.get(), show);
+        sampleKeys(m_stores, m_ui->prefix->text(), m_request.get()) | then(m_request.get(), show);
     });
 }
 
 void LayoutDialog::guess()
 {
+    m_draft = LayoutDraft::guess(m_sample.entries.at(m_ui->sampleKey->currentIndex()), m_sample.api,
+                                 m_sample.inferred);
+    m_draft.siblings = m_sample.entries;
+    m_ui->separators->setText(m_draft.separators);
+    offerSegments();
+    offerSources();
+    offerNoise();
+    const QSignalBlocker blocker(m_ui->allowWrites);
+    m_ui->allowWrites->setChecked(m_draft.isWritable || m_ui->allowWrites->isChecked());
+    showChoices();
+}
+
+void LayoutDialog::offerSegments()
+{
     constexpr int columns = 5;
     constexpr int maxSegments = 15;
-    m_draft = LayoutDraft::guess(m_sample.entries.at(m_keys->currentIndex()), m_sample.api,
-                                 m_sample.inferred);
-    while (const std::unique_ptr<QLayoutItem> item{m_segments->takeAt(0)})
+    while (const std::unique_ptr<QLayoutItem> item{m_ui->segments->takeAt(0)})
         delete item->widget();
     m_roles.clear();
-    QWidget *previous = m_keys;
+    QWidget *previous = m_ui->separators;
     for (int i = 0, cell = 0; i < m_draft.roles.segments.size() && cell < maxSegments; ++i) {
         const KeyRoles::Segment &segment = m_draft.roles.segments.at(i);
         if (segment.text.isEmpty())
             continue;
-        auto *label = new QLabel;
+        auto *label = new ElidedLabel;
         label->setTextFormat(Qt::PlainText);
         label->setFont(Theme::documentFont());
-        label->setText(label->fontMetrics().elidedText(plainLine(segment.separator + segment.text),
-                                                       Qt::ElideMiddle, Measures::characters(20)));
+        label->setText(plainLine(segment.separator + segment.text));
         auto *role = new QComboBox;
         role->setObjectName(u"segmentRole"_s);
         role->setAccessibleName(tr("Role of %1").arg(label->text()));
         role->addItems({tr("Fixed text"), tr("Namespace"), tr("Service"), tr("Version"),
                         tr("Instance"), tr("Any text")});
-        role->setCurrentIndex(int(segment.role));
-        connect(role, &QComboBox::currentIndexChanged, this,
-                [this, i](int index) { setRole(i, KeyRoles::Role(index)); });
+        connect(role, &QComboBox::currentIndexChanged, this, [this, i](int index) {
+            m_draft.setRole(i, KeyRoles::Role(index));
+            showChoices();
+        });
         m_roles.insert(i, role);
-        m_segments->addWidget(label, cell / columns * 2, cell % columns);
-        m_segments->addWidget(role, cell / columns * 2 + 1, cell % columns);
+        m_ui->segments->addWidget(label, cell / columns * 2, cell % columns);
+        m_ui->segments->addWidget(role, cell / columns * 2 + 1, cell % columns);
         setTabOrder(std::exchange(previous, role), role);
         ++cell;
     }
-    const Json::Fields fields = leafFields(maskValue(m_draft.sample.value, m_draft.sample.key));
-    for (QComboBox *box : {m_address, m_port}) {
-        box->clear();
-        box->addItem(box == m_address ? tr("Automatic: from the key or the value")
-                                      : tr("With the address"));
-        for (const Json::Field &field : fields)
-            box->addItem(
-                plainLine(
-                    tr("Field %1: %2").arg(field.name.sliced(1), Json::text(field.value).left(60))),
-                field.name);
-    }
-    m_address->setCurrentIndex(std::max(m_address->findData(m_draft.addressField), 0));
-    m_port->setCurrentIndex(std::max(m_port->findData(m_draft.portField), 0));
-    m_writes->setChecked(m_draft.isWritable || m_writes->isChecked());
-    samplePreview();
 }
 
-void LayoutDialog::setRole(int segment, KeyRoles::Role role)
+void LayoutDialog::offerSources()
 {
-    m_draft.roles.segments[segment].role = role;
-    for (auto each = m_roles.cbegin(); each != m_roles.cend(); ++each) {
-        if (role == KeyRoles::Role::Service && each.key() != segment
-            && (*each)->currentIndex() == int(role))
-            (*each)->setCurrentIndex(
-                int(each.key() < segment ? KeyRoles::Role::Namespace : KeyRoles::Role::Version));
+    using Source = LayoutDraft::Source;
+    const QList<LayoutDraft::Choice> choices = m_draft.choices();
+    // A combo box cuts its text off without an ellipsis.
+    const auto shortened = [this](const QString &text, int characters) {
+        return fontMetrics().elidedText(plainLine(text), Qt::ElideMiddle,
+                                        Measures::characters(characters));
+    };
+    for (QComboBox *box : {m_ui->serviceSource, m_ui->hostSource, m_ui->portSource}) {
+        const QSignalBlocker blocker(box);
+        box->clear();
+        if (box != m_ui->serviceSource)
+            box->addItem(tr("Automatic"), QVariant::fromValue(Source()));
+        if (box == m_ui->portSource)
+            box->addItem(tr("None"), QVariant::fromValue(Source{.kind = Source::Kind::None}));
+        for (const auto &[source, name, text] : choices) {
+            const QString form =
+                source.kind == Source::Kind::Field ? tr("Field %1: %2") : tr("Segment %1: %2");
+            box->addItem(form.arg(shortened(name, 60), shortened(text, 26)),
+                         QVariant::fromValue(source));
+            box->setItemData(box->count() - 1, plainTip(form.arg(name, text)), Qt::ToolTipRole);
+        }
+    }
+}
+
+void LayoutDialog::offerNoise()
+{
+    const QSignalBlocker blocker(m_ui->noise);
+    m_ui->noise->clear();
+    for (const QStringList paths = m_draft.noiseChoices(); const QString &path : paths) {
+        auto *item = new QListWidgetItem(plainLine(path), m_ui->noise);
+        item->setData(Qt::UserRole, path);
+        item->setCheckState(m_draft.noise.contains(path) ? Qt::Checked : Qt::Unchecked);
+    }
+    for (QWidget *widget :
+         std::initializer_list<QWidget *>{m_ui->noiseLabel, m_ui->noise, m_ui->noiseHelp})
+        widget->setVisible(m_ui->noise->count() > 0);
+}
+
+/// One choice can change others, since there is only one service.
+void LayoutDialog::showChoices()
+{
+    const auto select = [](QComboBox *box, int index) {
+        const QSignalBlocker blocker(box);
+        box->setCurrentIndex(index);
+    };
+    for (auto each = m_roles.cbegin(); each != m_roles.cend(); ++each)
+        select(*each, int(m_draft.roles.segments.at(each.key()).role));
+    for (const auto &[box, source] :
+         {std::pair(m_ui->serviceSource, m_draft.service()),
+          std::pair(m_ui->hostSource, m_draft.host), std::pair(m_ui->portSource, m_draft.port)}) {
+        int index = box->count() - 1;
+        while (index >= 0 && sourceAt(*box, index) != source)
+            --index;
+        select(box, index);
     }
     samplePreview();
 }
@@ -167,13 +212,13 @@ void LayoutDialog::samplePreview()
 {
     if (m_sample.entries.isEmpty())
         return;
-    if (!m_name->isModified())
-        m_name->setText(m_draft.suggestedName());
+    if (!m_ui->layoutName->isModified())
+        m_ui->layoutName->setText(m_draft.suggestedName());
     m_previewed = m_sample.entries;
     showPreview();
     m_request = std::make_unique<QObject>();
     const QString root = m_draft.roles.root();
-    if (root.size() + 1 >= m_prefix->text().size())
+    if (root.size() + 1 >= m_ui->prefix->text().size())
         return;
     Keyspace *store = *std::ranges::find(m_stores, m_sample.api, &Keyspace::api);
     sampleKeys({store}, root, m_request.get())
@@ -193,11 +238,8 @@ void LayoutDialog::showPreview()
 {
     if (m_sample.entries.isEmpty())
         return;
-    m_draft.name = m_name->text().trimmed();
-    m_draft.addressField = m_address->currentData().toString();
-    m_draft.portField = m_port->currentData().toString();
-    m_draft.isWritable = m_writes->isChecked();
-    m_port->setEnabled(!m_draft.addressField.isEmpty());
+    m_draft.name = m_ui->layoutName->text().trimmed();
+    m_draft.isWritable = m_ui->allowWrites->isChecked();
     m_rows.setRows(m_draft.preview(m_previewed));
     const Result<QByteArray> file = m_draft.file();
     const bool replaces = file && QFile::exists(m_draft.path());
@@ -207,19 +249,19 @@ void LayoutDialog::showPreview()
                               .arg(m_rows.items().size())
                               .arg(m_previewed.size());
     if (!file)
-        m_message->say(FieldMessage::Kind::Error, file.error().detail);
+        m_ui->message->say(FieldMessage::Kind::Error, file.error().detail);
     else if (replaces)
-        m_message->say(FieldMessage::Kind::Warning,
-                       count + u'\n' + tr("This replaces your layout %1.").arg(m_draft.name));
+        m_ui->message->say(FieldMessage::Kind::Warning,
+                           count + u'\n' + tr("This replaces your layout %1.").arg(m_draft.name));
     else
-        m_message->say(FieldMessage::Kind::Help, count);
+        m_ui->message->say(FieldMessage::Kind::Help, count);
 }
 
 void LayoutDialog::save()
 {
     const Result<RegistryId> registry = m_draft.save();
     if (!registry)
-        return m_message->say(FieldMessage::Kind::Error, registry.error().detail);
+        return m_ui->message->say(FieldMessage::Kind::Error, registry.error().detail);
     accept();
     Q_EMIT saved(*registry, m_draft.path());
 }

@@ -7,14 +7,15 @@
 
 #include <QDialog>
 
-class QCheckBox;
+#include <memory>
+
 class QComboBox;
-class QGridLayout;
-class QLineEdit;
 
 namespace EtcdRegistry {
 
-class FieldMessage;
+namespace Ui {
+class LayoutDialog;
+}
 
 /// "Show as services": makes a layout file from a sample key. Deletes itself when it closes.
 class LayoutDialog : public QDialog
@@ -23,6 +24,7 @@ class LayoutDialog : public QDialog
 public:
     /// The stores are searched in their order, and must outlive the dialog.
     LayoutDialog(const QList<Keyspace *> &stores, const QString &prefix, QWidget *parent);
+    ~LayoutDialog() override;
 
 Q_SIGNALS:
     void saved(EtcdRegistry::RegistryId registry, const QString &path);
@@ -30,26 +32,22 @@ Q_SIGNALS:
 private:
     void load();
     void guess();
-    void setRole(int segment, KeyRoles::Role role);
+    void offerSegments();
+    void offerSources();
+    void offerNoise();
+    void showChoices();
     void samplePreview();
     void showPreview();
     void save();
 
+    const std::unique_ptr<Ui::LayoutDialog> m_ui;
     const QList<Keyspace *> m_stores;
     std::unique_ptr<QObject> m_request;
     KeySample m_sample;
-    QList<Entry> m_previewed;       ///< from below the root, which can be above the prefix
-    QMap<int, QComboBox *> m_roles; ///< by segment
+    QList<Entry> m_previewed;             ///< from below the root, which can be above the prefix
+    QMap<qsizetype, QComboBox *> m_roles; ///< by segment
     LayoutDraft m_draft;
     ColumnModel<Instance> m_rows;
-    QLineEdit *m_prefix;
-    QComboBox *m_keys;
-    QGridLayout *m_segments;
-    QComboBox *m_address;
-    QComboBox *m_port;
-    QLineEdit *m_name;
-    QCheckBox *m_writes;
-    FieldMessage *m_message;
     QPushButton *m_save = nullptr;
 };
 

@@ -1,218 +1,40 @@
 // SPDX-License-Identifier: MIT
 #include "model/keys/layoutdraft.h"
 
+#include "base/jsonpath.h"
 #include "base/secrets.h"
 #include "layout/addresssearch.h"
 #include "layout/claims.h"
 #include "layout/inference.h"
 #include "layout/inferredlayout.h"
 #include "layout/layouts.h"
-#include "layout/lockkeys.h"
-#include "layout/ownids.h"
-#include "model/base/savefile.h"
 
-#include <QCoreApplication>
-#include <QDir>
+#include <algorithm>
 
 using namespace Qt::StringLiterals;
 
 namespace EtcdRegistry {
 namespace {
 
-struct LayoutDraftText
-{
-    Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::LayoutDraft)
-};
+using SegmentRole = KeyRoles::Role;
+using SourceKind = LayoutDraft::Source::Kind;
 
-Error draftError(const QString &message)
+/// The characters at which the layout's parts begin inside the guessed segments.
+QString innerSeparators(const KeyRoles &roles, const QString &key, const KeyPattern::Parts &parts)
 {
-    return {.code = Error::Code::InvalidArgument, .detail = message};
-}
-
-bool isReservedLayoutName(const QString &name)
-{
-    const LayoutDescription *taken = descriptionOf(ConnectionString{.layout = name});
-    return name == "native"_L1 || name == "all"_L1 || name.startsWith("inferred"_L1)
-           || (taken && taken->isBuiltIn);
-}
-
-/// Derives the form of new instances from the sample, with placeholders for what differs.
-class WriteForm
-{
-public:
-    WriteForm(const LayoutDraft &draft, const Instance &sample)
-        : m_roles(draft.roles)
-        , m_sample(sample)
-        , m_portField(draft.portField)
-        , m_usualHost(findAddress(sample.key, sample.document).host)
-    {
-        for (KeyRoles::Segment &segment : m_roles.segments) {
-            if (segment.role == Role::Instance || segment.role == Role::Other)
-                segment.part = partFor(segment);
-        }
-        for (const auto &[role, name] :
-             {std::pair(Role::Namespace, u"namespace"_s), std::pair(Role::Version, u"version"_s)}) {
-            if (const QString text = m_roles.textOf(role); !text.isEmpty())
-                m_parts.append({name, Json::quoted(text)});
+    QString separators;
+    qsizetype end = 0;
+    for (const KeyRoles::Segment &segment : roles.segments) {
+        const qsizetype begin = end + segment.separator.size();
+        end = begin + segment.text.size();
+        for (const QStringView part : parts) {
+            const qsizetype at = part.isEmpty() ? 0 : part.data() - key.constData();
+            if (begin < at && at < end && !key[at - 1].isLetterOrNumber()
+                && !separators.contains(key[at - 1]))
+                separators += key[at - 1];
         }
     }
-
-    QString pattern() const { return m_roles.pattern(); }
-
-    Json::Fields fields()
-    {
-        const QByteArray value = m_sample.isText
-                                     ? Json::quoted(QString::fromUtf8(m_sample.document))
-                                     : m_sample.document.trimmed();
-        Json::Fields all{{u"write"_s, withOwnIds(templateOf(value, {}))}};
-        if (!m_numbers.isEmpty())
-            all.append({u"fields"_s, Json::object(m_numbers)});
-        if (!m_parts.isEmpty())
-            all.append({u"parts"_s, Json::object(m_parts)});
-        // The dashes of a UUID could be taken for the separator.
-        if (m_roles.textOf(Role::Instance).toULongLong() > 0
-            || pattern().contains("-{instance}"_L1))
-            all.append({u"instance"_s, R"("number")"});
-        if (const qsizetype scheme = m_sample.url.indexOf("://"_L1); scheme > 0)
-            all.append({u"defaultProtocol"_s, Json::quoted(m_sample.url.first(scheme))});
-        return all;
-    }
-
-private:
-    using Role = KeyRoles::Role;
-
-    QString withDefault(const QString &text)
-    {
-        const QString name = u"part"_s + QChar(int('a' + m_parts.size()));
-        m_parts.append({name, Json::quoted(text)});
-        return name;
-    }
-
-    QString partFor(const KeyRoles::Segment &segment)
-    {
-        const QRegularExpression form(uR"(^(?:(.+)([-_@#]))?%1(?:([-_:])%2)?$)"_s.arg(
-            QRegularExpression::escape(m_sample.hostname),
-            QRegularExpression::escape(m_sample.port)));
-        const QRegularExpressionMatch match = form.match(segment.text);
-        if (!match.hasMatch()) {
-            return segment.text.contains("://"_L1) ? u"{url*}"_s
-                   : segment.text == m_sample.port ? u"{port}"_s
-                   : segment.role == Role::Other   ? u"{%1}"_s.arg(withDefault(segment.text))
-                                                   : QString();
-        }
-        const QString label = match.captured(1), separator = match.captured(3);
-        const QString address = separator.isEmpty() ? u"{host}"_s
-                                : separator == u':' ? u"{address:address}"_s
-                                                    : u"{host}%1{port}"_s.arg(separator);
-        return label.isEmpty() ? address
-                               : u"{%1*}%2%3"_s.arg(label == m_sample.service ? u"service"_s
-                                                                              : withDefault(label),
-                                                    match.captured(2), address);
-    }
-
-    QString textTemplate(QString text, const QString &path) const
-    {
-        const bool isName = path.compare(u'/' + m_roles.nameField, Qt::CaseInsensitive) == 0;
-        if (text.isEmpty() || maskField(QString(path).replace(u'/', u'.'), text) != text)
-            return text.contains(m_sample.host) ? u"{url}"_s : QString(); // no secret is copied
-        if (text == m_sample.service && (isName || text != m_sample.hostname))
-            return u"{service}"_s;
-        if (text == m_sample.port
-            && (path == m_portField || path.contains("port"_L1, Qt::CaseInsensitive)))
-            return u"{port}"_s;
-        if (text.contains(m_sample.hostname) && !m_sample.hostname.isEmpty()) {
-            if (!m_sample.port.isEmpty())
-                text.replace(m_sample.host, u"{address}"_s)
-                    .replace("port="_L1 + m_sample.port, u"port={port}"_s);
-            text.replace(m_sample.hostname, u"{host}"_s);
-            for (const QChar separator : {u'-', u'_'}) { // as in the ID orders-10.0.0.1-8080
-                if (!m_sample.port.isEmpty())
-                    text.replace(u"{host}"_s + separator + m_sample.port,
-                                 u"{host}%1{port}"_s.arg(separator));
-                if (text.startsWith(m_sample.service + separator))
-                    text.replace(0, m_sample.service.size(), u"{service}"_s);
-            }
-            return text;
-        }
-        if (!m_usualHost.isEmpty() && text.contains(m_usualHost))
-            return text.replace(m_usualHost, u"{host}"_s);
-        // A short ID, such as 1, may equal a weight by chance.
-        if (text == m_roles.textOf(Role::Instance)
-            && (text.size() > 3 || path.endsWith("id"_L1, Qt::CaseInsensitive)))
-            return u"{instance}"_s;
-        return text == m_roles.textOf(Role::Version) ? u"{version}"_s : text;
-    }
-
-    QByteArray templateOf(const QByteArray &json, const QString &path)
-    {
-        if (json.startsWith('{')) {
-            Json::Fields fields = Json::fields(json).value();
-            for (Json::Field &field : fields)
-                field.value = templateOf(field.value, path + u'/' + field.name);
-            return Json::object(fields);
-        }
-        if (json.startsWith('[')) {
-            QByteArrayList elements;
-            Json::forEachElement(json, [&](QByteArrayView each) {
-                elements +=
-                    templateOf(each.toByteArray(), path + u'/' + QString::number(elements.size()));
-            });
-            return '[' + elements.join(',') + ']';
-        }
-        const QString text = textTemplate(Json::text(json), path);
-        if (text == Json::text(json))
-            return json;
-        if (!json.startsWith('"'))
-            m_numbers.append({path, R"("number?")"});
-        return Json::quoted(text);
-    }
-
-    KeyRoles m_roles;
-    const Instance &m_sample;
-    QString m_portField;
-    QString m_usualHost; ///< can differ from the sample's if the user has chosen another field
-    Json::Fields m_parts;
-    Json::Fields m_numbers;
-};
-
-QByteArray draftFile(const LayoutDraft &draft, const QString &pattern,
-                     const Json::Fields &more = {}, bool mayFilter = true)
-{
-    const bool isAutomatic = draft.addressField.isEmpty();
-    const bool hasPort = !isAutomatic && !draft.portField.isEmpty();
-    Json::Fields fields{{u"version"_s, QByteArray::number(LayoutDescription::formatVersion)},
-                        {u"name"_s, Json::quoted(draft.name)},
-                        {u"api"_s, draft.api == Api::V2 ? R"("v2")" : R"("v3")"},
-                        {u"root"_s, Json::quoted(draft.roles.root())},
-                        {u"fixedRoot"_s, "true"},
-                        {u"value"_s, Json::fields(draft.sample.value) ? R"("json")" : R"("any")"},
-                        {isAutomatic ? u"address"_s
-                         : hasPort   ? u"host"_s
-                                     : u"url"_s,
-                         Json::quoted(isAutomatic ? u"auto"_s : draft.addressField)}};
-    if (hasPort)
-        fields.append({u"port"_s, Json::quoted(draft.portField)});
-    if (!isAutomatic)
-        fields.append({u"marker"_s, Json::quoted(draft.addressField)});
-    // Saved unchanged, it has the same keys as before.
-    if (const LayoutDescription *inferred = inferredLayout(inferredNameOf(draft.roles));
-        mayFilter && isAutomatic && inferred
-        && isInferredInstance(draft.sample, draft.api, *inferred, draft.roles.root()))
-        fields.append({u"savedFrom"_s, Json::quoted(inferred->name)});
-    if (!hasExpiry(draft.sample))
-        fields.append({u"permanent"_s, "true"});
-    return Json::indented(
-               Json::object(fields + layoutFieldsFor(pattern, draft.roles.nameField) + more))
-           + '\n';
-}
-
-Result<QList<Instance>> readWith(const QByteArray &file, const QList<Entry> &entries, Api api)
-{
-    const Result<LayoutDescription> about = LayoutDescription::parse(file);
-    if (!about)
-        return about.error();
-    return DescribedLayout(*about, about->root.mid(api == Api::V2 ? 1 : 0))
-        .decodeAll(entries, api, {});
+    return separators;
 }
 
 /// Starts from the user's earlier choices instead of the guess.
@@ -220,27 +42,47 @@ void restoreChoices(LayoutDraft &draft, const QString &key, const Claim &claim)
 {
     using enum KeyRoles::Role;
     const LayoutDescription &about = *claim.about;
-    const bool hasSlash = claim.root.isEmpty() || claim.root.endsWith(u'/');
     KeyPattern::Parts parts;
-    if (!about.key.match(QStringView(key).mid(claim.root.size() + (hasSlash ? 0 : 1)), parts))
+    if (!about.key.match(QStringView(key).mid(asDirectory(claim.root).size()), parts))
         return;
-    const QHash<qsizetype, KeyRoles::Role> roles{{parts.size() - 1, Instance},
-                                                 {about.key.indexOf(u"instance"), Instance},
-                                                 {about.key.indexOf(u"namespace"), Namespace},
-                                                 {about.key.indexOf(u"service"), Service},
-                                                 {about.key.indexOf(u"version"), Version}};
+    if (!about.isInferred && about.savedFrom.isEmpty())
+        draft.splitAt(innerSeparators(draft.roles, key, parts));
+    QHash<qsizetype, SegmentRole> roles{{parts.size() - 1, Instance}};
+    for (const auto &[name, role] :
+         {std::pair(u"instance"_s, Instance), std::pair(u"host"_s, Instance),
+          std::pair(u"port"_s, Instance), std::pair(u"address"_s, Instance),
+          std::pair(u"namespace"_s, Namespace), std::pair(u"service"_s, Service),
+          std::pair(u"version"_s, Version)})
+        roles.insert(about.key.indexOf(name), role);
+    QHash<qsizetype, qsizetype> segments; // by part
     const QChar *end = key.constData();
-    for (KeyRoles::Segment &segment : draft.roles.segments) {
+    for (qsizetype i = 0; i < draft.roles.segments.size(); ++i) {
+        KeyRoles::Segment &segment = draft.roles.segments[i];
         end += segment.separator.size() + segment.text.size();
         const auto part = std::ranges::find_if(
             parts, [end](QStringView each) { return each.begin() < end && end <= each.end(); });
         segment.role = part == parts.end() ? Fixed : roles.value(part - parts.begin(), Other);
+        if (part != parts.end() && !segments.contains(part - parts.begin()))
+            segments.insert(part - parts.begin(), i);
     }
-    const auto pathOf = [&](qsizetype field) {
-        return field < 0 ? QString() : u'/' + about.fields[field].dottedPath().replace(u'.', u'/');
+    const auto restored = [&](const LayoutDescription::Source &source) -> LayoutDraft::Source {
+        if (source.field >= 0)
+            return {.kind = SourceKind::Field, .field = about.fields[source.field].pointer()};
+        if (segments.contains(source.part))
+            return {.kind = SourceKind::Segment, .segment = segments.value(source.part)};
+        return {};
     };
-    draft.addressField = pathOf(std::max({about.url.field, about.address.field, about.host.field}));
-    draft.portField = pathOf(about.port.field);
+    if (about.servicesField >= 0)
+        draft.roles.nameField = about.fields[about.servicesField].pointer().sliced(1);
+    if (!about.searchesAddress()) {
+        draft.host = restored(about.url.isSet()    ? about.url
+                              : about.host.isSet() ? about.host
+                                                   : about.address);
+        draft.port = about.host.isSet() && !about.port.isSet()
+                         ? LayoutDraft::Source{.kind = SourceKind::None}
+                         : restored(about.port);
+    }
+    draft.noise = about.noise;
     draft.isWritable = !about.written.isEmpty();
 }
 
@@ -250,7 +92,31 @@ std::optional<Claim> customClaim(const Entry &entry, Api api)
     return claim && claim->about && !claim->about->isBuiltIn ? claim : std::nullopt;
 }
 
+/// Whether a sibling with as many directories has another text in the place of this segment.
+bool variesInSiblings(const LayoutDraft &draft, qsizetype segment)
+{
+    QString start;
+    for (qsizetype i = 0; i <= segment; ++i)
+        start += draft.roles.segments[i].separator + draft.roles.segments[i].text;
+    const qsizetype place = start.count(u'/');
+    const QString own = start.section(u'/', -1) + draft.roles.segments.value(segment + 1).separator;
+    const QString key = rootedKey(draft.sample.key, draft.api);
+    return std::ranges::any_of(draft.siblings, [&](const Entry &each) {
+        const QString other = rootedKey(each.key, draft.api);
+        return other.count(u'/') == key.count(u'/')
+               && each.value.startsWith('{') == draft.sample.value.startsWith('{')
+               && !other.section(u'/', place).startsWith(own);
+    });
+}
+
 } // namespace
+
+bool isReservedLayoutName(const QString &name)
+{
+    const LayoutDescription *taken = descriptionOf(ConnectionString{.layout = name});
+    return name == "native"_L1 || name == "all"_L1 || name.startsWith("inferred"_L1)
+           || (taken && taken->isBuiltIn);
+}
 
 LayoutDraft LayoutDraft::guess(const Entry &sample, Api api, RegistryId inferred)
 {
@@ -280,72 +146,126 @@ QString LayoutDraft::suggestedName() const
     return words.isEmpty() || isReservedLayoutName(words) ? u"custom"_s : words.left(40);
 }
 
-Result<QByteArray> LayoutDraft::file() const
+QList<LayoutDraft::Choice> LayoutDraft::choices() const
 {
-    static const QRegularExpression nameForm(uR"(\A[a-z0-9][a-z0-9_-]{0,60}\z)"_s);
-    if (!name.contains(nameForm))
-        return draftError(LayoutDraftText::tr(
-            "The layout needs a name of lower-case letters, digits and dashes."));
-    if (isReservedLayoutName(name))
-        return draftError(
-            LayoutDraftText::tr("The name %1 is reserved. Choose another one.").arg(name));
-    if (roles.textOf(KeyRoles::Role::Service).isEmpty() && roles.nameField.isEmpty())
-        return draftError(LayoutDraftText::tr("Give one segment the role Service."));
-    const QByteArray readOnly = draftFile(*this, roles.pattern());
-    const Result<QList<Instance>> read = readWith(readOnly, {sample}, api);
-    if (!read)
-        return read.error();
-    if (read->isEmpty() || read->first().url.isEmpty())
-        return draftError(
-            LayoutDraftText::tr("No instance with an address was found in the sample key. Choose "
-                                "another key or address field, or write the layout file by hand."));
-    if (!isWritable)
-        return readOnly;
-    WriteForm form(*this, read->first());
-    const Json::Fields written = form.fields();
-    const QByteArray writable = draftFile(*this, form.pattern(), written);
-    const Result<LayoutDescription> about = LayoutDescription::parse(writable);
-    if (!about)
-        return about.error();
-    const DescribedLayout layout(*about, about->root);
-    const Result<Layout::Record> trial =
-        layout.encode({.name = u"trial"_s, .hostname = u"192.0.2.1"_s, .port = 4321});
-    if (!trial
-        || layout.decode({trial->key, trial->value}, api, {}).host
-               != (read->first().port.isEmpty() ? "192.0.2.1"_L1 : "192.0.2.1:4321"_L1))
-        return draftError(
-            LayoutDraftText::tr("The form of new instances cannot be derived from the sample key. "
-                                "Save the layout without writes, and add \"write\" to its file."));
-    // What it writes must be among its instances.
-    return layout.owns({.key = trial->key, .value = trial->value, .hasTtl = true})
-               ? writable
-               : draftFile(*this, form.pattern(), written, false);
+    QList<Choice> all;
+    for (qsizetype i = 0; i < roles.segments.size(); ++i) {
+        if (const QString &text = roles.segments[i].text; !text.isEmpty())
+            all.append({{.kind = SourceKind::Segment, .segment = i},
+                        QString::number(all.size() + 1),
+                        text});
+    }
+    for (const Json::Fields fields = allLeafFields(maskValue(sample.value, sample.key));
+         const Json::Field &field : fields)
+        all.append({{.kind = SourceKind::Field, .field = field.name},
+                    pointerNames(field.name).join(u'.'),
+                    Json::text(field.value)});
+    return all;
 }
 
-QList<Instance> LayoutDraft::preview(const QList<Entry> &entries) const
+QStringList LayoutDraft::noiseChoices() const
 {
-    const Result<QByteArray> whole = file();
-    const Result<QList<Instance>> read =
-        readWith(whole ? *whole : draftFile(*this, roles.pattern()), entries, api);
-    return read ? *read : QList<Instance>();
+    QStringList paths;
+    for (const Entry &entry : QList{sample} + siblings) {
+        const Result<Json::Fields> fields = Json::flattened(entry.value);
+        for (const Json::Field &field : fields ? *fields : Json::Fields())
+            paths += field.name;
+    }
+    paths += noise;
+    paths.removeDuplicates();
+    return paths;
 }
 
-QString LayoutDraft::path() const
+QString LayoutDraft::textOf(const Source &source) const
 {
-    return userLayoutFolder() + u'/' + name + ".json"_L1;
+    if (source.kind == SourceKind::Segment)
+        return roles.segments.value(source.segment).text;
+    const Json::Fields fields = allLeafFields(sample.value);
+    const auto found = std::ranges::find(fields, source.field, &Json::Field::name);
+    return found == fields.end() ? QString() : Json::text(found->value);
 }
 
-Result<RegistryId> LayoutDraft::save() const
+LayoutDraft::Source LayoutDraft::service() const
 {
-    const Result<QByteArray> text = file();
-    if (!text)
-        return text.error();
-    QDir().mkpath(userLayoutFolder()); // saveFile() reports a failure
-    if (const QString error = saveFile(path(), *text); !error.isEmpty())
-        return draftError(error);
-    reloadLayouts();
-    const Result<void> usable = checkLayout({.layout = name});
-    return usable ? Result<RegistryId>(RegistryId(api, name)) : usable.error();
+    const auto segment =
+        std::ranges::find(roles.segments, SegmentRole::Service, &KeyRoles::Segment::role);
+    if (segment != roles.segments.end())
+        return {.kind = SourceKind::Segment, .segment = segment - roles.segments.begin()};
+    for (const Json::Fields fields = allLeafFields(sample.value);
+         const Json::Field &field : fields) {
+        if (field.name.sliced(1).compare(roles.nameField, Qt::CaseInsensitive) == 0)
+            return {.kind = SourceKind::Field, .field = field.name};
+    }
+    return {};
+}
+
+void LayoutDraft::setService(const Source &source)
+{
+    if (source.kind == SourceKind::Field)
+        roles.nameField = source.field.sliced(1);
+    // What the guess took for the service or the root stays fixed only if all keys have it.
+    for (qsizetype i = 0; i < roles.segments.size(); ++i) {
+        SegmentRole &role = roles.segments[i].role;
+        const bool mayBeFixed =
+            i + 1 < roles.segments.size() && (source.segment < 0 || i < source.segment);
+        if (i == source.segment)
+            role = SegmentRole::Service;
+        else if (role == SegmentRole::Service)
+            role =
+                mayBeFixed && !variesInSiblings(*this, i) ? SegmentRole::Fixed : SegmentRole::Other;
+        else if (role == SegmentRole::Fixed && mayBeFixed && variesInSiblings(*this, i))
+            role = SegmentRole::Other;
+    }
+}
+
+void LayoutDraft::setRole(qsizetype segment, KeyRoles::Role role)
+{
+    roles.segments[segment].role = role;
+    if (role != SegmentRole::Service)
+        return;
+    // There is one name, though it may consist of several pieces of a split segment.
+    const auto continuesName = [&](qsizetype i) {
+        return i > 0 && i < roles.segments.size()
+               && separators.contains(roles.segments[i].separator) && roles.segments[i].role == role
+               && roles.segments[i - 1].role == role;
+    };
+    qsizetype first = segment, last = segment;
+    while (continuesName(first))
+        --first;
+    while (continuesName(last + 1))
+        ++last;
+    for (qsizetype i = 0; i < roles.segments.size(); ++i) {
+        if (roles.segments[i].role == role && (i < first || i > last))
+            roles.segments[i].role = i < first ? SegmentRole::Namespace : SegmentRole::Version;
+    }
+}
+
+void LayoutDraft::splitAt(const QString &characters)
+{
+    QList<KeyRoles::Segment> joined;
+    for (const KeyRoles::Segment &each : std::as_const(roles.segments)) {
+        if (each.isPiece)
+            joined.last().text += each.separator + each.text;
+        else
+            joined += each;
+    }
+    separators = characters;
+    separators.removeIf([](QChar c) { return c.isLetterOrNumber() || u"/{}[]*"_s.contains(c); });
+    roles.segments.clear();
+    for (const KeyRoles::Segment &each : std::as_const(joined)) {
+        roles.segments.append({each.separator, {}, each.role});
+        for (const QChar c : each.text) {
+            if (each.role != SegmentRole::Fixed && separators.contains(c))
+                roles.segments.append(
+                    {.separator = c, .text = {}, .role = each.role, .isPiece = true});
+            else
+                roles.segments.last().text += c;
+        }
+    }
+    for (Source *source : {&host, &port}) { // the numbers of the segments have changed
+        if (source->kind == SourceKind::Segment)
+            *source = {};
+    }
 }
 
 } // namespace EtcdRegistry
