@@ -25,7 +25,7 @@ void Detection::Found::addUnrecognised(const QList<Entry> &entries, Api api)
     QStringList guessedRoots;
     for (const FoundRegistry &each : std::as_const(registries)) {
         const LayoutDescription *about = descriptionOf(each.id());
-        if (each.api == api && each.root.size() > 1 && about && about->searchesAddress())
+        if (each.api == api && each.root.size() > 1 && about && about->sharesRoot)
             guessedRoots += each.root + u'/';
         else if (each.api == api && each.root.size() > 1
                  && (!about || each.instances == 0

@@ -89,7 +89,7 @@ QList<Instance> storedState(Database &database, const Feed &feed, qint64 revisio
     }
     // The TTLs of v2 are not stored, but such a layout has only keys that expire.
     if (const LayoutDescription *about = descriptionOf(feed.source.registry);
-        about && about->searchesAddress() && !about->mayBePermanent) {
+        about && about->sharesRoot && !about->mayBePermanent) {
         for (Entry &entry : entries)
             entry.hasTtl = true;
     }
