@@ -101,10 +101,10 @@ private Q_SLOTS:
             << QString()
             << QStringList{{}, u"Field listeners.1.host"_s, u"Field listeners.1.port"_s};
         QTest::newRow("host and port in segments")
-            << u"/racks/127.7.0.#/NAME/808#"_s << uR"({"gateway":{"address":"127.7.9.9:80"}})"_s
-            << QString() << QStringList{u"Segment 3"_s, u"Segment 2"_s, u"Segment 4"_s};
+            << u"/racks/NAME/808#/127.7.0.#"_s << uR"({"gateway":{"address":"127.7.9.9:80"}})"_s
+            << QString() << QStringList{{}, u"Segment 4"_s, u"Segment 3"_s};
         QTest::newRow("one segment for all")
-            << u"/grid/cells/808#|NAME|127.7.0.#"_s << uR"({"parent":"127.7.9.9:80"})"_s << u"|"_s
+            << u"/grid/cells/808#|NAME|127.7.0.#"_s << uR"({"server":"127.7.9.9:80"})"_s << u"|"_s
             << QStringList{u"Segment 4"_s, u"Segment 5"_s, u"Segment 3"_s};
         QTest::newRow("a name that is not the service")
             << u"/registry-eu/w#"_s
@@ -148,11 +148,6 @@ private Q_SLOTS:
                 box->setCurrentIndex(box->findText(choices[i], Qt::MatchStartsWith));
         }
         child<QCheckBox>(*dialog, u"allowWrites"_s)->click();
-        if (const QString folder = qEnvironmentVariable("LAYOUT_PICTURES"); !folder.isEmpty()) {
-            QTest::qWait(500);
-            dialog->grab().save(folder + u'/' + QString::fromLatin1(QTest::currentDataTag())
-                                + ".png"_L1);
-        } // TEMP
         auto *save = child<QPushButton>(*dialog, u"saveLayoutButton"_s);
         QVERIFY2(save->isEnabled(), qPrintable(child<QLabel>(*dialog, u"message"_s)->text()));
         save->click();

@@ -24,8 +24,10 @@ public:
         , m_entry(entry)
         , m_reader(about, key, entry.value)
         , m_api(about.api.value_or(Api::V3))
-        , m_root(rootedKey(entry.key, m_api).chopped(key.size()))
-    {}
+        , m_root(rootedKey(entry.key, m_api))
+    {
+        m_root.chop(key.size());
+    }
 
     SavedKey run() const
     {
@@ -109,7 +111,7 @@ private:
     const Entry &m_entry;
     const EntryReader m_reader;
     const Api m_api;
-    const QString m_root; ///< with a final slash, or empty
+    QString m_root; ///< with a final slash, or empty
 };
 
 } // namespace

@@ -153,9 +153,16 @@ void LayoutDialog::offerSources()
     using Source = LayoutDraft::Source;
     const QList<LayoutDraft::Choice> choices = m_draft.choices();
     // A combo box cuts its text off without an ellipsis.
-    const auto shortened = [this](const QString &text, int characters) {
-        return fontMetrics().elidedText(plainLine(text), Qt::ElideMiddle,
-                                        Measures::characters(characters));
+    const auto fitted = [this](const QString &form, const QString &name, const QString &text) {
+        const QFontMetrics metrics = fontMetrics();
+        const auto elided = [&metrics](const QString &whole, int width) {
+            return metrics.elidedText(plainLine(whole), Qt::ElideMiddle, width);
+        };
+        const int room = m_ui->hostSource->width() - Measures::characters(7)
+                         - metrics.horizontalAdvance(form.arg(QString(), QString()));
+        const QString value =
+            elided(text, std::max(room / 4, room - metrics.horizontalAdvance(plainLine(name))));
+        return form.arg(elided(name, room - metrics.horizontalAdvance(value) + 1), value);
     };
     for (QComboBox *box : {m_ui->serviceSource, m_ui->hostSource, m_ui->portSource}) {
         const QSignalBlocker blocker(box);
@@ -167,8 +174,7 @@ void LayoutDialog::offerSources()
         for (const auto &[source, name, text] : choices) {
             const QString form =
                 source.kind == Source::Kind::Field ? tr("Field %1: %2") : tr("Segment %1: %2");
-            box->addItem(form.arg(shortened(name, 60), shortened(text, 26)),
-                         QVariant::fromValue(source));
+            box->addItem(fitted(form, name, text), QVariant::fromValue(source));
             box->setItemData(box->count() - 1, plainTip(form.arg(name, text)), Qt::ToolTipRole);
         }
     }
@@ -181,6 +187,7 @@ void LayoutDialog::offerNoise()
     for (const QStringList paths = m_draft.noiseChoices(); const QString &path : paths) {
         auto *item = new QListWidgetItem(plainLine(path), m_ui->noise);
         item->setData(Qt::UserRole, path);
+        item->setSizeHint({0, Measures::rowHeight()});
         item->setCheckState(m_draft.noise.contains(path) ? Qt::Checked : Qt::Unchecked);
     }
     for (QWidget *widget :
