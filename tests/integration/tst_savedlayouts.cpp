@@ -269,6 +269,16 @@ private Q_SLOTS:
         QCOMPARE(rows(u"status"_s, {u"layout"_s, u"broken"_s}), u"ours 0,ours 0,ours 1"_s);
     }
 
+    /// A node that lists its services has such a key while it has none.
+    void aKeyMayEndWithTheServiceOfItsDocument()
+    {
+        const QString key = u"/hosts/n#/NAME"_s;
+        QVERIFY(fill(key, uR"({"app":"NAME","ip":"127.7.0.#","port":80})"_s, u"cart pay"_s));
+        QVERIFY2(run(u"detect /hosts/ --save ours --service-from app"_s) == 0, m_text);
+        QVERIFY(remove(filled(key, u"pay"_s, 2)));
+        QCOMPARE(states(), u"cart healthy 1,pay down 0"_s);
+    }
+
     /// Its pattern alone would match any key with a dot.
     void aReleasedLayoutKeepsItsKeys()
     {
@@ -397,10 +407,11 @@ private Q_SLOTS:
     {
         QVERIFY(put("/myco/web/blue/1", R"({"ip":"127.7.0.1","port":80})")
                 && put("/myco/web/green/2", R"({"ip":"127.7.0.2","port":80})"));
-        QVERIFY(run(u"expect blue --min 1"_s) == 0 && run(u"expect green --min 5"_s) == 0);
+        QVERIFY(run(u"expect blue --min 5"_s) == 0 && run(u"expect green --min 1"_s) == 0);
+        QVERIFY(remove("/myco/web/green/2") && run(u"status --record"_s) == 1);
         QVERIFY(install(R"({"name":"ours","root":"/myco","fixedRoot":true,"address":"auto",)"
                         R"("key":"{service}/{version}/{instance}"})"));
-        QVERIFY2(run(u"status"_s) == 1, m_text);
+        QVERIFY2(run(u"status --json"_s) == 1 && m_output.contains(R"("expected":5)"), m_text);
     }
 
     void detectTakesCorrections()

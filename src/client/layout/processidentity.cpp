@@ -15,6 +15,13 @@ static bool lacksPort(const PackedInstance &instance)
     return instance.view(PackedInstance::Port).isEmpty();
 }
 
+bool hasSharedKeys(RegistryId registry)
+{
+    const LayoutDescription *about = descriptionOf(registry);
+    return about && about->servicesField >= 0
+           && about->fields[about->servicesField].path.contains(R"("*")");
+}
+
 size_t addressHash(const PackedInstance &instance)
 {
     const QAnyStringView url = instance.view(PackedInstance::Url);
@@ -25,8 +32,8 @@ size_t addressHash(const PackedInstance &instance)
         lacksPort(instance) ? descriptionOf(instance.registry) : nullptr;
     if (!about)
         return hashOfText(url);
-    // A key that lists its services stands for a node. In v2, each key has its own TTL.
-    if (about->servicesField >= 0 || (instance.api == Api::V2 && !about->mayBePermanent))
+    // A node has no port of its own. In v2, each key has its own TTL.
+    if (hasSharedKeys(instance.registry) || (instance.api == Api::V2 && !about->mayBePermanent))
         return hashOfText(keyView(instance));
     return qHashMulti(hashOfText(url), instance.lease);
 }

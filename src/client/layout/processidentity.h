@@ -7,6 +7,9 @@ namespace EtcdRegistry {
 
 // Which keys belong to one process. Pure functions; any thread.
 
+/// Whether one key registers several services, whose names together are Instance::service.
+bool hasSharedKeys(RegistryId registry);
+
 /// Identifies a process within its service. That is its address, but a host can run several
 /// processes: without a port, the lease counts too, or in v2 the key.
 size_t addressHash(const PackedInstance &instance);

@@ -4,6 +4,7 @@
 #include "base/plaintext.h"
 #include "layout/inferredlayout.h"
 #include "layout/layouts.h"
+#include "layout/processidentity.h"
 #include "layout/servicenames.h"
 #include "layout/succession.h"
 #include "layout/titledlayout.h"

@@ -210,12 +210,6 @@ bool hasRecovered(const Processes &all, const Shortage &absence, HealthClock &cl
 
 } // namespace
 
-bool hasSharedKeys(RegistryId registry)
-{
-    const LayoutDescription *layout = descriptionOf(registry);
-    return layout && layout->servicesField >= 0;
-}
-
 bool isTextRecord(const PackedInstance &instance)
 {
     if (!instance.view(PackedInstance::Hostname).isEmpty() || !isInTraffic(instance))

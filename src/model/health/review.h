@@ -40,8 +40,6 @@ struct ServiceReview
     EpochMs validUntil = 0;
 };
 
-/// Whether one key registers several services, whose names together are Instance::service.
-bool hasSharedKeys(RegistryId registry);
 /// Whether clients can decode and dial it, and it is neither drained nor without its sign of life.
 bool isServing(const PackedInstance &instance);
 /// Whether it is a DNS record with text and no address, and so not a process.
