@@ -168,8 +168,8 @@ QString withoutData(QString text)
         "\\b[a-z.]+/[0-9a-f-]{36}|" // the key of an instance that was late on a busy machine
         "^endpoints(?= \\[)|"       // the field that a drain changes
         "/microservices|/[0-9a-f-]+…[0-9a-f-]+|(?<= "
-        ")(id|name|version|metadata/\\w+|endpoints/0): "
-        "[^⟧]+|"
+        ")(id|name|version|metadata\\.\\w+|endpoints\\.0|\\d): "
+        "[^⟧]+|^(id|name|metadata(\\.\\w+)?|endpoints)$|" // the segments and fields of a sample key
         // Journal entries that an earlier visit recorded in its language
         "no\\sresponse\\swithin\\s\\d+\\sm?s|the HTTP/2 handshake timed out"_s);
     text.remove(QLocale().toString(QDate::currentDate(), QLocale::LongFormat)).remove(formats);
