@@ -788,6 +788,14 @@
         <source>The layout %1 already reads %2. Give a longer PREFIX for other keys, or add --yes to save a second layout.</source>
         <translation>布局 %1 已能读取 %2。如需其他键，请给出更长的 PREFIX；或加上 --yes 以保存第二个布局。</translation>
     </message>
+    <message>
+        <source>To correct a layout, give the PREFIX of its keys, and --print or --save.</source>
+        <translation>要修正布局，请给出其键的 PREFIX，并使用 --print 或 --save。</translation>
+    </message>
+    <message>
+        <source>The sample key %1 has no segment or field %2. Choose from: %3.</source>
+        <translation>示例键 %1 没有段或字段 %2。可选：%3。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Cli::DiffCommand</name>
@@ -2044,7 +2052,7 @@
     </message>
     <message>
         <source>Pass etcdctl&apos;s flags as one argument: -e &apos;--endpoints=HOSTS --cacert=FILE&apos;.</source>
-        <translation>请把 etcdctl 的参数作为一个整体传入：-e '--endpoints=HOSTS --cacert=FILE'。</translation>
+        <translation>请把 etcdctl 的参数作为一个整体传入：-e &apos;--endpoints=HOSTS --cacert=FILE&apos;。</translation>
     </message>
     <message>
         <source>Put it in the connection string, as in HOST:PORT?%1=%2.</source>
@@ -2562,12 +2570,6 @@ JSON fields, at every exit status: name, met, matching, others and message.</sou
 JSON 字段（任何退出状态下都会输出）：name、met、matching、others 和 message。</translation>
     </message>
     <message>
-        <source>Samples keys from across the cluster. With --json, prints the values to pass to --layout and --root.
---print and --save make a layout file for the inferred registry, or for the keys under PREFIX.</source>
-        <translation>从整个集群中抽样键。使用 --json 时，输出可传给 --layout 和 --root 的值。
---print 和 --save 为推断的注册中心或 PREFIX 下的键生成布局文件。</translation>
-    </message>
-    <message>
         <source>Select only instances that match the window&apos;s filter, such as version=2.1.0; may be repeated.</source>
         <translation>只选择与窗口筛选条件匹配的实例，例如 version=2.1.0；可重复指定。</translation>
     </message>
@@ -2660,6 +2662,34 @@ Instances that are out of traffic are skipped. In the native layout, names that 
     <message>
         <source>Output format: table, json, jsonl (one value per line), names, or names0 (NUL-terminated; omits unprintable names). status also has prometheus, and lookup has url.</source>
         <translation>输出格式：table、json、jsonl（每行一个值）、names 或 names0（以 NUL 结尾；省略无法打印的名称）。status 还支持 prometheus，lookup 还支持 url。</translation>
+    </message>
+    <message>
+        <source>Samples keys from across the cluster. With --json, prints the values to pass to --layout and --root.
+--print and --save make a layout file for the inferred registry, or for the keys under PREFIX.
+With PREFIX, you can correct the guess. A SOURCE is the number of a key segment, from 1, or the dotted path of a field, such as ports.tcp.0.</source>
+        <translation>从整个集群中抽样键。使用 --json 时，输出可传给 --layout 和 --root 的值。
+--print 和 --save 为推断的注册中心或 PREFIX 下的键生成布局文件。
+给出 PREFIX 时可以修正推断结果。SOURCE 是键中某一段的序号（从 1 开始），或字段的点分路径，如 ports.tcp.0。</translation>
+    </message>
+    <message>
+        <source>Read the service&apos;s name from this segment or field.</source>
+        <translation>从此段或字段读取服务名称。</translation>
+    </message>
+    <message>
+        <source>Read the host, HOST:PORT or URL from this segment or field.</source>
+        <translation>从此段或字段读取主机、HOST:PORT 或 URL。</translation>
+    </message>
+    <message>
+        <source>Read the port from this segment or field, or none.</source>
+        <translation>从此段或字段读取端口；none 表示没有端口。</translation>
+    </message>
+    <message>
+        <source>Also split the segments of a key at these characters.</source>
+        <translation>另在这些字符处拆分键的各段。</translation>
+    </message>
+    <message>
+        <source>Ignore changes of this field, such as a time stamp; may be repeated.</source>
+        <translation>忽略此字段（如时间戳）的变化；可重复指定。</translation>
     </message>
 </context>
 <context>
@@ -8747,10 +8777,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>键的各段</translation>
     </message>
     <message>
-        <source>&amp;Address</source>
-        <translation>地址(&amp;A)</translation>
-    </message>
-    <message>
         <source>P&amp;ort</source>
         <translation>端口(&amp;O)</translation>
     </message>
@@ -8795,14 +8821,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>任意文本</translation>
     </message>
     <message>
-        <source>Automatic: from the key or the value</source>
-        <translation>自动：取自键或值</translation>
-    </message>
-    <message>
-        <source>With the address</source>
-        <translation>随地址一起</translation>
-    </message>
-    <message>
         <source>&amp;Replace layout</source>
         <translation>替换布局(&amp;R)</translation>
     </message>
@@ -8818,6 +8836,46 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Field %1: %2</source>
         <translation>字段 %1：%2</translation>
     </message>
+    <message>
+        <source>Also split a&amp;t</source>
+        <translation>额外分隔符(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Characters that divide a segment further, such as _ or |</source>
+        <translation>用于进一步拆分段的字符，如 _ 或 |</translation>
+    </message>
+    <message>
+        <source>Ser&amp;vice</source>
+        <translation>服务(&amp;V)</translation>
+    </message>
+    <message>
+        <source>&amp;Host</source>
+        <translation>主机(&amp;H)</translation>
+    </message>
+    <message>
+        <source>No&amp;ise</source>
+        <translation>噪声字段(&amp;I)</translation>
+    </message>
+    <message>
+        <source>Check the fields that change constantly, such as a time stamp. Their changes are not events.</source>
+        <translation>请勾选不断变化的字段，如时间戳。它们的变化不算作事件。</translation>
+    </message>
+    <message>
+        <source>Automatic</source>
+        <translation>自动</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>Segment %1: %2</source>
+        <translation>第 %1 段：%2</translation>
+    </message>
+    <message>
+        <source>Noise</source>
+        <translation>噪声字段</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::LayoutDraft</name>
@@ -8830,16 +8888,20 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>名称 %1 已被保留。请另选一个。</translation>
     </message>
     <message>
-        <source>Give one segment the role Service.</source>
-        <translation>请将其中一段的角色设为“服务”。</translation>
-    </message>
-    <message>
         <source>The form of new instances cannot be derived from the sample key. Save the layout without writes, and add &quot;write&quot; to its file.</source>
         <translation>无法从示例键推导出新实例的格式。请先保存只读布局，再在其文件中添加 &quot;write&quot;。</translation>
     </message>
     <message>
-        <source>No instance with an address was found in the sample key. Choose another key or address field, or write the layout file by hand.</source>
-        <translation>在示例键中未找到带地址的实例。请选择其他键或地址字段，或手动编写布局文件。</translation>
+        <source>Choose the segment or field that names the service.</source>
+        <translation>请选择表示服务名称的段或字段。</translation>
+    </message>
+    <message>
+        <source>No instance with an address was found in the sample key. Choose another key, or the segment or field that has the host.</source>
+        <translation>在示例键中未找到带地址的实例。请选择其他键，或选择包含主机的段或字段。</translation>
+    </message>
+    <message>
+        <source>The chosen port is not a number from 1 to 65535.</source>
+        <translation>所选端口不是 1 到 65535 之间的数字。</translation>
     </message>
 </context>
 <context>
@@ -13307,6 +13369,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Your test registrations do not count as a recovery.</source>
         <translation>你的测试注册不算作恢复。</translation>
+    </message>
+    <message>
+        <source>If its keys now belong to other services, set minimums on those and remove this one.</source>
+        <translation>如果它的键现在属于其他服务，请为那些服务设置最少实例数，并移除此处的设置。</translation>
     </message>
 </context>
 <context>
