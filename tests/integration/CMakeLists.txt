@@ -102,6 +102,7 @@ etcd_registry_tests(integration
         spares
         resolver
         pastdetection
+        savedlayouts
 )
 
 etcd_registry_label(peers gopeer) # it needs what tests/peers.sh installs

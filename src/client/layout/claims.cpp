@@ -9,6 +9,7 @@
 #include "layout/layouts.h"
 #include "layout/lockkeys.h"
 #include "layout/nativelayout.h"
+#include "layout/savedlayout.h"
 #include "layout/semantics.h"
 
 #include <algorithm>
@@ -29,25 +30,6 @@ constexpr int leastElsewhere = 20;
 bool repeatsItsKey(const LayoutDescription &about)
 {
     return std::ranges::any_of(about.fields, [](auto &field) { return field.samePart >= 0; });
-}
-
-/// The default root of the layout that the key is below; null: none.
-const QString *usualRootOf(const LayoutDescription &about, const QString &key)
-{
-    const auto isAbove = [&](const QString &root) {
-        return !root.isEmpty() && key.size() > root.size()
-               && (key[root.size()] == u'/' || root.endsWith(u'/')) && key.startsWith(root);
-    };
-    if (isAbove(about.root))
-        return &about.root;
-    const auto former = std::ranges::find_if(about.formerRoots, isAbove);
-    return former == about.formerRoots.end() ? nullptr : &*former;
-}
-
-bool isCommonRoot(const QString &root)
-{
-    return root == "/services"_L1 || root == "/service"_L1 || root == "/microservices"_L1
-           || root == "/ms"_L1;
 }
 
 bool namesField(const LayoutDescription &about, qsizetype field, const QByteArray &value)
@@ -151,12 +133,23 @@ public:
     std::optional<Claim> run()
     {
         search([](const LayoutDescription &) { return true; });
-        if (!m_best || m_best->about->isBuiltIn || !m_best->about->searchesAddress())
+        if (!m_best)
+            return m_best;
+        if (const Claim best = *m_best; best.about->isBuiltIn) {
+            // Further fields must not move a document from its saved layout to a framework.
+            if (isExactDocument(*best.about, m_entry.value) && usualRootOf(*best.about, m_key))
+                return best;
+            m_best.reset();
+            search([this](const auto &about) { return hasAddressField(about, m_entry.value); });
+            return m_best.value_or(best);
+        }
+        if (!m_best->about->sharesRoot)
             return m_best;
         // A saved layout takes any document with an address, but not a framework's own.
         const Claim saved = *std::exchange(m_best, std::nullopt);
+        const bool isOwn = hasAddressField(*saved.about, m_entry.value);
         search([&](const LayoutDescription &about) {
-            return isExactDocument(about, m_entry.value)
+            return (!isOwn || usualRootOf(about, m_key)) && isExactDocument(about, m_entry.value)
                    && !isExactDocument(about, saved.about->written);
         });
         return m_best.value_or(saved);
@@ -200,10 +193,12 @@ private:
 
     void tryAt(const LayoutDescription &about, const QString &root, int least, int bonus = 0)
     {
-        const EntryReader reader(about, QStringView(m_key).sliced(asDirectory(root).size()),
-                                 m_entry.value);
+        const QStringView key = QStringView(m_key).sliced(asDirectory(root).size());
+        const EntryReader reader(about, key, m_entry.value);
         Instance read;
-        if (!reader.describe(read) || !reader.isRegistration(m_entry))
+        if (!reader.describe(read)
+            || !(about.isSaved() ? savedKeyOf(about, key, m_entry) == SavedKey::Instance
+                                 : reader.isRegistration(m_entry)))
             return;
         if (read.port.isEmpty()) {
             const qsizetype field = tellingField(about);
@@ -275,7 +270,17 @@ std::optional<Claim> suspectedClaim(const Entry &entry, Api api)
 {
     const QString key = rootedKey(entry.key, api);
     for (const LayoutDescription &about : describedLayouts()) {
-        const QString *root = about.api.value_or(api) == api ? usualRootOf(about, key) : nullptr;
+        if (about.api.value_or(api) != api)
+            continue;
+        if (about.isSaved()) {
+            const QString directory = asDirectory(about.root);
+            if (key.startsWith(directory)
+                && savedKeyOf(about, QStringView(key).sliced(directory.size()), entry)
+                       == SavedKey::Broken)
+                return Claim{&about, about.root, 0};
+            continue;
+        }
+        const QString *root = usualRootOf(about, key);
         if (!root || looksLikeLock(entry) || isCoordinationKey(key))
             continue;
         KeyPattern::Parts parts;
@@ -305,32 +310,6 @@ std::optional<Claim> detectedClaim(const Entry &entry, Api api)
         return claim;
     const std::optional<Claim> claim = inferredClaim(entry, api);
     return claim && claim->score > 0 ? claim : std::nullopt;
-}
-
-RegistryId registryOf(const Claim &claim, Api api)
-{
-    return layoutOf(ConnectionString{.api = api,
-                                     .layout = claim.about ? claim.about->name : u"native"_s,
-                                     .root = claim.root})
-        .id(api);
-}
-
-QString asDirectory(const QString &root)
-{
-    return root.isEmpty() || root.endsWith(u'/') ? root : root + u'/';
-}
-
-QString rootedKey(const QString &key, Api api)
-{
-    return api == Api::V2 && !key.startsWith(u'/') ? u'/' + key : key;
-}
-
-bool isBelowFrameworkRoot(const QString &key)
-{
-    return std::ranges::any_of(describedLayouts(), [&](const LayoutDescription &about) {
-        const QString *root = about.isBuiltIn ? usualRootOf(about, key) : nullptr;
-        return root && !isCommonRoot(*root);
-    });
 }
 
 ExclusiveLayout::ExclusiveLayout(const Layout &layout, Api api, const QString &root)
@@ -371,6 +350,8 @@ bool ExclusiveLayout::isClaimed(const Claim &claim) const
 /// Whether an entry is a home-made registration or other data, rather than a broken one of ours.
 bool ExclusiveLayout::isOtherFormat(const Entry &entry) const
 {
+    if (m_about && m_about->isSaved()) // it has told them apart already
+        return false;
     if (m_about && m_about->value == LayoutDescription::Value::Text && m_root.size() > 1) {
         const Instance read = m_layout.decode(entry, m_api, {});
         if (read.problem == Instance::Problem::None) // whatever the service is called

@@ -4,7 +4,7 @@
 #include "base/sentence.h"
 #include "base/userfile.h"
 #include "layout/claims.h"
-#include "layout/inference.h"
+#include "layout/inferredlayout.h"
 #include "layout/lockkeys.h"
 #include "layout/nativelayout.h"
 #include "layout/succession.h"
@@ -259,7 +259,7 @@ const Layout &layoutOf(const ConnectionString &connection)
 {
     const LayoutDescription *about = connection.isExclusive ? nullptr : find(connection.layout);
     // Even if it is named, such a layout must not list or delete the keys of frameworks.
-    const bool fitsAnyKey = about && about->searchesAddress() && about->root.size() < 2;
+    const bool fitsAnyKey = about && about->sharesRoot && about->root.size() < 2;
     const Layout &layout = connection.isExclusive || fitsAnyKey ? exclusiveLayoutOf(connection)
                                                                 : plainLayoutOf(connection);
     if (connection.title.isEmpty())

@@ -2,8 +2,9 @@
 #include "model/health/expectedservices.h"
 
 #include "base/plaintext.h"
-#include "layout/inference.h"
+#include "layout/inferredlayout.h"
 #include "layout/layouts.h"
+#include "layout/processidentity.h"
 #include "layout/servicenames.h"
 #include "layout/succession.h"
 #include "layout/titledlayout.h"
