@@ -311,8 +311,8 @@ void WatchCommand::reportSkippedEvents(RegistryId registry, const Observation &o
         return;
     QString text =
         tr("Gap in the %1 registry, revisions %2 to %3: only the net changes were printed.")
-            .arg(registry.layout(), QString::number(observation.from + 1),
-                 QString::number(observation.revision));
+            .arg(layoutText(RegistryTitles({registry}), registry, stderr),
+                 QString::number(observation.from + 1), QString::number(observation.revision));
     if (!m_request.replaysAll)
         text += u' ' + tr("With --full, watch replays the events that etcd still has.");
     complain(text);

@@ -3,6 +3,7 @@
 
 #include "etcd/gatewayjson.h"
 #include "layout/layouts.h"
+#include "layout/processidentity.h"
 #include "layout/servicenames.h"
 #include "layout/succession.h"
 #include "model/history/feedsuccession.h"
@@ -460,8 +461,7 @@ QList<Instance> HistoryReader::serviceAfter(const HistoryEvent &event) const
                  row.next())
             instances.prepend(*storedInstance(*feed, storedEntry(row)));
     }
-    const LayoutDescription *layout = descriptionOf(instance.registry);
-    if (!instances.isEmpty() || !layout || layout->servicesField < 0)
+    if (!instances.isEmpty() || !hasSharedKeys(instance.registry))
         return instances;
     // Keys with other combinations of services may still offer all that this one did.
     QStringList missing = instance.service.split(serviceSeparator);
