@@ -1667,6 +1667,10 @@
         <source>Write conflict on %1 of your registrations: another process writes different documents to their keys. Let them leave, or use other ports.</source>
         <translation>你的 %1 个注册发生写冲突：另一个进程向它们的键写入不同的文档。请注销它们，或改用其他端口。</translation>
     </message>
+    <message>
+        <source>Another client has registered %1 at the same address, so this app no longer keeps it alive.</source>
+        <translation>另一个客户端已在同一地址注册了 %1，因此本应用不再为其保活。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::ClusterTab</name>
@@ -7093,10 +7097,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>使用连续端口</translation>
     </message>
     <message>
-        <source>If off, this app stops the heartbeat when an external client deletes or overwrites the key, and keeps that change.</source>
-        <translation>若关闭此项，外部客户端删除或覆盖该键时，本应用会停止心跳并保留该更改。</translation>
-    </message>
-    <message>
         <source>Writes the key once, without heartbeats. It stays after you quit, until its TTL ends. Clear the TTL to keep it until it is deleted.</source>
         <translation>只写入键一次，不发送心跳。退出后它仍会保留到 TTL 结束。清空 TTL 可使其一直保留到被删除。</translation>
     </message>
@@ -7238,6 +7238,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Register %1 on %2</source>
         <translation>在 %2 上注册 %1</translation>
     </message>
+    <message>
+        <source>If off, this app stops the heartbeat when an external client deletes or overwrites the key, and keeps that change. It always yields to a client that keeps the key alive.</source>
+        <translation>若关闭此项，外部客户端删除或覆盖该键时，本应用会停止心跳并保留该更改。对于为该键保活的客户端，本应用始终让出该键。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::JoinLike</name>
@@ -7260,6 +7264,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>An external client already registered this name and URL%1 with a different document%2. Taking over replaces the document, but that client may write it again.</source>
         <translation>外部客户端已注册了此名称和 URL%1，且文档不同%2。接管会替换该文档，但该客户端可能再次写入。</translation>
+    </message>
+    <message>
+        <source>An external client already registered this name and URL%1, with the same document. If you take it over, leaving deletes its key.</source>
+        <translation>外部客户端已注册了此名称和 URL%1，且文档相同。接管后，离开时会删除它的键。</translation>
     </message>
 </context>
 <context>
@@ -12231,6 +12239,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>%1 can&apos;t be shown. %2</source>
         <translation>无法显示 %1。%2</translation>
     </message>
+    <message>
+        <source>The services of the layout %1 are not checked, because its file is faulty.</source>
+        <translation>布局 %1 的文件有误，因此未检查其服务。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::RegistryModel</name>
@@ -13409,18 +13421,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>此前的实例丢失可能未被发现。%1</translation>
     </message>
     <message>
-        <source>Registries that have no keys now may be missing. %1</source>
-        <translation>当前没有键的注册中心可能未被发现。%1</translation>
-    </message>
-    <message>
-        <source>The past has not been read yet.</source>
-        <translation>尚未读取历史。</translation>
-    </message>
-    <message>
-        <source>The expected services could not be loaded. %1</source>
-        <translation>无法加载预期服务。%1</translation>
-    </message>
-    <message>
         <source>Inferred services do not count for the result. To include them, save their layout with detect --save NAME.</source>
         <translation>推断的服务不计入结果。要计入它们，请用 detect --save NAME 保存其布局。</translation>
     </message>
@@ -13442,6 +13442,25 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Its owner has just rewritten the document, and may overwrite your change with its next heartbeat.</source>
         <translation>其所有者刚刚重写了文档，可能会在下一次心跳时覆盖你的更改。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::SessionHealth</name>
+    <message>
+        <source>The expected services could not be loaded. %1</source>
+        <translation>无法加载预期服务。%1</translation>
+    </message>
+    <message>
+        <source>The past has not been read yet.</source>
+        <translation>尚未读取历史。</translation>
+    </message>
+    <message>
+        <source>Earlier losses may be missing. %1</source>
+        <translation>此前的实例丢失可能未被发现。%1</translation>
+    </message>
+    <message>
+        <source>Registries that have no keys now may be missing. %1</source>
+        <translation>当前没有键的注册中心可能未被发现。%1</translation>
     </message>
 </context>
 <context>
@@ -14247,6 +14266,10 @@ Production clusters always require confirmation.</source>
         <source>Using spare member %1</source>
         <translation>正在使用备用成员 %1</translation>
     </message>
+    <message>
+        <source>Connected, reading the past: earlier losses may follow</source>
+        <translation>已连接，正在读取历史：可能还会出现更早的丢失</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Summaries</name>
@@ -14948,10 +14971,6 @@ Production clusters always require confirmation.</source>
     <message>
         <source>With the previous setting, an outage may no longer raise an alarm.</source>
         <translation>使用之前的设置时，故障可能不再触发告警。</translation>
-    </message>
-    <message>
-        <source>Another client had registered the same key before you joined, so this also takes its instance out of traffic.</source>
-        <translation>在你注册之前，另一个客户端已注册了同一个键，因此这也会使它的实例停止接收流量。</translation>
     </message>
     <message>
         <source>Deregister %1 from %2?</source>
