@@ -2,6 +2,7 @@
 // clazy:excludeall=lambda-in-connect,use-static-qregularexpression
 #include "await.h"
 #include "cli.h"
+#include "files.h"
 #include "gui/browser/instancepanel.h"
 #include "gui/overview/summaryview.h"
 #include "gui/problems/problemfinder.h"
@@ -456,5 +457,4 @@ QTEST_MAIN(TestVerdict)
 
 } // namespace VerdictTests
 
-#include "files.h"
 #include "tst_verdict.moc"
