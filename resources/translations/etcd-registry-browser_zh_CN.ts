@@ -12240,8 +12240,8 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>无法显示 %1。%2</translation>
     </message>
     <message>
-        <source>The services of the layout %1 are not checked, because its file is faulty.</source>
-        <translation>布局 %1 的文件有误，因此未检查其服务。</translation>
+        <source>The file of the layout %1 is faulty, so its services may be missing.</source>
+        <translation>布局 %1 的文件有误，因此可能缺少其服务。</translation>
     </message>
 </context>
 <context>
@@ -13258,8 +13258,8 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>可选：它可以不存在。</translation>
     </message>
     <message>
-        <source>Ours: this program deregistered it.</source>
-        <translation>本程序：由本程序注销。</translation>
+        <source>Ours: it was ended from this machine.</source>
+        <translation>本机操作：它是从本机结束的。</translation>
     </message>
     <message>
         <source>Job: it ran for a short time and left cleanly.</source>

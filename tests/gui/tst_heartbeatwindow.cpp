@@ -121,7 +121,8 @@ private:
     /// The owner changes only its time stamp, as rpcx does, and never recreates its key.
     void sendHeartbeat()
     {
-        const std::optional<Row> seen = m_window ? row(m_target) : std::nullopt;
+        const std::optional<Row> seen =
+            m_window && (*m_window)->session() ? row(m_target) : std::nullopt;
         if (!seen)
             return;
         QByteArray value = seen->instance->document();

@@ -339,8 +339,9 @@ private Q_SLOTS:
         QTRY_VERIFY2(isInMetrics(), bytesInFile(metrics));
         QTRY_COMPARE(statesOf(session).size(), areOurs ? 0 : 1);
         QTRY_COMPARE(statusOf(connection), statesOf(session));
-        const QByteArray printed = Cli({u"-e"_s, connection, u"history"_s}).runAside().output;
-        QVERIFY2(printed.contains("restarted 4 times") != areOurs, printed);
+        Cli history({u"-e"_s, connection, u"history"_s});
+        const QByteArray printed = history.runAside().error;
+        QVERIFY2(printed.contains("4 times") != areOurs, printed);
         const Result<HistorySpan> span = await(session.history().span({}));
         QCOMPARE(std::ranges::any_of(span->summaries, &HistorySummary::isTrouble), !areOurs);
         QCOMPARE(std::ranges::count(span->events, EventRole::Crash, &HistoryEvent::role) > 0,

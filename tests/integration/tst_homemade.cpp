@@ -365,8 +365,18 @@ private Q_SLOTS:
         QVERIFY(hasKeys
                 || (run(u"expect cart --min 1"_s) == 0 && stop(u"cart"_s, 1)
                     && RawKeys::compact(*m_etcd)));
+        const QString metrics = file(u"m.prom"_s);
+        Cli exporter(arguments(u"watch --metrics "_s + metrics));
+        exporter.start();
+        const auto isComplete = [&](int value) {
+            return QString::fromUtf8(bytesInFile(metrics))
+                .contains(QRegularExpression(u"\netcd_registry_complete.* %1\n"_s.arg(value)));
+        };
+        QTRY_VERIFY(isComplete(1));
         QVERIFY(save(u"acme"_s, bytesInFile(dataPath(u"layouts/acme.json"_s)).replace(from, to)));
-        QVERIFY2(run(u"status"_s) == 1 && m_text.contains("layout acme are not checked"), m_text);
+        QVERIFY2(run(u"status"_s) == 1 && m_text.contains("layout acme is faulty"), m_text);
+        QTRY_VERIFY(isComplete(0));
+        QVERIFY(bytesInFile(metrics).contains("cart")); // it keeps the last valid layout
         run(u"status --output prometheus"_s);
         QVERIFY2(QString::fromUtf8(m_output).contains(
                      QRegularExpression(u"\netcd_registry_complete.* 0\n"_s)),

@@ -153,6 +153,9 @@ std::atomic<const Descriptions *> &currentDescriptions()
     return current;
 }
 
+/// The latest reading, if that is not in use because it has more faults.
+std::atomic<const Descriptions *> rejectedDescriptions = nullptr;
+
 const Descriptions &descriptions()
 {
     return *currentDescriptions();
@@ -178,20 +181,20 @@ const QList<LayoutDescription> &describedLayouts()
 void reloadLayouts()
 {
     currentDescriptions() = readDescriptions();
+    rejectedDescriptions = nullptr;
 }
 
 void reloadChangedLayouts()
 {
-    static std::atomic<size_t> rejected = 1;
-    const size_t stamp = userLayoutsStamp();
-    if (stamp == descriptions().stamp || stamp == rejected)
+    const Descriptions *rejected = rejectedDescriptions;
+    if (userLayoutsStamp() == (rejected ? *rejected : descriptions()).stamp)
         return;
     // A file that is being edited must not end the monitoring of its registry.
-    if (const Descriptions *read = readDescriptions();
-        read->errors.size() <= descriptions().errors.size())
+    const Descriptions *read = readDescriptions();
+    const bool isWorse = read->errors.size() > descriptions().errors.size();
+    if (!isWorse)
         currentDescriptions() = read;
-    else
-        rejected = stamp;
+    rejectedDescriptions = isWorse ? read : nullptr;
 }
 
 QString userLayoutFolder()
@@ -213,7 +216,8 @@ QStringList layoutFileErrors()
 
 const QList<LayoutFault> &layoutFaults()
 {
-    return descriptions().faultyFiles;
+    const Descriptions *rejected = rejectedDescriptions;
+    return (rejected ? *rejected : descriptions()).faultyFiles;
 }
 
 bool LayoutFault::mayHave(QStringView keyPrefix) const

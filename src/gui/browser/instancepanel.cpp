@@ -102,6 +102,10 @@ InstancePanel::InstancePanel(Session &session, QWidget *parent)
     connect(&m_model, &InstanceModel::arranged, delegate,
             [this, delegate] { delegate->setFilter(m_model.source().filter()); });
     connect(&session, &Session::silenceChanged, &m_columns->fitter(), &ColumnFitter::refresh);
+    connect(&session, &Session::ticked, m_heading, [this] {
+        if (!m_model.scope().service.isNull()) // it may say for how long that has been down
+            m_heading->refresh();
+    });
 
     connect(m_nothingJoined, &NoServices::joinRequested, this, &InstancePanel::joinRequested);
     connect(m_nothingJoined, &NoServices::registriesRequested, this,

@@ -274,7 +274,7 @@ QString evidenceText(const ServiceCounts &service)
         "",
         "",
         QT_TRANSLATE_NOOP("EtcdRegistry::ServiceState", "Optional: it may be absent."),
-        QT_TRANSLATE_NOOP("EtcdRegistry::ServiceState", "Ours: this program deregistered it."),
+        QT_TRANSLATE_NOOP("EtcdRegistry::ServiceState", "Ours: it was ended from this machine."),
         QT_TRANSLATE_NOOP("EtcdRegistry::ServiceState",
                           "Job: it ran for a short time and left cleanly."),
         QT_TRANSLATE_NOOP("EtcdRegistry::ServiceState",

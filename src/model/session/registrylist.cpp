@@ -58,10 +58,13 @@ RegistryList::RegistryList(const ConnectionString &connection, LiveCluster &live
         Q_EMIT changed();
     });
     connect(&live, &LiveCluster::opened, this, &RegistryList::opened);
-    connect(&m_layoutsTimer, &QTimer::timeout, this, [this] {
+    using Faults = const QList<LayoutFault> *;
+    connect(&m_layoutsTimer, &QTimer::timeout, this, [this, faults = Faults()]() mutable {
         reloadChangedLayouts();
         if (m_layouts != &describedLayouts())
             followLayouts();
+        else if (std::exchange(faults, &layoutFaults()) != &layoutFaults())
+            Q_EMIT changed();
     });
     connect(&live, &LiveCluster::statusChanged, this,
             [this](RegistryId registry, const LiveStatus &status) {
@@ -366,8 +369,8 @@ bool RegistryList::mayBeHere(const LayoutFault &fault) const
 {
     QStringList prefixes = m_found.unrecognised.keys();
     for (auto each = m_statuses.keyBegin(); each != m_statuses.keyEnd(); ++each) {
-        if (isInferred(*each))
-            prefixes += each->root();
+        if (isInferred(*each) || fault.names.contains(each->layout()))
+            prefixes += isInferred(*each) ? each->root() : QString();
     }
     return std::ranges::any_of(prefixes, [&](const QString &each) { return fault.mayHave(each); })
            || std::ranges::any_of(m_moves, [&](const auto &move) {
@@ -382,9 +385,8 @@ QStringList RegistryList::errors() const
         return errors;
     for (const LayoutFault &fault : layoutFaults()) {
         if (m_isAutomatic && mayBeHere(fault))
-            errors +=
-                tr("The services of the layout %1 are not checked, because its file is faulty.")
-                    .arg(plainLine(fault.names.constFirst()));
+            errors += tr("The file of the layout %1 is faulty, so its services may be missing.")
+                          .arg(plainLine(fault.names.constFirst()));
     }
     if (m_searchError)
         errors.append(tr("The search for registries failed, so some may be missing. %1")
