@@ -302,12 +302,11 @@ private Q_SLOTS:
         };
         for (const bool isReturn : {false, true}) {
             row("all", 40 * SimulatedFleet::day, isReturn, 1);
-            row("week", 7 * SimulatedFleet::day, isReturn, 1);
+            row("week", 7 * SimulatedFleet::day, isReturn, 10);
             row("hour", SimulatedFleet::hour, isReturn, isReturn ? 78 : 30);
+            // A day is too short to recognise jobs and previews, so every visit asks about them.
+            row("day", SimulatedFleet::day, isReturn, 6, "question about a permanent service");
         }
-        // A day is too short to recognise jobs and previews, so every first visit asks about them.
-        row("day", SimulatedFleet::day, false, 6, "question about a permanent service");
-        row("day", SimulatedFleet::day, true, 60);
     }
 
     void judgesVisits()
