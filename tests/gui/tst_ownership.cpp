@@ -96,9 +96,10 @@ class TestOwnership : public IsolatedTest
     /// No value: it has succeeded.
     static std::optional<Error::Code> outcomeOf(const Batch *batch)
     {
-        std::optional<Error::Code> code;
-        connect(batch, &Batch::failed, batch, [&code](const Error &error) { code = error.code; });
-        return QSignalSpy(batch, &QObject::destroyed).wait(hangLimit) ? code : Error::Code::Timeout;
+        const auto code = std::make_shared<std::optional<Error::Code>>();
+        connect(batch, &Batch::failed, batch, [code](const Error &error) { *code = error.code; });
+        return QSignalSpy(batch, &QObject::destroyed).wait(hangLimit) ? *code
+                                                                      : Error::Code::Timeout;
     }
     [[nodiscard]] bool join(const Service &service)
     {

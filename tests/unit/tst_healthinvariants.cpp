@@ -26,7 +26,7 @@ public:
             before += start(service);
         before += deploys(1);
         if (m_random.bounded(2) == 1) // its first process takes the key of a test
-            life << u"o1"_s << u"t3"_s << start(0).replaceInStrings(u"j"_s, u"n"_s);
+            life << u"o1"_s << u"t3"_s << u"n%1"_s.arg(start(0).constFirst().sliced(1));
         else
             life << start(0);
         life += start(0);
