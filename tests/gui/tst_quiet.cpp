@@ -161,6 +161,7 @@ private:
                                            .connection = connection})
                && eventually([session = (*m_window)->session()] {
                       return session->knowsPast()
+                             && std::ranges::count(session->nodes(), QString(), &Node::name) == 0
                              && session->counts()[InstanceState::Unchecked] == 0;
                   });
     }

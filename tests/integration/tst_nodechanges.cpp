@@ -7,6 +7,7 @@
 #include "etcdcluster.h"
 #include "registry.h"
 #include "registryaccess.h"
+#include "silencingrelay.h"
 #include "testmain.h"
 #include "waiting.h"
 
@@ -30,6 +31,7 @@ private Q_SLOTS:
     void showsAFailureAtOnce();
     void knowsLeadersOfOtherClusters();
     void keepsANodeThatRefusesReachable();
+    void namesANodeThatRespondsLast();
 };
 
 /// All three nodes are replaced, one after the other, by others at other addresses.
@@ -152,6 +154,22 @@ void TestNodeChanges::keepsANodeThatRefusesReachable()
     QVERIFY(await(transport.send(ApiV3::requestOf(ApiV3::range, read))));
     QVERIFY(refusals > 0);
     QCOMPARE(falseAlarms, 0);
+}
+
+/// The member list arrives before the node has said which member it is.
+void TestNodeChanges::namesANodeThatRespondsLast()
+{
+    EtcdCluster etcd({.members = 2});
+    QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+    SilencingRelay slow(etcd.endpoints().at(1));
+    slow.setBlocked(true);
+    Registry registry(*ConnectionString::parse(etcd.endpoints().constFirst().toString() + u','
+                                               + slow.host() + u"/?api=v3"_s));
+    QVERIFY(await(registry.list()));
+    slow.setBlocked(false);
+    slow.delayNextRequest(300ms);
+    registry.setNodesInterval(1h);
+    QTRY_COMPARE(std::ranges::count(registry.nodes(), u"node2"_s, &Node::name), 1);
 }
 
 QTEST_GUILESS_MAIN(TestNodeChanges)

@@ -185,11 +185,12 @@ void Nodes::askNode(const QUrl &endpoint, bool asksFormerLeader)
             m_transport.reconnectProbes(endpoint, started);
         Node &asked = node(endpoint);
         if (answer.reachable) {
-            const auto named = std::ranges::find(m_nodes, answer.id, &Node::id);
+            const auto named = std::ranges::find(m_named, answer.id, &Member::id);
             // Behind a balancer, another member may respond each time.
             const bool isOther =
                 !answer.id.isEmpty() && !asked.id.isEmpty() && asked.id != answer.id;
-            answer.name = !isOther ? asked.name : named == m_nodes.end() ? QString() : named->name;
+            const bool isNamed = named != m_named.end() && !m_members.isForeign(answer);
+            answer.name = isNamed ? named->name : isOther ? QString() : asked.name;
             if (!isOther) {
                 answer.advertised = asked.advertised;
                 answer.isAdvertisedUnreachable = asked.isAdvertisedUnreachable;
@@ -268,6 +269,7 @@ void Nodes::askNames()
     listMembers() | then(this, [this](const Result<QList<Member>> &members) {
         if (!members)
             return;
+        m_named = *members;
         for (Node &known : m_nodes) {
             if (known.id.isEmpty())
                 continue;

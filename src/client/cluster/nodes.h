@@ -72,6 +72,7 @@ private:
     std::chrono::milliseconds m_calmInterval = std::chrono::seconds(10);
     QList<Node> m_nodes; ///< one for each address
     QList<Node> m_listed;
+    QList<Member> m_named; ///< by askNames(), which may finish before a node has told its ID
     QSet<QUrl> m_asking;
     QHash<QUrl, BootClock::time_point> m_limitsDue; ///< missing: now
     QTimer m_askTimer;
