@@ -796,6 +796,14 @@
         <source>The sample key %1 has no segment or field %2. Choose from: %3.</source>
         <translation>示例键 %1 没有段或字段 %2。可选：%3。</translation>
     </message>
+    <message>
+        <source>To correct the guess, use --service-from, --host-from and --port-from.</source>
+        <translation>要纠正推断结果，请使用 --service-from、--host-from 和 --port-from。</translation>
+    </message>
+    <message>
+        <source>The layout does not read all keys with this prefix, for example %1.</source>
+        <translation>此布局不会读取带有该前缀的所有键，例如 %1。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Cli::DiffCommand</name>

@@ -440,6 +440,20 @@ private Q_SLOTS:
         QCOMPARE(Json::compact(bytesInFile(layoutPath())), file);
     }
 
+    void detectSaysWhatItCannotRead()
+    {
+        QVERIFY(fill(u"/fleet/eu/NAME/#"_s, uR"({"ip":"127.7.0.#","port":80})"_s, u"cart pay"_s));
+        QVERIFY2(run(u"detect /fleet/ --print"_s) == 0 && !m_text.contains("does not read"),
+                 m_text);
+        QVERIFY(put("/fleet/lone", R"({"ip":"127.7.0.9","port":80})"));
+        QVERIFY2(run(u"detect /fleet/ --save ours"_s) == 0
+                     && m_text.contains("for example /fleet/lone"),
+                 m_text);
+
+        QVERIFY(put("/odd/cart/1", R"({"box":"a.test"})"));
+        QVERIFY2(run(u"detect /odd/ --print"_s) == 2 && m_text.contains("--host-from"), m_text);
+    }
+
     void anUnchangedGuessNeedsNoNewerRelease()
     {
         QVERIFY(put("/myco/cart/n1", R"({"ip":"127.7.0.1","port":80})"));
@@ -458,6 +472,8 @@ private Q_SLOTS:
                      m_text);
             QVERIFY2(m_text.indexOf("shard-2") <= m_text.indexOf("shard-10"), m_text);
         }
+        runOnTerminal(u"doctor --layout native"_s);
+        QVERIFY2(m_text.contains("inferred (discovery.)") && !m_text.contains("inferred-"), m_text);
         run(u"status"_s);
         QVERIFY2(m_output.contains("inferred-discovery")
                      && m_output.indexOf("shard-10") < m_output.indexOf("shard-2"),

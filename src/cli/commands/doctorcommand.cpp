@@ -5,6 +5,7 @@
 #include "base/json.h"
 #include "base/plaintext.h"
 #include "cli/commands/historycommands.h"
+#include "cli/options/selection.h"
 #include "cli/output/output.h"
 #include "cli/output/resulttable.h"
 #include "cli/output/servicestatus.h"
@@ -166,7 +167,8 @@ void DoctorCommand::reportUnexamined(const FoundRegistry &registry)
 {
     m_report.findings.append(
         {Finding::Check::Registries, Severity::Unknown,
-         tr("Not examined: %1.").arg(registry.toString()), u"layout="_s + registry.layout,
+         tr("Not examined: %1.").arg(registry.toString()),
+         u"layout="_s + (isForPeople(m_options) ? layoutCell(registry.id()) : registry.layout),
          isInferred(registry.id()) ? tr("Save its layout with detect --save NAME.")
                                    : tr("Use --layout all.")});
 }

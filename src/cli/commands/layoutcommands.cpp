@@ -188,6 +188,8 @@ void DetectCommand::describe(const KeySample &keys)
     draft.name = saves ? m_layout.savedName : draft.name;
     draft.isWritable = m_layout.isWritable;
     const Result<QByteArray> file = draft.file();
+    if (!file && draft.preview({sample}).value(0).url.isEmpty())
+        complain(tr("To correct the guess, use --service-from, --host-from and --port-from."));
     if (!file)
         return fail(file.error());
     if (saves && !m_options.yes && QFile::exists(draft.path()))
@@ -200,6 +202,13 @@ void DetectCommand::describe(const KeySample &keys)
         complain(tr("Saved %1. It reads %2 as %3 at %4. Select it with --layout %5.")
                      .arg(draft.path(), sample.key, example.service, example.url, draft.name));
     }
+    const QList<Instance> read = draft.preview(keys.entries);
+    const auto unread = std::ranges::find_if(keys.entries, [&read](const Entry &each) {
+        return std::ranges::count(read, each.key, &Instance::key) == 0;
+    });
+    if (unread != keys.entries.end())
+        complain(tr("The layout does not read all keys with this prefix, for example %1.")
+                     .arg(plainLine(unread->key)));
     finishWith(m_layout.prints ? plainJson(*file) : QByteArray());
 }
 
