@@ -144,6 +144,7 @@ private Q_SLOTS:
     void restoresALayoutWithoutTheRegistryColumn();
     void widthsFollowTheZoom();
     void leavesItsHeading();
+    void updatesAnOutageInItsHeading();
     void hasRoomForWhatIsAskedFor();
     void fitsTheTablesBelow();
     void isPaleInSilence();
@@ -909,6 +910,22 @@ void TestBrowser::leavesItsHeading()
         QVERIFY(stops.last() != heading);
         m_table->setFocus();
     }
+}
+
+void TestBrowser::updatesAnOutageInItsHeading()
+{
+    RowsUpdate update = updateOf({}, makeRows({u"a/x/1"_s}));
+    update.services.first().counts.downServices = 1;
+    update.services.first().downSince = QDateTime::currentDateTimeUtc();
+    m_session->model().apply(std::make_shared<const RowsUpdate>(update));
+    m_browser->setScope({u"a"_s, u"x"_s});
+    QVERIFY(settles());
+    const auto *heading = m_browser->findChild<QLabel *>(u"heading"_s);
+    QTRY_VERIFY(heading->text().contains(u"Down for"));
+    QVERIFY(eventually([this, heading, before = heading->text()] {
+        Q_EMIT m_session->ticked();
+        return heading->text() != before;
+    }));
 }
 
 /// A column that is switched on is seen; another one goes for it. Copies have all of them.

@@ -84,14 +84,24 @@ struct Clients
     [[nodiscard]] bool areLive()
     {
         const int expected = int(registry.registrations().size()) + 1;
-        const bool isLive = waitForHeartbeats(registry, 2)
-                            && await(registry.join("web", {{u"port"_s, expected}}))
-                            && eventually([&] {
-                                   return resolver.instances().size() == expected
-                                          && !resolver.isStale() && joins == expected - 1
-                                          && status.freshness == LiveStatus::Freshness::Live;
-                               });
-        return isLive && losses == 0 && registry.registrations().constFirst().rejoins == 0;
+        if (!waitForHeartbeats(registry, 2)) {
+            qWarning("The heartbeats have stopped.");
+            return false;
+        }
+        if (const auto further = await(registry.join("web", {{u"port"_s, expected}})); !further) {
+            qWarning() << further.error().message();
+            return false;
+        }
+        const bool isShown = eventually([&] {
+            return resolver.instances().size() == expected && !resolver.isStale()
+                   && joins == expected - 1 && status.freshness == LiveStatus::Freshness::Live;
+        });
+        const int rejoins = registry.registrations().constFirst().rejoins;
+        if (isShown && losses == 0 && rejoins == 0)
+            return true;
+        qWarning() << "resolved" << resolver.instances().size() << "stale" << resolver.isStale()
+                   << "joins" << joins << "losses" << losses << "rejoins" << rejoins;
+        return false;
     }
 
     SpareLog log;
