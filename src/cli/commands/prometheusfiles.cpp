@@ -87,7 +87,7 @@ void PrometheusFiles::writeMetrics()
     const std::optional<Error> error = m_session.status().error;
     if (error && (error->retryable() || error->code == Error::Code::NoLeader))
         m_startLimit.setRemainingTime(firstVerdictPatience);
-    else if ((m_session.knowsPast())
+    else if (m_session.knowsPast()
              || (m_startLimit.hasExpired()
                  && m_session.freshness() != Session::Freshness::Connecting))
         m_hasVerdict = true;

@@ -5,9 +5,9 @@
 #include "model/rows/registrytitles.h"
 #include "model/rows/serviceid.h"
 
-/// Which instances a command means by NAME, its namespace and --url. Pure functions; any thread.
 #include <cstdio>
 
+/// Which instances a command means by NAME, its namespace and --url. Pure functions; any thread.
 namespace EtcdRegistry::Cli {
 
 /// The connection with which a RegistryList shows the registries that the command covers.

@@ -13,7 +13,6 @@ namespace {
 
 constexpr auto updateInterval = 100ms;
 constexpr auto stateInterval = 250ms;
-constexpr auto maxWatchDelay = 10s;
 
 /// When the row's state changes next if nothing but time passes.
 Instance::Clock::time_point nextState(const Row &row)
