@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include "etcdcluster.h"
+#include "gui/browser/browser.h"
 #include "gui/keys/layoutdialog.h"
 #include "gui/widgets/tableview.h"
 #include "isolatedtest.h"
 #include "layout/layouts.h"
+#include "layout/nativelayout.h"
 #include "layout/semantics.h"
 #include "model/base/savefile.h"
 #include "model/rows/registrytitles.h"
@@ -83,6 +85,25 @@ private Q_SLOTS:
         dialog = window->findChild<LayoutDialog *>();
         QTRY_COMPARE(dialog->findChild<TableView *>()->model()->index(0, 1).data(), u"web"_s);
         QVERIFY(dialog->findChild<QCheckBox *>()->isChecked());
+    }
+
+    void callsOnlyInferredServicesReadOnly()
+    {
+        EtcdCluster etcd;
+        QVERIFY(etcd.start());
+        QVERIFY(
+            etcd.put(Api::V3, u"/myco/web/1"_s, R"({"name":"web","addr":"127.7.0.1:80"})", 600));
+        TestWindow window;
+        QVERIFY(window.open(etcd.connectionString()));
+        const QString notice = u"inferred from their keys"_s;
+        QTRY_VERIFY(displays(window, notice));
+        const ServiceId web = window->session()->services().constFirst().id();
+        const Layout::Record native =
+            *nativeLayout().encode({.name = u"db"_s, .hostname = u"127.7.0.2"_s, .port = 80});
+        QVERIFY(etcd.put(Api::V3, native.key, native.value, 600));
+        QTRY_VERIFY(!displays(window, notice));
+        window.page().browser()->choose(Scope::of(web));
+        QTRY_VERIFY(displays(window, notice));
     }
 
     void correctsWhatInferenceMisreads_data()

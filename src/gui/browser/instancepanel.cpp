@@ -114,16 +114,16 @@ InstancePanel::InstancePanel(Session &session, QWidget *parent)
     auto *inferred = new NoticeBar(nullptr, InstanceState::Unchecked);
     inferred->setNextStep(tr("Review the layout..."), [this] { Q_EMIT layoutRequested(); });
     const auto offerLayout = [=, this] {
-        const RegistryList &registries = m_session.registries();
-        const bool isInView = std::ranges::any_of(registries.shown(), [&](RegistryId each) {
-            return isInferred(each)
-                   && (each == m_model.scope().registry || !registries.isAdvisory(each));
-        });
+        const QList<ServiceCounts> &services = m_model.services();
+        const bool isInView =
+            isInferred(m_model.scope().registry)
+            || (!services.isEmpty()
+                && std::ranges::all_of(services, isInferred, &ServiceCounts::registry));
         inferred->setState(isInView ? tr("These services are inferred from their keys, and "
                                          "read-only. You can correct and save the layout.")
                                     : QString());
     };
-    connect(&session, &Session::freshnessChanged, this, offerLayout);
+    connect(&session.model(), &RegistryModel::updated, this, offerLayout);
     connect(&m_model, &InstanceModel::arranged, this, offerLayout);
     const auto *clear = m_nothingMatches->addButton(tr("Clear the &filter"));
     connect(clear, &QPushButton::clicked, this, &InstancePanel::clearFilterRequested);
