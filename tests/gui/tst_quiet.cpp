@@ -11,7 +11,9 @@
 #include "gui/style/measures.h"
 #include "gui/wall/wall.h"
 #include "gui/widgets/chip.h"
+#include "gui/widgets/columnfitter.h"
 #include "model/base/translation.h"
+#include "model/keys/leasemodel.h"
 #include "model/rows/summary.h"
 #include "referencecluster.h"
 #include "testmain.h"
@@ -268,8 +270,13 @@ private:
             !hasRows
                 || (view->isVisible() && view->model()->rowCount() > (name == u"keyTree" ? 1 : 0)),
             qPrintable(name));
-        drainEvents();
+        // Empty columns are hidden, and these cells are read after the rows have appeared.
+        QTRY_VERIFY(name != u"leases" || (*m_window)->width() <= 1024
+                    || !view->isColumnHidden(LeaseModel::Keys));
         QWidget &window = *view->window();
+        for (const auto fitters = window.findChildren<ColumnFitter *>(); auto *fitter : fitters)
+            fitter->refresh(); // or it may still be pausing
+        drainEvents();
         QVERIFY(m_folder.isEmpty()
                 || window.grab().save(u"%1/%2-%3.png"_s.arg(m_folder, m_look, name)));
         QTRY_VERIFY2(crampedViews(window).isEmpty(),

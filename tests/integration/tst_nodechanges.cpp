@@ -164,7 +164,8 @@ void TestNodeChanges::namesANodeThatRespondsLast()
     SilencingRelay slow(etcd.endpoints().at(1));
     slow.setBlocked(true);
     Registry registry(*ConnectionString::parse(etcd.endpoints().constFirst().toString() + u','
-                                               + slow.host() + u"/?api=v3"_s));
+                                               + slow.host()
+                                               + u"/?api=v3&timeout=20000&deadline=40000"_s));
     QVERIFY(await(registry.list()));
     slow.setBlocked(false);
     slow.delayNextRequest(300ms);

@@ -305,11 +305,15 @@ private Q_SLOTS:
             address.setTarget(twin.endpoints().at(1).port());
 
         const QString options = api == Api::V2 ? u"?api=v2"_s : u"?api=v3&wire=gateway"_s;
-        Clients clients(onlyHost(real, 0, options + "&ttl=20&heartbeat=1"_L1)
-                            .replace("://"_L1, "://app:secret@"_L1));
+        // v2 hashes the password of each request. On a busy machine the usual timeout would send
+        // the clients to the spare before it becomes the twin.
+        Clients clients(
+            onlyHost(real, 0, options + "&ttl=300&heartbeat=1&timeout=20000&deadline=30000"_L1)
+                .replace("://"_L1, "://app:secret@"_L1));
         QVERIFY(clients.know({both.advertised[2].url()}));
         if (comesLater) {
             QVERIFY(clients.know({address.url()}));
+            QVERIFY2(!address.sent().contains("Basic "), "The spare is in use already.");
             address.setTarget(twin.endpoints().at(1).port());
             const int leader = real.waitForLeader();
             QVERIFY(real.moveLeader(leader, leader == 1 ? 2 : 1));
