@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.21)
-project(etcd-registry-browser VERSION 1.3.0 LANGUAGES CXX
+project(etcd-registry-browser VERSION 1.4.0 LANGUAGES CXX
     DESCRIPTION "See every service registered in an etcd cluster")
 
 option(ETCD_REGISTRY_GUI "Build the etcd-registry-browser window" ON)
