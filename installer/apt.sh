@@ -20,7 +20,8 @@ as_root() {
     if [ "$(id -u)" -eq 0 ]; then "$@"; else sudo "$@"; fi
 }
 
-# Without root, apt gets package lists of its own in the cache.
+# Without root, apt gets package lists of its own in the cache. A source that fails is often an
+# unrelated one, so the callers check for the packages that they need.
 update_lists() {
     [ -z "${updated-}" ] || return 0
     updated=yes
@@ -29,13 +30,14 @@ update_lists() {
         mkdir -p "$folder/lists/partial"
         printf 'Dir::State::lists "%s/lists";\nDir::Cache "%s";\n' "$folder" "$folder" >"$folder/apt.conf"
         export APT_CONFIG=$folder/apt.conf
-        apt-get -qq update 2>/dev/null || true # the caller reports what it then cannot get
+        apt-get -qq update 2>/dev/null || true
         return 0
     fi
     until errors=$(as_root env LC_ALL=C apt-get update 2>&1 >&3); do
         if [[ "$errors" != *"Could not get lock"* ]] || [ "$SECONDS" -gt "$lock_timeout" ]; then
-            echo "$errors" >&2
-            exit 1
+            printf '%s\n' "$errors" "apt could not update all its sources. Continuing with the lists that it has." >&2
+            update_failed=yes
+            return 0
         fi
         sleep 2
     done 3>&1
@@ -66,14 +68,18 @@ apt_has_qt() {
     dpkg --compare-versions "$version" ge 6.4
 }
 
-# Fails if one is missing and the user cannot become root. Exits if apt fails.
+# Fails if one is missing, and the user cannot become root or its list could not be updated. Exits if
+# the installation fails.
 install_missing() {
-    local missing
+    local missing package
     mapfile -t missing < <(missing_packages "$@")
     [ ${#missing[@]} -gt 0 ] || return 0
     can_be_root || return 1
-    echo "Installing: ${missing[*]}"
     update_lists
+    for package in ${update_failed:+"${missing[@]}"}; do
+        [ -n "$(candidate "$package")" ] || return 1
+    done
+    echo "Installing: ${missing[*]}"
     as_root env DEBIAN_FRONTEND=noninteractive apt-get -o DPkg::Lock::Timeout=$lock_timeout \
         install --yes --no-install-recommends "${missing[@]}" || exit
 }

@@ -3,8 +3,8 @@
 # Provides what the build and the demo need, and what each option needs:
 #   --tests       tests/run.sh
 #   --sanitizers  the asan preset and the fuzzers
-#   --lint        tests/format.sh and tests/lint.sh
-#   --pictures    tests/chinese.sh: a Chinese font
+#   --lint        tests/lint.sh
+#   --pictures    tests/pictures.sh --chinese and the pictures of the manual: fonts
 #   --valgrind    tests/stress.sh
 #   --packaging   installer/release.sh, tests/package.sh and tests/debian.sh
 #   --windows     installer/windows/build.sh
@@ -23,7 +23,7 @@ if [ "$(uname -s)" = Darwin ]; then
         exit 1
     fi
     [ $# -eq 0 ] || echo "The options are ignored: tests and packages need Debian." >&2
-    exec brew install cmake etcd libnghttp2 ninja qt qtkeychain
+    exec brew install cmake etcd libnghttp2 ninja qtbase qtkeychain qtsvg qttools qttranslations
 fi
 
 . installer/linux/environment.sh
@@ -52,7 +52,7 @@ for option in "$@"; do
         ;;
     --sanitizers) packages+=(clang libclang-rt-dev) ;;
     --lint) packages+=(clang clang-format clang-tidy clazy git) ;;
-    --pictures) packages+=(fonts-wqy-microhei) ;;
+    --pictures) packages+=(fonts-inter fonts-wqy-microhei) ;;
     --valgrind) packages+=(valgrind) ;;
     --packaging)
         packages+=(
@@ -107,14 +107,17 @@ use_system_tools() {
 print_apt_command() {
     local missing
     missing=$(missing_packages "$@")
-    echo "    apt-get update && apt-get install --no-install-recommends ${missing//$'\n'/ }"
+    echo "    apt-get update; apt-get install --no-install-recommends ${missing//$'\n'/ }"
 }
 
 stop_with_advice() {
     local conda_advice="put micromamba, mamba or conda in PATH ($micromamba_url)"
     local other_way="Or, without root, $conda_advice, and try again."
     [ -z "${configure_error-}" ] || echo "$configure_error" >&2
-    if $uses_apt && [ -z "$(missing_packages "${required[@]}")" ]; then
+    if [ -n "${update_failed-}" ]; then
+        stop "apt lacks the lists of packages that the build needs. Check your connection, or correct" \
+            "the source that apt has named above in /etc/apt, and try again." "$other_way"
+    elif $uses_apt && [ -z "$(missing_packages "${required[@]}")" ]; then
         stop "etcd 3.4 or later was not found, and apt could not download it. Check your connection," \
             "or put etcd and etcdctl in PATH (https://etcd.io/docs/latest/install/), and try again."
     elif $uses_apt; then

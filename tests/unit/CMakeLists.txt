@@ -100,7 +100,7 @@ if(NOT WIN32)
     target_link_libraries(unit_tests PRIVATE util) # forkpty(), before glibc 2.34
 endif()
 
-# The classes that tests/tsan.sh runs, in a program that is quick to build
+# The classes that the step "threads" of tests/long.sh runs, in a program that is quick to build
 add_executable(thread_tests EXCLUDE_FROM_ALL
     tst_instancemodel.cpp tst_manyrows.cpp tst_picks.cpp tst_rowkeeper.cpp tst_servicemodel.cpp
     tst_stores.cpp tst_watch.cpp)
@@ -116,7 +116,7 @@ set_tests_properties(layers_wrong PROPERTIES PASS_REGULAR_EXPRESSION
     "wrong.h:4: #include \"etcd/store.h\" is not for http.*wrong.h:6: #  include \"etcd/store.h\"")
 set_tests_properties(layers layers_wrong PROPERTIES LABELS unit)
 
-add_test(NAME setup COMMAND ${PROJECT_SOURCE_DIR}/tests/setup.sh)
+add_test(NAME setup COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/tst_setup.sh)
 set_tests_properties(setup PROPERTIES LABELS unit)
 
 add_test(NAME translations COMMAND ${PROJECT_SOURCE_DIR}/tests/translations.sh)

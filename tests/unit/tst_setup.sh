@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: MIT
 # Runs installer/setup.sh on imitated systems that lack the build's tools. Nothing is installed.
 set -euo pipefail
-cd "$(dirname "$0")/.."
+cd "$(dirname "$0")/../.."
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 mkdir "$work/source"
@@ -46,7 +46,7 @@ expect() { # STATUS PATTERN [OPTION...]
 
 new_system no-sudo
 add_apt 6.4.2
-expect 1 '*as root*apt-get update && apt-get install*g++*openssl*qt6-base-dev*micromamba*'
+expect 1 '*as root*apt-get update; apt-get install*g++*openssl*qt6-base-dev*micromamba*'
 program sudo 'exit 1'
 expect 1 '*as root*apt-get install*qt6-base-dev*'
 add_conda micromamba
@@ -62,6 +62,19 @@ program mamba 'exit 1'
 expect 1 '*mamba failed*'
 add_conda mamba
 expect 0 '*mamba create*'
+
+new_system dead-source
+add_apt 6.4.2
+program id 'echo 0'
+program etcd 'echo --log-level'
+program apt-get '[[ $* != *update ]] || { echo "E: The repository has no Release file." >&2; exit 100; }; echo "apt-get $*"'
+expect 0 'E: The repository*Continuing*apt-get*install*qt6-base-dev*'
+program apt-cache '[ "$2" = g++ ] || echo "  Candidate: 6.4.2"'
+expect 1 'E: The repository*apt lacks the lists*/etc/apt*micromamba*'
+program apt-cache 'echo "  Candidate: (none)"'
+expect 1 'E: The repository*apt lacks the lists*/etc/apt*micromamba*'
+add_conda micromamba
+expect 0 'E: The repository*micromamba create*'
 
 new_system fedora
 program dnf ''
