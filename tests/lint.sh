@@ -1,11 +1,25 @@
 #!/bin/bash
 # SPDX-License-Identifier: MIT
-# Runs clang-tidy and clazy's level 1 on the lines of src and tests that changed since a commit, by
-# default the last release. The dev preset must be built.
 #   tests/lint.sh [commit]
-# A file that has passed is remembered by its content, in the cache, and is not checked again.
+# Runs clang-tidy and clazy's level 1 on the lines of src and tests that changed since a commit, by
+# default the last release. The dev preset must be built. A file that has passed is remembered by
+# its content, in the cache, and is not checked again.
+#   tests/lint.sh --format
+# Checks every source file against .clang-format. It needs clang-format 14, as other versions format
+# differently. Without that version it warns, or fails if the variable CI is set.
 set -euo pipefail
 cd "$(dirname "$0")/.."
+
+if [ "${1-}" = --format ]; then
+    if clang-format --version 2>/dev/null | grep -q 'version 14\.'; then
+        git ls-files -z '*.cpp' '*.h' | xargs -0 clang-format --dry-run -Werror
+    else
+        echo "The formatting was NOT checked. Put clang-format 14 in PATH." >&2
+        [ -z "${CI-}" ] || exit 1
+    fi
+    exit 0
+fi
+
 installer/setup.sh --lint
 . installer/environment.sh
 . tests/support/lastrelease.sh

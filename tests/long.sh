@@ -22,7 +22,22 @@ step_sanitizers() {
     tests/peers.sh
     CI=true DEMO_PAUSE_MS=4000 tests/run.sh asan -L .
 }
-step_threads() { tests/tsan.sh; }
+# Only work in a thread pool or under a mutex: Qt is not instrumented, so the sanitizer understands
+# neither queued signals nor child processes.
+step_threads() {
+    local program=build/tsan/bin/thread_tests classes class status=0
+    installer/setup.sh --sanitizers
+    cmake -S . -B build/tsan -G Ninja -DCMAKE_BUILD_TYPE=Debug -DCMAKE_CXX_COMPILER=clang++ \
+        -DETCD_REGISTRY_GUI=OFF -DCMAKE_CXX_FLAGS="-fsanitize=thread -DTHREAD_SANITIZED -O1 -g1" \
+        -DCMAKE_EXE_LINKER_FLAGS=-fsanitize=thread >/dev/null
+    cmake --build build/tsan --target thread_tests
+    export TSAN_OPTIONS="ignore_noninstrumented_modules=1 suppressions=$PWD/tests/tsan.supp"
+    classes=$($program 2>&1 | grep -o 'tst_.*' || true) # its usage lists them
+    for class in ${classes:?"$program names no test class"}; do
+        $program "$class" -silent || status=1
+    done
+    return $status
+}
 step_fuzz() { tests/fuzz.sh; }
 step_stress() { tests/stress.sh; }
 step_etcds() {
@@ -36,7 +51,7 @@ step_chaos() {
 step_packages() { tests/package.sh; }
 step_windows() { tests/windows.sh; }
 step_quick() { build quick all; } # finds the includes that unity builds hide
-step_chinese() { tests/chinese.sh build/pictures; }
+step_chinese() { tests/pictures.sh --chinese build/pictures; }
 step_minimal() {
     cmake --preset dev -B build/minimal \
         -DETCD_REGISTRY_GUI=OFF -DETCD_REGISTRY_GRPC=OFF -DETCD_REGISTRY_KEYCHAIN=OFF >/dev/null

@@ -1,24 +1,59 @@
 #!/bin/bash
 # SPDX-License-Identifier: MIT
-# Takes pictures of every window and dialog, for people to look at:
-#   tests/pictures.sh FOLDER [preset]
-# There is one for each of {light, dark} x {100, 200 %} x {English, the pseudo-language} x {1024 x 700,
-# 800 x 500}, and a sheet with all of them for each of these, if ImageMagick is installed.
+#   tests/pictures.sh FOLDER
+# Takes a picture of every window and dialog for each of {light, dark} x {100, 200 %} x {English, the
+# pseudo-language} x {1024 x 700, 800 x 500}, and makes sheets of them if ImageMagick is installed.
+#   tests/pictures.sh --chinese FOLDER
+# Takes them in Chinese, and fails if a text is untranslated or truncated.
+#   tests/pictures.sh --manual
+# Replaces the pictures in docs, with the font Inter at scale 2.
 set -euo pipefail
-[ $# -ge 1 ] || {
-    echo "usage: tests/pictures.sh FOLDER [preset]" >&2
+mode=every
+[[ ${1-} != --* ]] || { mode=${1#--} && shift; }
+case $mode:$# in
+every:1 | chinese:1) mkdir -p "$1" && folder=$(realpath "$1") ;;
+manual:0) ;;
+*)
+    echo "usage: tests/pictures.sh [--chinese] FOLDER | --manual" >&2
     exit 2
-}
-mkdir -p "$1"
-folder=$(realpath "$1")
-preset=${2:-dev}
+    ;;
+esac
 cd "$(dirname "$0")/.."
 
-cmake --preset "$preset" >/dev/null
-cmake --build --preset "$preset" --target pictures
-"build/$preset/bin/pictures" "$folder"
-command -v montage >/dev/null || exit 0
-for look in "$folder"/start-{light,dark}-*.png; do
-    look=${look#"$folder"/start-}
-    montage -label '%t' "$folder"/*-"$look" -tile 5x -geometry 640x+8+8 "$folder/$look"
-done
+build() { # TARGET...
+    . installer/environment.sh
+    cmake --preset dev >/dev/null
+    cmake --build --preset dev --target "$@"
+}
+
+case $mode in
+every)
+    installer/setup.sh --tests
+    build pictures
+    build/dev/bin/pictures "$folder"
+    command -v montage >/dev/null || exit 0
+    for look in "$folder"/start-{light,dark}-*.png; do
+        look=${look#"$folder"/start-}
+        montage -label '%t' "$folder"/*-"$look" -tile 5x -geometry 640x+8+8 "$folder/$look"
+    done
+    ;;
+chinese)
+    installer/setup.sh --tests --pictures
+    build pictures gui_long_tests
+    build/dev/bin/pictures "$folder" --chinese
+    EVERY_WINDOW_CHINESE=1 build/dev/bin/gui_long_tests tst_everywindow hasRoom
+    ;;
+manual)
+    installer/setup.sh --pictures
+    build docpictures etcd-registry-browser
+    tour=$(mktemp -d)
+    trap 'rm -rf "$tour"' EXIT
+    export FONTCONFIG_FILE=$PWD/tests/gui/docfonts.conf QT_SCALE_FACTOR=2 QT_QPA_PLATFORM=offscreen
+    build/dev/bin/docpictures docs
+    build/dev/bin/docpictures docs --chinese
+    XDG_CONFIG_HOME=$tour build/dev/bin/etcd-registry-browser --demo --tour "$tour"
+    for picture in docs/tour/*.png; do
+        cp "$tour/${picture##*/}" "$picture"
+    done
+    ;;
+esac

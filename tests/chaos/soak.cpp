@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// An hour of holding, see tests/soak.sh: it fails if the client grows, or loses or fails anything.
+// An hour of holding, see tests/chaos.sh: it fails if the client grows, or loses or fails anything.
 #include "etcdcluster.h"
 #include "paths.h"
 #include "peer.h"

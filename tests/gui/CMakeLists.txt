@@ -79,5 +79,5 @@ add_subdirectory(monkey)
 add_executable(pictures EXCLUDE_FROM_ALL pictures.cpp everywindow.cpp pseudolanguage.cpp) # see tests/pictures.sh
 target_link_libraries(pictures PRIVATE EtcdRegistry::Gui testsupport)
 
-add_executable(docpictures EXCLUDE_FROM_ALL docpictures.cpp demowindow.cpp) # see CONTRIBUTING.md
+add_executable(docpictures EXCLUDE_FROM_ALL docpictures.cpp demowindow.cpp) # see tests/pictures.sh
 target_link_libraries(docpictures PRIVATE EtcdRegistry::Gui testsupport)

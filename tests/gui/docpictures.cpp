@@ -4,6 +4,7 @@
 #include "gui/compare/comparewindow.h"
 #include "gui/compare/sourcepicker.h"
 #include "gui/keys/keytree.h"
+#include "gui/style/theme.h"
 #include "model/base/translation.h"
 #include "model/session/session.h"
 #include "waiting.h"
@@ -19,11 +20,11 @@ using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 
 /// Writes the manual's pictures of the demo, after a host has died, to the folder that is its
-/// argument.
+/// argument. tests/pictures.sh chooses their font and scale.
 int main(int argc, char *argv[])
 {
     qputenv("QT_QPA_PLATFORM", "offscreen");
-    const QApplication application(argc, argv);
+    QApplication application(argc, argv);
     const QString folder = QCoreApplication::arguments().value(1);
     const bool isChinese = QCoreApplication::arguments().value(2) == "--chinese"_L1;
     useLanguage(isChinese ? u"zh_CN"_s : u"en"_s);
@@ -43,17 +44,22 @@ int main(int argc, char *argv[])
             qFatal("%s.png can't be written", qPrintable(name));
     };
 
-    QTest::qWait(15'000); // the charts need a past
+    // The charts need an earlier minute in which all was healthy.
+    QTest::qWait(15'000);
+    QTest::qWait(60'000 - QTime::currentTime().msecsSinceStartOfDay() % 60'000);
     demo.press(u"kill-host"_s);
     child<QAbstractButton>(window, u"closeDemoPanel"_s)->click();
     QTest::qWait(20'000);
-    if (!isChinese)
-        save(window, u"overview"_s);
+    const QString suffix = isChinese ? u".zh-CN"_s : QString();
+    save(window, "overview"_L1 + suffix);
     auto *tree = window.findChild<ServiceTree *>();
     const QModelIndex top = tree->model()->index(0, 0);
     tree->setCurrentIndex(
         tree->model()->match(top, Qt::DisplayRole, u"catalog"_s, 1, Qt::MatchRecursive).value(0));
-    save(window, isChinese ? u"window.zh-CN"_s : u"window"_s);
+    Theme::apply(application, Theme::Scheme::Dark);
+    trigger(u"journal"_s); // folds it, so that the whole document fits
+    save(window, "document"_L1 + suffix);
+    Theme::apply(application, Theme::Scheme::Light);
     if (isChinese)
         return 0;
     tree->setCurrentIndex(tree->model()->index(0, 0));

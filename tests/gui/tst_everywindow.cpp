@@ -276,7 +276,7 @@ void TestEveryWindow::hasRoom_data()
     QTest::addColumn<EveryWindow::Look>("look");
     for (const QSize room : {QSize(1024, 700), QSize(800, 500)}) {
         for (const int percent : {100, 200}) {
-            if (qEnvironmentVariableIsSet("EVERY_WINDOW_CHINESE")) { // by tests/chinese.sh
+            if (qEnvironmentVariableIsSet("EVERY_WINDOW_CHINESE")) { // by tests/pictures.sh
                 const EveryWindow::Look look{.percent = percent, .room = room, .isChinese = true};
                 QTest::newRow(qPrintable(look.name())) << look;
                 continue;

@@ -18,7 +18,7 @@ namespace LiveSoakTests {
 
 /// Three real nodes under churn, and in trouble one after the other: whenever it is quiet, the live
 /// session shows what the server has. One round of every trouble, in short; SOAK_MINUTES in the
-/// environment makes it as many rounds as last so long, at full length. See tests/soak.sh.
+/// environment makes it as many rounds as last so long, at full length. See tests/chaos.sh.
 class TestLiveSoak : public IsolatedTest
 {
     Q_OBJECT
