@@ -2226,8 +2226,8 @@ JSON 字段：layout、namespace、name、url、key、reachable、status、ms �
         <translation>从 FILE 的第一行读取密码。</translation>
     </message>
     <message>
-        <source>Registry layout: native or a framework&apos;s (see layouts). The default depends on the command. With all, the commands status, list, lookup, watch, export and doctor cover every detected registry.</source>
-        <translation>注册中心布局：native 或某个框架的布局（参见 layouts）。默认值取决于命令。设为 all 时，status、list、lookup、watch、export 和 doctor 命令涵盖所有检测到的注册中心。</translation>
+        <source>Registry layout: native or a framework&apos;s (see layouts). The default depends on the command. With all, the commands %1 cover every detected registry.</source>
+        <translation>注册中心布局：native 或某个框架的布局（参见 layouts）。默认值取决于命令。设为 all 时，%1 命令涵盖所有检测到的注册中心。</translation>
     </message>
     <message>
         <source>Key prefix of the registry (default: the layout&apos;s).</source>

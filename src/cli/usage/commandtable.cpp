@@ -450,6 +450,16 @@ const QList<OptionInfo> &optionTable()
     return inCurrentLanguage(&CommandTable::options);
 }
 
+QStringList commandsAcceptingAll()
+{
+    QStringList names;
+    for (const CommandInfo &command : commandTable()) {
+        if (command.scope.acceptsAll)
+            names += command.name;
+    }
+    return names;
+}
+
 QList<Definition> connectionOptionTable()
 {
     QList<Definition> table;

@@ -84,6 +84,8 @@ QString connectionDescription(); ///< explains connectionSyntax
 const CommandInfo *findCommand(const QString &name); ///< also by alias; null: there is none
 const OptionInfo &option(const QString &name);       ///< precondition: there is such an option
 
+QStringList commandsAcceptingAll(); ///< the names of those that accept --layout all
+
 /// The options that all commands have, and then those of this command; null: just the former.
 QList<OptionInfo> optionsOf(const CommandInfo *command);
 /// Those that not all commands have, as this one means them.

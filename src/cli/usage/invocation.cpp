@@ -113,10 +113,7 @@ private:
                 names.prepend(option.letter);
             parser.addOption({names, option.text, option.value, option.preset});
         }
-        for (const CommandInfo &each : commandTable()) {
-            if (each.scope.acceptsAll)
-                acceptingAll += each.name;
-        }
+        acceptingAll = commandsAcceptingAll();
     }
 
     bool failForCommand(const QStringList &words, bool asksForHelp)

@@ -21,10 +21,9 @@ QList<OptionInfo> CommandTable::options()
          .file = true},
         {.name = u"layout"_s,
          .value = u"NAME"_s,
-         .text = tr(
-             "Registry layout: native or a framework's (see layouts). The default depends on the "
-             "command. With all, the commands status, list, lookup, watch, export and doctor "
-             "cover every detected registry."),
+         .text = tr("Registry layout: native or a framework's (see layouts). The default depends "
+                    "on the command. With all, the commands %1 cover every detected registry.")
+                     .arg(commandsAcceptingAll().join(u", "_s)),
          .listedBy = u"layouts"_s},
         {u"root"_s, {}, u"PREFIX"_s, tr("Key prefix of the registry (default: the layout's).")},
         {u"color"_s,
