@@ -45,12 +45,12 @@ void press(QWidget &field, int key, const QString &text)
 }
 
 /// In the middle of the picture, with the title that a window manager would show.
-void paintDialog(QPainter &painter, QDialog &dialog)
+void paintDialog(QPainter &painter, const QRect &picture, QDialog &dialog)
 {
     const QPixmap content = dialog.grab();
     const int titleHeight = Measures::units(34);
     QRect frame(QPoint(), dialog.size() + QSize(0, titleHeight));
-    frame.moveCenter(painter.window().center());
+    frame.moveCenter(picture.center());
     const QRect title(frame.topLeft(), QSize(frame.width(), titleHeight));
     painter.fillRect(title, dialog.palette().window());
     painter.setPen(dialog.palette().color(QPalette::WindowText));
@@ -124,7 +124,7 @@ bool TourPictures::take(const QString &suffix)
     const auto dialogs = m_window.findChildren<QDialog *>();
     for (QDialog *dialog : dialogs) {
         if (dialog->isVisible())
-            paintDialog(painter, *dialog);
+            paintDialog(painter, m_window.rect(), *dialog);
     }
     painter.end();
     const QString file = u"%1/%2-%3%4.png"_s.arg(m_folder)
