@@ -173,6 +173,7 @@ private Q_SLOTS:
     void opensTheHistoryAndExitsOfRelease130();
     void opensTheQuietConnectionAndViewOfRelease130();
     void keepsTheExportsOfRelease130();
+    void opensTheNewFormatsOfRelease140();
     void importsExportsAndScenarios();
     void opensSettingsAndConnections();
     void keepsEveryOption();
@@ -557,6 +558,44 @@ void TestReleasedStores::keepsTheExportsOfRelease130()
     QTRY_COMPARE(exported(), table);
 }
 
+void TestReleasedStores::opensTheNewFormatsOfRelease140()
+{
+    ReleasedHome released;
+    EtcdCluster &etcd = released.etcd;
+    QVERIFY2(released.restore("1.4.0"), qPrintable(etcd.error()));
+    QVERIFY(RawKeys::compact(etcd)); // so that only the files have the past
+    released.install("own-keys.json", u"services/own-keys.json"_s);
+    const QString services = released.data.filePath(u"services"_s);
+    const QString before = u"services/db/3e65d255b8b8cab582446283aaecb58c4bef3fd0"_s;
+    const QString after = u"services/db/8a79721f829f1b965a6cf424cf4470537f127e6b"_s;
+
+    const Result<KeyClaims> claims = readClaims(services);
+    QVERIFY(claims);
+    QCOMPARE(*claims, (KeyClaims{{u"services/scratch/eb7efd3ecea0321c3d0040b87eac01712b15cab9"_s,
+                                  {6305588018289965173, 0, 1798814492019, KeyClaim::Kind::Join}}}));
+    const Result<OwnExits> exits = readOwnExits(services);
+    QVERIFY(exits);
+    QCOMPARE(*exits, (OwnExits{{before, {0, 1798814498013, false, after}}}));
+    QCOMPARE(released.edits().size(), 2); // the halves of that move
+    QCOMPARE(eventCounts(etcd, {"joined", "left"}), (QList<qsizetype>{6, 5, 1, 4}));
+
+    // The moved entry is accepted as permanent.
+    QCOMPARE(statusOf(etcd).size(), 3);
+    QCOMPARE(troubled(etcd), QString());
+    QVERIFY(!run(etcd, u"doctor --json"_s).contains(R"("ttl")"));
+    run(etcd, u"dismiss db --undo"_s);
+    QVERIFY(run(etcd, u"doctor --json"_s).contains(R"("ttl")"));
+
+    // The layout reads and writes the service, the host and the port in nested fields.
+    const QByteArray listed = run(etcd, u"list cart --layout all --json"_s);
+    QVERIFY2(listed.contains("127.9.5.1:8081") && listed.contains("127.9.5.2:8082"), listed);
+    run(etcd, u"join pay -h 127.9.5.9 -p 81 --layout acme --write-only"_s);
+    const QByteArray exported = run(etcd, u"export pay --layout acme"_s);
+    QVERIFY2(exported.contains(
+                 R"({"meta":{"app":"pay"},"net":{"ip":"127.9.5.9"},"ports":{"tcp":[81]},)"),
+             exported);
+}
+
 void TestReleasedStores::importsExportsAndScenarios()
 {
     EtcdCluster etcd({.v2 = false});
@@ -617,6 +656,7 @@ void TestReleasedStores::keepsEveryOption()
     const QByteArrayList lines = bytesInFile(sample("options.txt"))
                                      .append(bytesInFile(sample("options.txt", "1.1.0")))
                                      .append(bytesInFile(sample("options.txt", "1.3.0")))
+                                     .append(bytesInFile(sample("options.txt", "1.4.0")))
                                      .trimmed()
                                      .split('\n');
     QVERIFY(lines.size() > 20);

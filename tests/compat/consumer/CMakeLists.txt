@@ -1,6 +1,6 @@
-# A project that uses the library, built outside the checkout by tests/library.sh.
+# A project that uses the library, built outside the checkout by tests/packages/library.sh.
 cmake_minimum_required(VERSION 3.21)
-project(consumer LANGUAGES CXX)
+project(user LANGUAGES CXX)
 
 if(GIT_URL)
     include(FetchContent)
@@ -23,5 +23,6 @@ else()
 endif()
 
 add_subdirectory(service)
+add_subdirectory(consumer)
 add_executable(deletedcontext deletedcontext.cpp)
 target_link_libraries(deletedcontext PRIVATE EtcdRegistry::Client)

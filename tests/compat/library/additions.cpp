@@ -4,6 +4,7 @@
 #include <EtcdRegistry/layout/registryid.h>
 #include <EtcdRegistry/live/liveregistry.h>
 #include <EtcdRegistry/registry.h>
+#include <EtcdRegistry/resolver.h>
 
 #include <concepts>
 
@@ -41,6 +42,7 @@ static_assert(std::same_as<decltype(Node::revision), qint64>);
 static_assert(std::same_as<decltype(Node::advertised), QList<QUrl>>);
 static_assert(std::same_as<decltype(Node::isAdvertisedUnreachable), bool>);
 static_assert(std::same_as<decltype(Registration::takenLease), qint64>);
+static_assert(std::same_as<decltype(Registration::createRevision), qint64>);
 static_assert(std::same_as<decltype(Instance::registry), RegistryId>);
 static_assert(std::same_as<decltype(Instance::heartbeatPercent), quint8>);
 static_assert(std::same_as<decltype(Instance::isDrained), bool>);
@@ -50,6 +52,7 @@ static_assert(std::same_as<decltype(InstanceId::registry), RegistryId>);
 static_assert(std::same_as<decltype(InstanceId::key), QString>);
 static_assert(std::same_as<decltype(Service::isPermanent), bool>);
 static_assert(std::same_as<decltype(Service::restores), bool>);
+static_assert(std::same_as<decltype(Service::yieldsToOwner), bool>);
 static_assert(std::same_as<decltype(Service::abandonedRevision), qint64>);
 static_assert(std::same_as<decltype(Snapshot::hasLeader), bool>);
 static_assert(std::same_as<decltype(Snapshot::isPartial), bool>);
@@ -98,4 +101,12 @@ void useAdditions(Registry &registry, const ConnectionString &text, const Instan
     registry.leaveOnQuit();
     qDebug() << Error() << Error().code << instance << InstancePtr() << Registration()
              << Registration().state << LiveStatus() << LiveStatus().freshness << Change().kind;
+    const Resolver resolver(text, name);
+    const Resolver fromText("127.0.0.1:2379", "web", &registry);
+    are<QList<Instance>>(resolver.instances());
+    are<InstancePtr>(fromText.pick());
+    are<bool>(resolver.isStale());
+    are<std::optional<Error>>(resolver.error());
+    QObject::connect(&resolver, &Resolver::changed, &registry, [] {});
+    QObject::connect(&resolver, &Resolver::statusChanged, &registry, [] {});
 }
