@@ -198,9 +198,8 @@ void TestDocs::expectationFields()
 {
     const QJsonObject schema = jsonFile(u"resources/expectations.schema.json"_s);
     const QStringList fields = propertiesOf(schema["$defs"_L1]["service"_L1]);
-    QCOMPARE(
-        mismatch(DocPage(u"docs/guides/automation.md"_s).names(u"Expected services"_s), fields),
-        QString());
+    QCOMPARE(mismatch(DocPage(u"docs/reference/files.md"_s).names(u"Expected services"_s), fields),
+             QString());
     QCOMPARE(mismatch(fields + propertiesOf(schema),
                       capturesOf(sourceText(u"src/model/session/expectationsfile.cpp"_s),
                                  u"\\{\"([$\\w]+)\","_s)),
@@ -301,17 +300,18 @@ void TestDocs::browserFlags()
              QString());
 }
 
+/// Not every benchmark has a figure, but every figure has a benchmark.
 void TestDocs::benchmarks()
 {
     const QString script = sourceText(u"tests/bench.sh"_s);
     const QStringList lists =
         capturesOf(script, u"names=\\(\\n([^)]+)"_s) + capturesOf(script, u"^ +([\\w |-]+)\\)$"_s);
-    const QStringList cells =
-        capturesOf(DocPage(u"docs/internals/performance.md"_s).prose, u"^\\| (`[^|]+)"_s)
-        + DocPage(u"docs/internals/performance.md"_s).codeSpans().filter(u"leases-"_s);
-    const QString name = u"([\\w-]+)"_s;
-    QCOMPARE(mismatch(capturesOf(cells.join(u' '), name), capturesOf(lists.join(u' '), name)),
-             QString());
+    const QStringList known = capturesOf(lists.join(u' '), u"([\\w-]+)"_s);
+    const QStringList named =
+        capturesOf(DocPage(u"docs/internals/performance.md"_s).prose, u"^\\| `([^`]+)`"_s);
+    QVERIFY(!named.isEmpty());
+    for (const QString &name : named)
+        QVERIFY2(known.contains(name), qPrintable(name));
 }
 
 /// A command in a sentence is often incomplete, so this only checks its name and its flags.

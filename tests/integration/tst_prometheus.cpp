@@ -89,7 +89,7 @@ void TestPrometheus::printsMetrics()
     QCOMPARE(valueOf(metrics, "service_state", "pay,state=down"), u"1"_s);
     QCOMPARE(valueOf(metrics, "service_instances_in_traffic", "cart"), u"1"_s);
     QStringList names = capturesOf(QString::fromUtf8(metrics), u"^# TYPE (\\w+)"_s);
-    QStringList documented = DocPage(u"docs/guides/automation.md"_s).names(u"Metrics"_s);
+    QStringList documented = DocPage(u"docs/reference/metrics.md"_s).names(u"Metrics"_s);
     names.sort();
     documented.sort();
     QCOMPARE(documented, names);

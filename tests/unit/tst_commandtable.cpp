@@ -175,6 +175,64 @@ static QString markdownTable(const QList<OptionInfo> &options)
     return markdownTable(u"Option"_s, rows);
 }
 
+static QString registriesText(const CommandScope &scope)
+{
+    using enum CommandScope::Registries;
+    switch (scope.registries) {
+    case Own:
+        return u"Native"_s;
+    case AllOnTerminal:
+    case OthersOnTerminal:
+        return u"All on a terminal, else native"_s;
+    case AllOnTerminalOrIfEmpty:
+        return u"All on a terminal or if the native one is empty, else native"_s;
+    case Detected:
+        return u"All"_s;
+    }
+    Q_UNREACHABLE();
+}
+
+static QString fallbackText(const CommandScope &scope)
+{
+    using enum CommandScope::Fallback;
+    switch (scope.fallback) {
+    case None:
+        return scope.registries == CommandScope::Registries::Detected ? u"Any namespace"_s
+                                                                      : u"Nowhere"_s;
+    case SameNamespace:
+        return u"The same namespace of other registries"_s;
+    case AnyNamespaceOnTerminal:
+        return u"Anywhere on a terminal, else as `lookup`"_s;
+    case AnyNamespaceIfAttended:
+        return u"Anywhere, if you confirm on a terminal"_s;
+    case InAdvance:
+    case Awaited:
+        return u"Any namespace"_s;
+    }
+    Q_UNREACHABLE();
+}
+
+/// Commands that look in the same places share a row.
+static QString scopeTable()
+{
+    QStringList places;
+    QHash<QString, QStringList> commands;
+    for (const CommandInfo &command : commandTable()) {
+        if (!command.arguments.contains("NAME"_L1)
+            && command.scope.registries == CommandScope::Registries::Own)
+            continue;
+        const QString place =
+            registriesText(command.scope) + " | "_L1 + fallbackText(command.scope);
+        if (!places.contains(place))
+            places += place;
+        commands[place] += u"`%1`"_s.arg(command.name);
+    }
+    QString text = u"| Command | Registries | Where else NAME is searched |\n|---|---|---|\n"_s;
+    for (const QString &place : std::as_const(places))
+        text += u"| %1 | %2 |\n"_s.arg(commands.value(place).join(u", "), place);
+    return text;
+}
+
 static QString reference()
 {
     QString text = u"\n## Global options\n"_s + markdownTable(optionsOf(nullptr));
@@ -193,9 +251,12 @@ static QString reference()
             + markdownTable(shared);
     text += u"\n## Commands\n"_s;
     for (const CommandInfo &command : commandTable()) {
+        QStringList paragraphs = command.description().split(u'\n');
+        // The page has one table of these for all commands.
+        paragraphs.removeIf([](const QString &each) { return each.startsWith("JSON fields"_L1); });
         text += u"\n### %1\n\n`%2`\n\n%3\n"_s.arg(
             command.name, u"etcd-registry %1 %2"_s.arg(command.name, command.arguments).trimmed(),
-            command.description().replace(u'\n', u"\n\n"_s));
+            paragraphs.join(u"\n\n"));
         QList<OptionInfo> own;
         QStringList names;
         for (const auto options = ownOptions(command); const OptionInfo &each : options) {
@@ -213,7 +274,8 @@ static QString reference()
     text += u"\n[Connections](connections.md#options) lists the options.\n"_s;
     text += u"\n## Environment\n"_s + markdownTable(u"Variable"_s, environmentTable());
     text += u"\n## Exit status\n"_s + markdownTable(u"Status"_s, exitStatusTable());
-    return text + u'\n';
+    text += u"\n## Where each command looks\n\nIf you name neither a layout nor a namespace:\n\n"_s;
+    return text + scopeTable() + u'\n';
 }
 
 void TestCommandTable::referenceIsCurrent()

@@ -124,7 +124,7 @@ static bool isReported(const HealthStory &story, int service = 0)
     return found && releasedStateOf(*found) == ServiceState::Down;
 }
 
-/// The invariants of docs/reference/service-states.md, on seeded stories.
+/// The invariants of docs/internals/verdicts.md, on seeded stories.
 class TestHealthInvariants : public QObject
 {
     Q_OBJECT

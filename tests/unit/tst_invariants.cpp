@@ -58,7 +58,7 @@ static QString verdicts(const HealthStory &story)
     return lines.join(u" | ");
 }
 
-/// The invariants of docs/reference/service-states.md, on random stories. STORIES sets their
+/// The invariants of docs/internals/verdicts.md, on random stories. STORIES sets their
 /// number.
 class TestInvariants : public QObject
 {

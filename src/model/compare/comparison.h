@@ -77,8 +77,8 @@ struct Comparison
     bool isEqual() const { return isComplete() && services.isEmpty(); }
 };
 
-/// Compares two sides by service; docs/guides/compare.md has the rules. A pure function that blocks
-/// and uses all cores: call it off the GUI thread.
+/// Compares two sides by service; docs/reference/comparisons.md has the rules. A pure function that
+/// blocks and uses all cores: call it off the GUI thread.
 Comparison compare(CompareSide a, CompareSide b, const CompareOptions &options = {});
 
 } // namespace EtcdRegistry

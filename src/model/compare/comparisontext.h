@@ -24,7 +24,7 @@ QString kindsText(const ServiceDifference &service);      ///< "only in A", "cou
 QString versionsText(const QMap<QString, int> &versions); ///< "1.2 (3), 1.3 (1)"
 QList<DifferenceLine> linesOf(const ServiceDifference &service);
 
-QByteArray jsonOf(const ServiceDifference &service); ///< see docs/guides/compare.md
+QByteArray jsonOf(const ServiceDifference &service); ///< see docs/reference/comparisons.md
 QString markdownOf(const Comparison &comparison);
 /// One object with the sides, their gaps and the services.
 QByteArray jsonOf(const Comparison &comparison);

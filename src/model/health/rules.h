@@ -5,7 +5,7 @@
 
 namespace EtcdRegistry {
 
-/// The thresholds of the verdict, which docs/reference/service-states.md explains.
+/// The thresholds of the verdict, which docs/internals/verdicts.md explains.
 struct HealthRules
 {
     static constexpr std::chrono::seconds restartGrace{10};   ///< after the last clean exit

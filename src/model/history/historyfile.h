@@ -10,7 +10,7 @@
 
 namespace EtcdRegistry {
 
-// The database file of one cluster; docs/reference/files.md describes its tables. These functions
+// The database file of one cluster; historyfile.cpp describes its tables. These functions
 // wait for the disk; any thread.
 
 constexpr int historySchemaVersion = 1;

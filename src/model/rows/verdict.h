@@ -28,7 +28,7 @@ enum class Reason : quint16 {
 };
 using Reasons = QFlags<Reason>;
 
-/// What decided about the departures of a service; see docs/reference/service-states.md. The
+/// What decided about the departures of a service; see docs/internals/verdicts.md. The
 /// weakest first.
 enum class Rule : quint8 {
     None,
