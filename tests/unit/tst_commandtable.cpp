@@ -206,6 +206,7 @@ static QString fallbackText(const CommandScope &scope)
     case AnyNamespaceIfAttended:
         return u"Anywhere, if you confirm on a terminal"_s;
     case InAdvance:
+        return u"Any namespace of those registries"_s;
     case Awaited:
         return u"Any namespace"_s;
     }
@@ -218,11 +219,11 @@ static QString scopeTable()
     QStringList places;
     QHash<QString, QStringList> commands;
     for (const CommandInfo &command : commandTable()) {
-        if (!command.arguments.contains("NAME"_L1)
-            && command.scope.registries == CommandScope::Registries::Own)
+        const bool takesName = command.arguments.contains("NAME"_L1);
+        if (!takesName && command.scope.registries == CommandScope::Registries::Own)
             continue;
-        const QString place =
-            registriesText(command.scope) + " | "_L1 + fallbackText(command.scope);
+        const QString place = registriesText(command.scope) + " | "_L1
+                              + (takesName ? fallbackText(command.scope) : u"No NAME"_s);
         if (!places.contains(place))
             places += place;
         commands[place] += u"`%1`"_s.arg(command.name);

@@ -30,14 +30,13 @@ constexpr auto privateFile = QFile::ReadOwner | QFile::WriteOwner;
 // Times are milliseconds since the epoch, and 0 means unknown. feed.h has the enumerations.
 //   addresses  of the cluster
 //   eras       a row for each life of the etcd store; restoring a backup starts a new one
-//   feeds      a row for each registry in an era; a user who may read only some keys has separate
-//   ones spans      the revisions for which the keys with `prefix` are completely recorded; `began`
-//   and
-//              `ended` are set if they were observed
+//   feeds      a row for each registry in an era, and for each user who may read only some keys
+//   spans      the revisions for which the keys with `prefix` are completely recorded;
+//              `began` and `ended` are set if they were observed
 //   marks      the times at which revisions were reached
 //   services   of a feed
 //   versions   of a key, valid from `revision` up to, but not including, `until`
-//   entries    the journal, in the JSON of its export; `exact` is `difference` with its secrets
+//   entries    the journal, in the JSON of its export; `exact` is `difference` unmasked
 //   imports    the old journal files that were imported
 constexpr std::array historySchema{
     "CREATE TABLE addresses (address TEXT PRIMARY KEY)",
