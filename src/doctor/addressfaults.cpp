@@ -4,6 +4,7 @@
 #include "base/address.h"
 #include "layout/contradiction.h"
 #include "layout/usability.h"
+#include "model/base/thismachine.h"
 
 #include <QHostAddress>
 #include <QUrl>
@@ -59,6 +60,7 @@ AddressFaults AddressFaults::of(const Instance &instance, bool needsUrl)
     AddressFaults faults;
     const QString name = hostOf(instance);
     faults.host = kindOfHost(name);
+    faults.isLocal = faults.host <= Host::Loopback || isThisMachine(name);
     const bool isDocument = instance.problem == Instance::Problem::None
                             || instance.problem == Instance::Problem::KeyMismatch;
     if (isDocument && !instance.isDrained && !hasUsableAddress(instance))

@@ -22,6 +22,7 @@ struct AddressFaults
 
     Host host = Host::None;
     Form form = Form::Valid; ///< the first fault
+    bool isLocal = true;     ///< no host, a loopback address, or this machine
 
     /// `needsUrl`: whether to check the form; only the native layout prescribes one. Any thread.
     static AddressFaults of(const Instance &instance, bool needsUrl);

@@ -370,7 +370,7 @@ Findings AddressCheck::run(const PackedInstances &registry, const ConnectionStri
         const AddressFaults faults =
             known == before.cend() ? AddressFaults::of(*instance, needsUrl) : *known;
         m_cache.insert(key, faults);
-        isOneMachine &= faults.host <= Host::Loopback;
+        isOneMachine &= faults.isLocal;
         hosts[faults.host] += instance;
         if (faults.host != Host::None)
             processes.emplace_back(

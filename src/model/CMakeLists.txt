@@ -20,6 +20,7 @@ etcd_registry_library(model
         base/naturalorder.cpp base/naturalorder.h
         base/savefile.cpp base/savefile.h
         base/shortener.cpp base/shortener.h
+        base/thismachine.cpp base/thismachine.h
         base/timeparser.cpp base/timeparser.h
         base/timetext.cpp base/timetext.h
         base/translation.cpp base/translation.h

@@ -327,6 +327,12 @@ void TestDiagnosis::findsFaults_data()
         seen.nodes = {node(u"http://localhost:4001"_s)};
         seen.registry = registry({entry(u"web"_s, u"127.0.0.1"_s)});
     });
+    row("all on one machine, and one by its name", {}, [](Observations &seen) {
+        seen.connection = *ConnectionString::parse(u"localhost/shop"_s);
+        seen.nodes = {node(u"http://localhost:4001"_s)};
+        seen.registry = registry(
+            {entry(u"web"_s, u"127.0.0.1"_s), entry(u"test"_s, QSysInfo::machineHostName())});
+    });
 }
 
 void TestDiagnosis::findsFaults()

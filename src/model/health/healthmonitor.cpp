@@ -2,12 +2,11 @@
 #include "model/health/healthmonitor.h"
 
 #include "layout/semantics.h"
+#include "model/base/thismachine.h"
 #include "model/health/judgement.h"
 #include "model/health/ownership.h"
 #include "model/health/samples.h"
 #include "model/rows/servicestate.h"
-
-#include <QNetworkInterface>
 
 #include <set>
 
@@ -265,8 +264,6 @@ void HealthMonitor::sampleStarts()
 
 bool HealthMonitor::isAllLocal() const
 {
-    static const QList<QHostAddress> addresses = QNetworkInterface::allAddresses();
-    static const QString machine = QSysInfo::machineHostName();
     bool hasHost = false;
     QString known;
     const auto isLocal = [&](const PackedInstance &instance) {
@@ -275,8 +272,7 @@ bool HealthMonitor::isAllLocal() const
             return true;
         hasHost = true;
         known = host;
-        return host == u"localhost" || host == machine
-               || addresses.contains(QHostAddress(QString(host).remove(u'[').remove(u']')));
+        return isThisMachine(host);
     };
     return std::ranges::all_of(m_rows,
                                [&](const Row &row) { return row.ours || isLocal(*row.instance); })
