@@ -726,6 +726,10 @@
         <source>Using %1.</source>
         <translation>使用 %1。</translation>
     </message>
+    <message>
+        <source>Nothing found for %1 on %2. Check the name, or run status to see whether it has gone.</source>
+        <translation>在 %2 上未找到 %1。请检查名称，或运行 status 查看它是否已消失。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Cli::CopyAsCommand</name>
@@ -853,6 +857,10 @@
     <message>
         <source>The keys without a TTL were accepted as permanent.</source>
         <translation>没有 TTL 的键已被接受为永久键。</translation>
+    </message>
+    <message>
+        <source>No problems found, but not every registry was examined.</source>
+        <translation>未发现问题，但并非所有注册中心都已检查。</translation>
     </message>
 </context>
 <context>
@@ -1293,10 +1301,6 @@
         <translation>已不再注册，但没有故障迹象：%1。</translation>
     </message>
     <message>
-        <source>Some changes are not confirmed as failures. See why with status -v, and answer with dismiss or expect.</source>
-        <translation>部分变化未被确认为故障。可用 status -v 查看原因，并用 dismiss 或 expect 作出答复。</translation>
-    </message>
-    <message>
         <source>%1 (was %2)</source>
         <translation>%1（原有 %2 个）</translation>
     </message>
@@ -1311,6 +1315,10 @@
     <message>
         <source>The current state could not be recorded.</source>
         <translation>未能记录当前状态。</translation>
+    </message>
+    <message>
+        <source>Some changes are not confirmed as failures. See why with status -v, and answer with dismiss NAME (intended), expect NAME --optional (a job) or expect NAME --min N (it must run).</source>
+        <translation>部分变化未被确认为故障。可用 status -v 查看原因，并用 dismiss NAME（有意为之）、expect NAME --optional（任务）或 expect NAME --min N（必须运行）作出答复。</translation>
     </message>
 </context>
 <context>
@@ -8502,8 +8510,8 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>没有 metadata.dubbo.metadata-service.url-params 时，Dubbo 消费者找不到元数据服务。请从运行中的提供者复制该字段。</translation>
     </message>
     <message>
-        <source>The instance will not re-register until its process restarts.</source>
-        <translation>在进程重启之前，实例不会重新注册。</translation>
+        <source>The framework does not re-register the instance until its process restarts.</source>
+        <translation>在进程重启之前，框架不会重新注册该实例。</translation>
     </message>
     <message>
         <source>The change stays until the owner updates its instance.</source>
@@ -8518,8 +8526,8 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>Dubbo 无法摘流：消费者会忽略键的删除，而权重 0 表示默认权重。请改为调低权重。</translation>
     </message>
     <message>
-        <source>The instance will not re-register until its process restarts or reconnects.</source>
-        <translation>在进程重启或重新连接之前，实例不会重新注册。</translation>
+        <source>The framework does not re-register the instance until its process restarts or reconnects.</source>
+        <translation>在进程重启或重新连接之前，框架不会重新注册该实例。</translation>
     </message>
     <message>
         <source>The instance reappears only if its application registers it again.</source>
@@ -8538,8 +8546,8 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>客户端会尝试连接任何值，即使它不是地址。</translation>
     </message>
     <message>
-        <source>The instance will not re-register until its process restarts or loses its lease.</source>
-        <translation>在进程重启或丢失租约之前，实例不会重新注册。</translation>
+        <source>The framework does not re-register the instance until its process restarts or loses its lease.</source>
+        <translation>在进程重启或丢失租约之前，框架不会重新注册该实例。</translation>
     </message>
     <message>
         <source>The change stays until the owner restarts or loses its lease.</source>
@@ -8686,8 +8694,8 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>此文档是 Java 版 Dubbo 的格式，其实例没有权重字段。请在提供者的配置中设置权重。</translation>
     </message>
     <message>
-        <source>The instance will not re-register until its process restarts. Running dubbo-go consumers keep calling it until another key of the service is updated.</source>
-        <translation>进程重启之前，该实例不会重新注册。运行中的 dubbo-go 消费者会继续调用它，直到该服务的另一个键被更新。</translation>
+        <source>The framework does not re-register the instance until its process restarts. Running dubbo-go consumers keep calling it until another key of the service is updated.</source>
+        <translation>进程重启之前，框架不会重新注册该实例。运行中的 dubbo-go 消费者会继续调用它，直到该服务的另一个键被更新。</translation>
     </message>
     <message>
         <source>Running dubbo-go consumers do not see a new instance until another key of the service is updated.</source>

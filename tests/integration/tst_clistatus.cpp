@@ -114,6 +114,7 @@ void TestCliStatus::doctorNamesWhatItSkips()
     QVERIFY2(m_output.contains("Not examined: Kratos") && m_output.contains("Not examined: go-zero")
                  && !m_output.contains(key.toUtf8()),
              m_output);
+    QVERIFY2(m_output.endsWith("not every registry was examined.\n"), m_output);
     QCOMPARE(run(u"doctor --layout all"_s), 1);
     QVERIFY2(!m_output.contains("not written"), m_output);
     QVERIFY2(m_output.contains(key.toUtf8()) && !m_output.contains("Not examined"), m_output);

@@ -122,6 +122,7 @@ private Q_SLOTS:
         row("export cache", "Did you mean native/staging/cache or native/test/eu/cache?");
         row("list greeter", "Did you mean etcd-naming/prod/greeter or etcd-naming/test/greeter?");
         row("lookup db -e $E/prod", "To select native/staging/db, remove the namespace");
+        row("lookup kratos/web", "Nothing found for kratos/web on");
         row("lookup stok", "Did you mean 'inferred (/acme/svc)/stock'?");
         row("status Pay", "Did you mean kratos/pay?");
         row("lookup pay --layout native", "Use that name with --layout kratos.");

@@ -138,9 +138,14 @@ void Command::finishEmpty(const QList<Instance> &others)
         if (std::exchange(*isReported, true))
             return;
         const ConnectionString &text = m_options.connection;
+        // A path may lead to any registry, so it has no single key prefix.
         if (!tellBroken(others))
-            complain(tr("Nothing found under %1 on %2. Check the name and namespace.")
-                         .arg(layoutOf(text).prefix(text.nameSpace, name), text.toString()));
+            complain(m_options.hasPath()
+                         ? tr("Nothing found for %1 on %2. Check the name, or run status to see "
+                              "whether it has gone.")
+                               .arg(name, text.toString())
+                         : tr("Nothing found under %1 on %2. Check the name and namespace.")
+                               .arg(layoutOf(text).prefix(text.nameSpace, name), text.toString()));
         for (const QString &sentence : elsewhere)
             complain(sentence);
         finishBeside(keysOf(others), NothingFound);

@@ -300,7 +300,7 @@ void DoctorCommand::partDone()
     }
     QByteArray output = text(findings);
     if (m_options.output == Options::Output::Default) {
-        output += lines(gaps) + (findings.isEmpty() ? wellText(isSeen) : QByteArray());
+        output += lines(gaps) + (findings.isEmpty() ? wellText(isSeen, gaps) : QByteArray());
     } else {
         for (const Finding &gap : std::as_const(gaps))
             complain(gap.what + u' ' + gap.advice);
@@ -311,8 +311,10 @@ void DoctorCommand::partDone()
                                 : Failed);
 }
 
-QByteArray DoctorCommand::wellText(bool isSeen)
+QByteArray DoctorCommand::wellText(bool isSeen, const Findings &gaps)
 {
+    if (std::ranges::count(gaps, Finding::Check::Registries, &Finding::check) > 0)
+        return tr("No problems found, but not every registry was examined.").toUtf8() + '\n';
     const QString text =
         isSeen ? tr("No problems found. Use -v to list the checks.")
                : tr("No problems found, but some checks could not run. Use -v to list them.");

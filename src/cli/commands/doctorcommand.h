@@ -25,7 +25,8 @@ private:
     void reportLeases();
     void reportServices();
     void partDone();
-    static QByteArray wellText(bool isSeen); ///< isSeen: each check could tell
+    static QByteArray wellText(bool isSeen,
+                               const Findings &gaps); ///< isSeen: each check could tell
     QByteArray text(const Findings &findings) const;
     QByteArray lines(const Findings &findings) const;
 

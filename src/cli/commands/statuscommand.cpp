@@ -112,7 +112,8 @@ void StatusCommand::explain(const std::vector<ServiceStatus> &rows) const
         reportAbsentServices(m_session, m_options);
         if (std::ranges::any_of(rows, isQuestion, &ServiceStatus::service))
             complain(tr("Some changes are not confirmed as failures. See why with status -v, and "
-                        "answer with dismiss or expect."));
+                        "answer with dismiss NAME (intended), expect NAME --optional (a job) or "
+                        "expect NAME --min N (it must run)."));
         return;
     }
     QList<ServiceCounts> services;
