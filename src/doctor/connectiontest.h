@@ -46,6 +46,8 @@ public:
     ~ConnectionTest() override;
 
     void start(Step last = Step::Write); ///< with which it ends
+    /// Measures the current step from now, so that a prompt's time does not count.
+    void restartTimer() { m_timer.start(); }
 
 Q_SIGNALS:
     void began(EtcdRegistry::ConnectionTest::Step step);

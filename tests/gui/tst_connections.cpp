@@ -23,6 +23,7 @@
 #include "model/connections/keychain.h"
 #include "model/session/session.h"
 #include "model/session/settings.h"
+#include "testclock.h"
 #include "testmain.h"
 #include "waiting.h"
 #include "widgets.h"
@@ -61,6 +62,7 @@ private Q_SLOTS:
     void fieldsAndStringAgree();
     void enterSaves();
     void testsAConnection();
+    void aTestDoesNotCountThePrompt();
     void showsOtherRegistries();
     void showsRegistriesSideBySide();
     void asksForThePassword();
@@ -386,6 +388,22 @@ void TestConnections::showsRegistriesSideBySide()
     QTRY_COMPARE(places(), QStringList());
     QCOMPARE(session->registries().shown(), QList{session->registries().own()});
     QVERIFY(m_open.remove(Api::V3, kratos));
+}
+
+void TestConnections::aTestDoesNotCountThePrompt()
+{
+    const QString address = m_locked.connectionString(u"?api=v3"_s).replace(u"://"_s, u"://ops@"_s);
+    testConnection(*ConnectionString::parse(address), {}, m_window.get());
+    QTRY_VERIFY(the<SecretDialog>());
+    constexpr std::chrono::milliseconds typing = std::chrono::hours(1);
+    advanceClock(typing);
+    QTest::keyClicks(child(*the<SecretDialog>(), u"secret"_s), u"hunter2"_s);
+    QTest::mouseClick(button(*the<SecretDialog>(), u"Connect"_s), Qt::LeftButton);
+    const auto *steps = the<TestDialog>()->findChild<QTreeWidget *>();
+    QTRY_COMPARE_GT(steps->topLevelItemCount(), 3);
+    for (int row = 0; row < steps->topLevelItemCount(); ++row)
+        QCOMPARE_LT(steps->topLevelItem(row)->text(2).section(u' ', 0, 0).toInt(), typing.count());
+    the<TestDialog>()->close();
 }
 
 /// Once, until it is right, for all connections of the session.

@@ -430,6 +430,9 @@ private Q_SLOTS:
         QVERIFY(table && table->format().borderCollapse());
         view->backward();
         QCOMPARE(view->source().fileName(), u"tutorial.md"_s);
+        Q_EMIT view->anchorClicked(QUrl(u"../guides/connect.md"_s)); // it has a long command
+        QVERIFY(view->toPlainText().contains(u"password.txt status"));
+        QCOMPARE_LE(view->document()->size().width(), qreal(view->viewport()->width()));
     }
 };
 

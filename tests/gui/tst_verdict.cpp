@@ -364,7 +364,7 @@ private Q_SLOTS:
             QTRY_VERIFY(earlier.session() && earlier.session()->knowsPast());
         }
         for (int i = 0; i < size; ++i)
-            QVERIFY(cluster.stopInstance(i) && (i < 5 || cluster.stopInstance(size + i)));
+            QVERIFY(cluster.stopInstance(size + i) && (i < 5 || cluster.stopInstance(i)));
         QVERIFY(cluster.stopInstance(2 * size));
         MainWindow window(settings);
         window.resize(1280, 800);
@@ -373,7 +373,7 @@ private Q_SLOTS:
         QTRY_VERIFY(window.session() && window.session()->knowsPast());
         Session &session = *window.session();
         const auto *line = window.findChild<QLabel *>(u"cause"_s);
-        QTRY_VERIFY2(line->text().contains(u"account is gone. All 10 of its instances left or")
+        QTRY_VERIFY2(line->text().contains(u"cart is gone. All 10 of its instances left or")
                          && line->text().endsWith(u"Was this intended?"),
                      qPrintable(line->text()));
         QTRY_COMPARE(session.counts()[InstanceState::Unchecked], 0);
@@ -402,6 +402,8 @@ private Q_SLOTS:
             return problems->model()->index(row, 0).data().toString();
         };
         QTRY_COMPARE(subject(0), u"Was this intended? (2)"_s);
+        QVERIFY2(subject(1).startsWith(u"cart") && subject(2).startsWith(u"account"),
+                 qPrintable(subject(1) + subject(2)));
         QCOMPARE(subject(3), u"Notes (1)"_s);
         QCOMPARE(problems->model()->rowCount(), 4); // they are folded
         photograph(window, u"changes"_s);

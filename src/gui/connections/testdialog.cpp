@@ -135,7 +135,7 @@ void testConnection(ConnectionString connection, const QString &profile, QWidget
     const auto secrets = std::make_shared<SessionSecrets>(profile);
     if (!connection.credentials)
         connection.credentials = secrets;
-    const auto dialog = std::make_shared<QPointer<QDialog>>();
+    const auto dialog = std::make_shared<QPointer<TestDialog>>();
     const auto prompt = [dialog, known = secrets.get()](Credentials::Secret secret) {
         if (!*dialog)
             return;
@@ -144,6 +144,8 @@ void testConnection(ConnectionString connection, const QString &profile, QWidget
                               .isPassphrase = secret == Credentials::Secret::Passphrase,
                               .warning = known->keychainProblem()},
                              *dialog);
+        QObject::connect(question, &SecretDialog::answered, dialog->data(),
+                         &TestDialog::restartTimer);
         QObject::connect(question, &SecretDialog::answered, known,
                          [known, secret](const QString &text) { known->answer(secret, text); });
         question->open();

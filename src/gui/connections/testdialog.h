@@ -19,6 +19,8 @@ class TestDialog : public QDialog
 public:
     TestDialog(const ConnectionString &connection, QWidget *parent);
 
+    void restartTimer() { m_test.restartTimer(); } ///< see ConnectionTest
+
 private:
     void add(const ConnectionTest::Outcome &outcome);
     void fitSteps();

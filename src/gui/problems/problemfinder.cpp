@@ -238,6 +238,7 @@ void ProblemFinder::addChanges(const RowsUpdate &update)
             isAsked ? questionAdvice() : tr("Small or usual changes. They need no answer.");
         Problem &problem = m_inRows.emplace_back(problemOf(finding, each.registry, titles));
         problem.section = isAsked ? Problem::Section::Questions : Problem::Section::Notes;
+        problem.identity.prepend(each.inTraffic == 0 ? u'1' : u'2'); // what is gone first
         problem.answered = {each.id()};
         problem.evidence = evidenceText(each);
         if (findService(update.services, each.id()))

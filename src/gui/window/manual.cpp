@@ -54,9 +54,13 @@ public:
         document()->setDocumentMargin(Measures::dialogMargin());
         for (QTextBlock block = document()->begin(); block.isValid(); block = block.next()) {
             QTextBlockFormat format = block.blockFormat();
+            QTextCursor cursor(block);
+            if (format.nonBreakableLines()) { // a command that is cut off can look complete
+                format.setNonBreakableLines(false);
+                cursor.setBlockFormat(format);
+            }
             if (format.headingLevel() == 0)
                 continue;
-            QTextCursor cursor(block);
             format.setTopMargin(Measures::dialogMargin());
             format.setBottomMargin(Measures::smallGap());
             cursor.setBlockFormat(format);
