@@ -48,7 +48,9 @@ manual)
     build docpictures etcd-registry-browser
     tour=$(mktemp -d)
     trap 'rm -rf "$tour"' EXIT
-    export FONTCONFIG_FILE=$PWD/tests/gui/docfonts.conf QT_SCALE_FACTOR=2 QT_QPA_PLATFORM=offscreen
+    export FONTCONFIG_FILE=$PWD/tests/gui/docfonts.conf QT_SCALE_FACTOR=2
+    export QT_QPA_PLATFORM=offscreen:configfile=$tour/screen.json # dialogs fit themselves to it
+    echo '{"screens": [{"name": "large", "width": 3840, "height": 2160}]}' >"$tour/screen.json"
     build/dev/bin/docpictures docs
     build/dev/bin/docpictures docs --chinese
     XDG_CONFIG_HOME=$tour build/dev/bin/etcd-registry-browser --demo --tour "$tour"

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "demowindow.h"
+#include "gui/browser/panels.h"
 #include "gui/browser/servicetree.h"
 #include "gui/compare/comparewindow.h"
 #include "gui/compare/sourcepicker.h"
@@ -12,6 +13,8 @@
 
 #include <QAction>
 #include <QApplication>
+#include <QTabBar>
+#include <QTabWidget>
 #include <QTest>
 
 #include <cstdio>
@@ -20,10 +23,9 @@ using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 
 /// Writes the manual's pictures of the demo, after a host has died, to the folder that is its
-/// argument. tests/pictures.sh chooses their font and scale.
+/// argument. tests/pictures.sh chooses their screen, font and scale.
 int main(int argc, char *argv[])
 {
-    qputenv("QT_QPA_PLATFORM", "offscreen");
     QApplication application(argc, argv);
     const QString folder = QCoreApplication::arguments().value(1);
     const bool isChinese = QCoreApplication::arguments().value(2) == "--chinese"_L1;
@@ -57,7 +59,9 @@ int main(int argc, char *argv[])
     tree->setCurrentIndex(
         tree->model()->match(top, Qt::DisplayRole, u"catalog"_s, 1, Qt::MatchRecursive).value(0));
     Theme::apply(application, Theme::Scheme::Dark);
-    trigger(u"journal"_s); // folds it, so that the whole document fits
+    // Folds the journal, so that the whole document fits.
+    QTabBar *tabs = window.findChild<Panels *>()->findChild<QTabWidget *>()->tabBar();
+    QTest::mouseClick(tabs, Qt::LeftButton, {}, tabs->tabRect(tabs->currentIndex()).center());
     save(window, "document"_L1 + suffix);
     Theme::apply(application, Theme::Scheme::Light);
     if (isChinese)
