@@ -4,6 +4,7 @@
 #include "base/continuation.h"
 
 #include <QCoreApplication>
+#include <QDeadlineTimer>
 #include <QPointer>
 #include <QTimer>
 
@@ -198,8 +199,14 @@ void ScenarioInstance::flap()
     }
     m_away = true;
     count(m_report.away);
-    expect(m_registry.leave(std::exchange(m_id, 0)));
-    after(m_behaviour.flap->length, &ScenarioInstance::returns);
+    // The registry refuses to join a key that it is still leaving.
+    const QDeadlineTimer due(m_behaviour.flap->length, Qt::PreciseTimer);
+    const auto scheduleReturn = [self = QPointer(this), due](const Result<void> &left) {
+        if (self)
+            self->after(Duration(due.remainingTime()), &ScenarioInstance::returns);
+        return left;
+    };
+    expect(m_registry.leave(std::exchange(m_id, 0)) | then(&m_registry, scheduleReturn));
 }
 
 void ScenarioInstance::returns()

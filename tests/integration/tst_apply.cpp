@@ -31,6 +31,8 @@ private Q_SLOTS:
     void isSeenAsDescribed();
     void behaves_data() { stores(); }
     void behaves();
+    void flapsWhileEtcdIsSlow_data() { stores(); }
+    void flapsWhileEtcdIsSlow();
     void joinsInOtherLayouts_data() { onlyV2(); }
     void joinsInOtherLayouts();
     void isStoppedWhileItJoins_data() { stores(); }
@@ -233,6 +235,24 @@ void TestApply::behaves()
     QVERIFY2(cli.error.contains("3 of 3 joined; pauses: 1, changes: ")
                  && cli.error.contains(", graceful shutdowns: 1."),
              cli.error);
+}
+
+/// The instance is due to return before etcd has confirmed that it left.
+void TestApply::flapsWhileEtcdIsSlow()
+{
+    QFETCH(Api, api);
+    Seen window(connection(api));
+    QVERIFY(window.start());
+    Cli cli({u"-e"_s, connection(api) + u"&timeout=1m&deadline=1m"_s, u"apply"_s,
+             file(R"({"registrations": [{"name": "flapping", "ttl": 600,
+               "behaviour": {"flap": {"every": 2, "for": 0.1}}}]})")});
+    QVERIFY(cli.startAndRead(1));
+    m_etcd.suspend(0);
+    QTest::qWait(3000); // for longer than one flap
+    m_etcd.resume(0);
+    QTRY_COMPARE_GT(std::ranges::count(window.changes, Change::Kind::Joined, &Change::kind), 1);
+    cli.terminate();
+    QVERIFY2(cli.end().status() == 0 && !cli.error.contains("failures"), cli.error);
 }
 
 /// Services of two registries from one file.
