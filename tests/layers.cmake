@@ -24,7 +24,7 @@ room(keys ${cluster} cluster)
 room(client ${cluster} cluster holding live platform)
 
 room(process platform)
-room(doctor ${cluster} cluster keys model/rows)
+room(doctor ${cluster} cluster keys model/base model/rows)
 room(scenario ${client} client)
 room(model/base base layout platform)
 room(model/connections base model/base platform)
