@@ -67,6 +67,9 @@ for suite in bullseye trixie; do
     as_user bash -c 'find moved*/{lib,plugins} -type f -name "*.so*" -exec ldd {} +' >"$work/linked"
     ! grep 'not found' "$work/linked" || fail "a library is missing on $suite"
     open_window "$suite-x11" DISPLAY="$DISPLAY"
+    cp "$conda/bin/etcd" "$tree/home/tester/bin/"
+    run_demo DISPLAY="$DISPLAY"
+    cp "$tree/home/tester/demo.png" "$build/archive-pictures/$suite-demo.png"
 
     mkdir -m 700 "$tree/run/display"
     XDG_RUNTIME_DIR=$tree/run/display weston --backend=headless-backend.so --socket=wayland-0 \

@@ -49,6 +49,12 @@ as_user() {
         ETCD_REGISTRY="$ETCD_REGISTRY" "$@"
 }
 
+# run_demo VARIABLE=VALUE...: with the programs and the etcd in the user's PATH. Writes demo.png.
+run_demo() {
+    as_user env -u ETCD_REGISTRY "$@" etcd-registry-browser --demo --screenshot demo.png >"$work/table"
+    grep -qE '^Kratos +checkout +6$' "$work/table" || fail "the demo shows: $(<"$work/table")"
+}
+
 apt_in_tree() {
     in_tree "$tree" env DEBIAN_FRONTEND=noninteractive apt-get -y --no-install-recommends \
         -o Dpkg::Options::=--force-unsafe-io "$@" &>"$work/apt.log" || {
