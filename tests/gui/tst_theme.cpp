@@ -8,7 +8,9 @@
 
 #include <QApplication>
 #include <QDir>
+#include <QMenu>
 #include <QPainter>
+#include <QPushButton>
 #include <QTest>
 
 #include <cmath>
@@ -35,6 +37,19 @@ double contrast(const QColor &a, const QColor &b)
     return std::max(x, y) / std::min(x, y);
 }
 
+/// The bounds of the pixels that differ between two images of one size.
+QRect difference(const QImage &a, const QImage &b)
+{
+    QRect bounds;
+    for (int y = 0; y < a.height(); ++y) {
+        for (int x = 0; x < a.width(); ++x) {
+            if (a.pixel(x, y) != b.pixel(x, y))
+                bounds |= QRect(x, y, 1, 1);
+        }
+    }
+    return bounds;
+}
+
 constexpr auto allStates = statesBySeverity;
 
 } // namespace
@@ -47,6 +62,7 @@ private Q_SLOTS:
     void canBeRead();
     void tellsStatesByShape();
     void drawsFiguresOfOneWidth();
+    void separatesMenuArrowFromText();
 };
 
 void TestTheme::canBeRead_data()
@@ -148,6 +164,26 @@ void TestTheme::drawsFiguresOfOneWidth()
     // What stands before the figures does not move, whichever they are.
     QCOMPARE(inkOf(u"|1.1 s"_s), inkOf(u"|8.8 s"_s));
     QVERIFY(inkOf(u"|1.1 s"_s) < 200);
+}
+
+void TestTheme::separatesMenuArrowFromText()
+{
+    Theme::apply(*qApp, Theme::Scheme::Light);
+    for (const bool small : {false, true}) {
+        QPushButton button(u"Simulate"_s);
+        button.setProperty("small", small);
+        QMenu menu;
+        button.setMenu(&menu);
+        button.setFixedSize(button.sizeHint());
+        const QImage whole = button.grab().toImage();
+        button.setText({});
+        const QImage arrowOnly = button.grab().toImage();
+        button.setMenu(nullptr);
+        const QRect arrow = difference(arrowOnly, button.grab().toImage());
+        const QRect text = difference(whole, arrowOnly);
+        QVERIFY(arrow.isValid() && text.isValid());
+        QCOMPARE_GE(arrow.left() - text.right(), 3);
+    }
 }
 
 QTEST_MAIN(TestTheme)

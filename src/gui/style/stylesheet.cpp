@@ -79,7 +79,7 @@ QToolButton[fold="true"]:!hover { background: transparent; }
 #details #more { color: $dim; }
 QToolButton[menu="true"] { padding-right: 20u; }
 QToolButton::menu-indicator { subcontrol-origin: padding; subcontrol-position: right center; right: 5u; }
-QPushButton::menu-indicator { subcontrol-origin: padding; subcontrol-position: right center; right: 8u; }
+QPushButton::menu-indicator { subcontrol-origin: padding; subcontrol-position: right center; right: 5u; width: 12u; }
 QPushButton[small="true"] { padding: 1u 10u; }
 #tourBubble { background: $base; border: 2u solid $accent; border-radius: 6u; }
 #tourBubble QPushButton[flat="true"] { padding-left: 0; padding-right: 0; }
