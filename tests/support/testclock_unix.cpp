@@ -3,8 +3,10 @@
 
 #include "waiting.h"
 
+#include <algorithm>
 #include <array>
 #include <atomic>
+#include <cerrno>
 #include <csignal>
 #include <filesystem>
 #include <fstream>
@@ -39,11 +41,21 @@ int readReal(clockid_t clock, timespec *time)
     return libraryClock ? libraryClock(clock, time) : int(syscall(SYS_clock_gettime, clock, time));
 }
 
+nanoseconds toDuration(const timespec &time)
+{
+    return std::chrono::seconds(time.tv_sec) + nanoseconds(time.tv_nsec);
+}
+
+timespec toTimespec(nanoseconds time)
+{
+    return {time / 1s, (time % 1s).count()};
+}
+
 nanoseconds real(clockid_t clock)
 {
     timespec time{};
     readReal(clock, &time);
-    return std::chrono::seconds(time.tv_sec) + nanoseconds(time.tv_nsec);
+    return toDuration(time);
 }
 
 /// Qt Test's watchdog would take skipped time for a hang.
@@ -146,9 +158,23 @@ extern "C" Q_DECL_EXPORT int clock_gettime(clockid_t clock, timespec *time) noex
     using namespace EtcdRegistry::TestClock;
     if (std::ranges::count(replaced, clock) == 0)
         return readReal(clock, time);
-    const nanoseconds value = now(clock);
-    *time = {value / 1s, (value % 1s).count()};
+    *time = toTimespec(now(clock));
     return 0;
+}
+
+// A sleep that is resumed after skip()'s signal must not last its real duration. Newer Qts sleep
+// that way in QTest::qWait(), and the servers in the sleeping thread would miss their timeouts.
+extern "C" Q_DECL_EXPORT int nanosleep(const timespec *duration, timespec *remaining)
+{
+    using namespace EtcdRegistry::TestClock;
+    const nanoseconds end = now(CLOCK_MONOTONIC) + toDuration(*duration);
+    const int error = clock_nanosleep(CLOCK_MONOTONIC, 0, duration, remaining);
+    if (error == 0)
+        return 0;
+    if (error == EINTR && isSimulated && remaining)
+        *remaining = toTimespec(std::max(end - now(CLOCK_MONOTONIC), 0ns));
+    errno = error;
+    return -1;
 }
 
 #if __GLIBC_PREREQ(2, 31)
