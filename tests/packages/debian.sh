@@ -40,12 +40,6 @@ apt_in_tree install /tmp/command.deb
 as_user mainjob
 apt_in_tree remove etcd-registry
 
-echo "The demo"
-apt_in_tree install /tmp/browser.deb etcd-server
-run_demo QT_QPA_PLATFORM=offscreen
-apt_in_tree purge etcd-registry-browser
-rm -rf "$tree"/home/tester/.{cache,config,local}
-
 for old_release in $first_release $last_release; do
     echo "Upgrade from $old_release"
     cp "$cache/release-$old_release-$suite/old.deb" "$tree/tmp/"
@@ -90,4 +84,8 @@ for old_release in $first_release $last_release; do
     ! in_tree "$tree" dpkg-divert --list | grep etcd-registry || fail "a diversion remains"
     ! find "$tree/usr" -name '*etcd-registry*' | grep . || fail "files remain"
 done
+
+echo "The demo"
+apt_in_tree install /tmp/browser.deb etcd-server
+run_demo QT_QPA_PLATFORM=offscreen
 echo "The Debian packages work."
