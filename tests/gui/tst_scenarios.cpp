@@ -120,7 +120,7 @@ void TestScenarios::onlyOpensADroppedFile()
         QMimeData data;
         data.setUrls(urls);
         const Qt::DropActions actions = Qt::CopyAction | Qt::MoveAction;
-        QDragEnterEvent enter({}, actions, &data, Qt::LeftButton, Qt::ShiftModifier);
+        QDragEnterEvent enter(QPoint(), actions, &data, Qt::LeftButton, Qt::ShiftModifier);
         QCoreApplication::sendEvent(m_window.get(), &enter);
         QDropEvent release({}, actions, &data, Qt::LeftButton, Qt::ShiftModifier);
         if (enter.isAccepted())
