@@ -63,6 +63,7 @@ private Q_SLOTS:
     void renewalsAreNoChanges();
     void comesToBeLateByTimeAlone();
     void knowsOurs();
+    void doesNotClaimOurSuccessor();
     void followsRandomChanges();
 };
 
@@ -223,6 +224,33 @@ void TestRowKeeper::knowsOurs()
     QVERIFY(*renewed->rows[0].instance->expires > *one.instance->expires + 1900ms);
     QVERIFY(renewed->changed.empty());
     QVERIFY(Instance(*renewed->rows[1].instance) == *two.instance);
+}
+
+/// Another client takes the key between our leaving and the next update.
+void TestRowKeeper::doesNotClaimOurSuccessor()
+{
+    RowKeeper keeper;
+    Rows shown;
+    connect(&keeper, &RowKeeper::updated, this,
+            [&shown](const RowsUpdatePtr &update) { shown = update->rows; });
+    const LiveInstance ours = live(u"x"_s, 1);
+    Registration registration;
+    registration.key = ours.instance->key;
+    registration.createRevision = ours.instance->createRevision;
+    registration.lastBeat = QDateTime::currentDateTimeUtc().addSecs(-2);
+    registration.state = Registration::State::Alive;
+    keeper.setRegistrations({registration});
+    keeper.begin({ours});
+    QVERIFY(shown.at(0).ours);
+
+    Instance theirs = *ours.instance;
+    theirs.createRevision = 7;
+    keeper.apply(
+        {change(Kind::Left, ours), change(Kind::Joined, continued({}, theirs, Clock::now()))});
+    keeper.updateStates();
+    keeper.flush();
+    QCOMPARE(shown.at(0).instance->createRevision, 7);
+    QVERIFY(!shown.at(0).ours);
 }
 
 /// Whatever comes, the updates lead from one state to the next.

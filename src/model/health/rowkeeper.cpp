@@ -302,11 +302,11 @@ void RowKeeper::updateStates()
     if (now < m_nextState)
         return schedule();
     m_nextState = Clock::time_point::max();
-    for (auto &[instance, row] : m_pending) {
-        if (row) {
+    for (auto &pending : m_pending) {
+        if (std::optional<Row> &row = pending.second) { // the key may be a former instance
             const Row before = *row;
             row->state = stateOf(*row, now);
-            row->ours = ownOf(*instance) != nullptr;
+            row->ours = ownOf(*row->instance) != nullptr;
             tellLate(before, *row, now);
             m_nextState = std::min(m_nextState, nextState(*row));
         }
