@@ -194,14 +194,19 @@ static void rowsOfHttp()
          "Unreachable|Timeout|=200, 0 bytes");
     each("negative chunk", raw(chunkedHead + "-5\r\n{}\r\n0\r\n\r\n"),
          "Unreachable|Timeout|=200, 0 bytes");
-    each("huge chunk", raw(chunkedHead + "7fffffffffffffff\r\n{}\r\n"), "Timeout|Unreachable");
+    // Qt reads the size as a long, which has 32 bits on Windows.
+    const QByteArray maxChunkSize = QByteArray::number(std::numeric_limits<long>::max(), 16);
+    each("huge chunk", raw(chunkedHead + maxChunkSize + "\r\n{}\r\n"), "Timeout|Unreachable");
     each("endless chunk size", andThen(chunkedHead, someHead, 5ms), "Unreachable|Timeout|Protocol");
     each("endless trailer", andThen(chunkedHead + "2\r\n{}\r\n0\r\n", "X-More: x\r\n"),
          "Unreachable|Timeout|=200, 2 bytes");
     each("endless status", andThen("HTTP/1.1 200 ", someHead, 5ms), "Unreachable|Timeout");
     each("endless header", andThen("HTTP/1.1 200 OK\r\nX-Long: ", someHead, 5ms),
          "Unreachable|Timeout");
-    each("endless headers", andThen("HTTP/1.1 200 OK\r\n", "X-More: x\r\n"), "Unreachable|Timeout");
+    // The server shares the client's thread. Without pauses, it would starve the timers on Windows.
+    each("endless headers",
+         andThen("HTTP/1.1 200 OK\r\n", QByteArray("X-More: x\r\n").repeated(200), 5ms),
+         "Unreachable|Timeout");
     each("huge header",
          raw("HTTP/1.1 200 OK\r\nX-Long: " + filler('h', 100'000)
              + "\r\nContent-Length: 2\r\n\r\n{}"),

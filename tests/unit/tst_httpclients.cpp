@@ -297,11 +297,16 @@ private Q_SLOTS:
         });
         const auto typeFor = [](const QString &options) {
             const ConnectionString text = *ConnectionString::parse("etcd.invalid:1"_L1 + options);
-            return Route(text)
-                .destination(text.endpoints.first(), u"etcd.invalid"_s, 1)
-                .proxy.type();
+            const QString host = text.endpoints.first().host();
+            const QNetworkProxy chosen =
+                Route(text).destination(text.endpoints.first(), host, 1).proxy;
+            return chosen.type() == QNetworkProxy::DefaultProxy
+                       ? QNetworkProxyFactory::proxyForQuery(QNetworkProxyQuery(host, 1))
+                             .value(0)
+                             .type()
+                       : chosen.type();
         };
-        qputenv("http_proxy", proxy.url().toEncoded());
+        qputenv("http_proxy", proxy.url().toEncoded()); // Windows takes no notice of it
         QNetworkProxyFactory::setUseSystemConfiguration(true);
         QCOMPARE(typeFor({}), QNetworkProxy::NoProxy);
         QCOMPARE(typeFor(u"?proxy=none"_s), QNetworkProxy::NoProxy);
