@@ -5,6 +5,7 @@
 #include "layout/layouts.h"
 #include "layout/semantics.h"
 #include "layout/succession.h"
+#include "layout/titledlayout.h"
 #include "live/livecluster.h"
 #include "model/facts/detectionnotes.h"
 #include "model/rows/registrytitles.h"
