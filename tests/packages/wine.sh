@@ -5,13 +5,18 @@
 . tests/packages/common.sh
 . installer/windows/environment.sh
 
-export LC_ALL=C.UTF-8 USER='张 三' WINEPREFIX=$work/wine WINEDEBUG=-all
+export LC_ALL=C.UTF-8 USER='张 三' WINEPREFIX=$work/wine WINEDEBUG=fixme-all
 # Wine must neither download its add-ons nor add entries to the desktop's menu.
 export WINEDLLOVERRIDES=mscoree,mshtml,winemenubuilder.exe=
 unset LANGUAGE WAYLAND_DISPLAY
 profile=$WINEPREFIX/drive_c/users/$USER
 
-Xvfb -displayfd 3 -fbdir "$work" -screen 0 1440x900x24 3>"$work/display" 2>/dev/null &
+# Windows programs can fail without a message.
+set -E
+trap 'echo "Status $? from: $BASH_COMMAND" >&2' ERR
+
+# Without -noreset, the server restarts after its last client, and drops one that comes meanwhile.
+Xvfb -noreset -displayfd 3 -fbdir "$work" -screen 0 1440x900x24 3>"$work/display" 2>/dev/null &
 servers+=($!)
 trap 'wineserver --kill || true; kill "${servers[@]}" 2>/dev/null || true; wait; rm -rf --one-file-system "$work"' EXIT
 await test -s "$work/display"
