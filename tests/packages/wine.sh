@@ -5,7 +5,8 @@
 . tests/packages/common.sh
 . installer/windows/environment.sh
 
-export LC_ALL=C.UTF-8 USER='张 三' WINEPREFIX=$work/wine WINEDEBUG=fixme-all
+export LC_ALL=C.UTF-8 USER='张 三' WINEPREFIX=$work/wine
+export WINEDEBUG=-all,err+all,err-ntlm,err-winediag # those two only miss a program for NTLM
 # Wine must neither download its add-ons nor add entries to the desktop's menu.
 export WINEDLLOVERRIDES=mscoree,mshtml,winemenubuilder.exe=
 unset LANGUAGE WAYLAND_DISPLAY
