@@ -84,13 +84,14 @@ static void joinListLeave(const QString &text)
     Registry registry(connection);
     Service service{
         .name = u"web"_s, .nameSpace = u"safe"_s, .hostname = u"10.0.0.1"_s, .port = 80};
-    service.ttl = connection.api == Api::V2 && !connection.user.isEmpty() ? 9s : 3s;
-    service.heartbeat = service.ttl / 3;
+    service.ttl = 60s; // the time that a heartbeat may take is a share of it
+    service.heartbeat = 500ms;
     const auto joined = await(registry.join(service));
     QVERIFY2(joined, qPrintable(joined ? QString() : joined.error().message()));
     QVERIFY(waitForHeartbeats(registry, 4));
     QCOMPARE(await(registry.list())->instances.size(), 1);
     QCOMPARE(registry.registrations().first().beatsMissed, 0);
+    QCOMPARE(registry.registrations().first().rejoins, 0);
     QVERIFY(await(registry.leaveAll()));
     QCOMPARE(await(registry.list())->instances.size(), 0);
 }
