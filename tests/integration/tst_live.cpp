@@ -284,7 +284,7 @@ void TestLive::listsAgainAfterACompaction()
 {
     const QString goes = keyOf(u"goes"_s, 1), comes = keyOf(u"comes"_s, 1);
     QVERIFY(m_etcd.put(Api::V3, goes, "{}"));
-    Seen seen(m_etcd.endpoints()[0].toString() + suffix(Api::V3)
+    Seen seen(m_etcd.endpoints().constFirst().toString() + suffix(Api::V3)
               + "&refresh=false"_L1); // no spares
     QVERIFY(seen.start());
     QVERIFY(m_etcd.kill(0));

@@ -90,8 +90,8 @@ static void joinListLeave(const QString &text)
     QVERIFY2(joined, qPrintable(joined ? QString() : joined.error().message()));
     QVERIFY(waitForHeartbeats(registry, 4));
     QCOMPARE(await(registry.list())->instances.size(), 1);
-    QCOMPARE(registry.registrations().first().beatsMissed, 0);
-    QCOMPARE(registry.registrations().first().rejoins, 0);
+    QCOMPARE(registry.registrations().constFirst().beatsMissed, 0);
+    QCOMPARE(registry.registrations().constFirst().rejoins, 0);
     QVERIFY(await(registry.leaveAll()));
     QCOMPARE(await(registry.list())->instances.size(), 0);
 }
