@@ -933,9 +933,13 @@ void TestBrowser::hasRoomForWhatIsAskedFor()
 {
     show(makeRows(pathsOf(2)));
     QVERIFY(settles());
-    m_browser->resize(780, 700);
     auto *columns = m_browser->instances()->columns();
     const int store = InstanceModel::Store, upFor = InstanceModel::UpFor;
+    // The width at which the column no longer fits depends on the system's fonts.
+    for (int width = 900; width > 500 && columns->hasRoom(store); width -= 10) {
+        m_browser->resize(width, 700);
+        drainEvents();
+    }
     QTRY_VERIFY(!columns->hasRoom(store) && m_table->isColumnHidden(store));
     QVERIFY(m_table->header()->toolTip().contains(u"API"_s));
     columns->toggle(store);
@@ -1000,9 +1004,11 @@ void TestBrowser::isPaleInSilence()
 /// The table beside the button keeps its width.
 void TestBrowser::elidesItsHeading()
 {
-    show(makeRows({u"a-long-namespace/with-a-service-of-a-long-name/1"_s}));
-    m_browser->resize(1500, 700);
-    m_browser->setScope({u"a-long-namespace"_s, u"with-a-service-of-a-long-name"_s});
+    const QString name =
+        u"with-a-service-whose-name-is-too-long-for-the-narrowest-window-even-if-not-bold"_s;
+    show(makeRows({u"a-long-namespace/%1/1"_s.arg(name)}));
+    m_browser->resize(2600, 700);
+    m_browser->setScope({u"a-long-namespace"_s, name});
     const auto *heading = m_browser->findChild<QLabel *>(u"heading"_s);
     QTRY_VERIFY(heading->text().contains(u"1 instance"_s));
     QTRY_COMPARE(heading->toolTip(), QString());
@@ -1014,7 +1020,7 @@ void TestBrowser::elidesItsHeading()
         QVERIFY(heading->sizeHint().width() <= heading->width());
         QVERIFY(heading->text().contains(u"with-a-")); // the counts go first
     }
-    QVERIFY(heading->toolTip().contains(u"with-a-service-of-a-long-name"_s));
+    QVERIFY(heading->toolTip().contains(name));
     QVERIFY(heading->toolTip().contains(u"1 instance"_s));
 }
 
