@@ -50,8 +50,10 @@
 #   failover-write v2 and v3: a join every 20 ms while the leader is killed, or hangs: the p99 of
 #                  those in the four seconds from then on, against 3 s
 #   leases-10k     10,000 leases with mixed TTLs, of which 50 stop: lease queries a second, against
-#                  100. Only if named: leases-election, leases-follower, leases-restricted and
-#                  leases-100k; see docs/internals/leases.md
+#                  100. It fails if one of those never appears late, or a healthy one does. Only if
+#                  named: leases-election kills the leader; leases-follower connects to one
+#                  follower; leases-restricted has a user who may not list leases, and needs
+#                  `tests/etcds.sh sid` first; leases-100k has 100,000 with four times the TTLs
 #   status-follower  status on 4,000 leases through one follower, and with every member named
 #   first-verdict  status on 20,000 and 100,000 instances, against etcdctl's read and BASELINE_COMMAND
 #   compacted-verdict  the same on 2,000 instances with one lease each and no past, in 7 times that
