@@ -1,4 +1,5 @@
 cmake_minimum_required(VERSION 3.21)
+include(${CMAKE_CURRENT_LIST_DIR}/cmake/EtcdRegistryCompiler.cmake)
 project(etcd-registry-browser VERSION 1.4.0 LANGUAGES CXX
     DESCRIPTION "See every service registered in an etcd cluster")
 

@@ -39,7 +39,11 @@ if(NOT jobs)
     if(NOT CMAKE_UNITY_BUILD)
         set(memory_per_job 1280) # MiB, with room for the rest of the system
     elseif(CMAKE_BUILD_TYPE STREQUAL Debug AND NOT ETCD_REGISTRY_SANITIZE)
-        set(memory_per_job 2560)
+        if(CMAKE_CXX_COMPILER_ID MATCHES Clang)
+            set(memory_per_job 1536)
+        else()
+            set(memory_per_job 2560)
+        endif()
     else()
         set(memory_per_job 4096) # each library is one unit
     endif()

@@ -33,8 +33,8 @@ required=(
     cmake fonts-dejavu-core g++ libjemalloc-dev libnghttp2-dev libqt6sql6-sqlite ninja-build
     openssl qt6-base-dev qt6-l10n-tools qt6-qpa-plugins qt6-svg-dev qtkeychain-qt6-dev
 )
-# ccache and lld change the build commands: installing them later would rebuild everything.
-packages=(ccache dpkg-dev file libsecret-1-0 lld qt6-translations-l10n)
+# ccache, clang and lld change the build commands: installing them later would rebuild everything.
+packages=(ccache clang dpkg-dev file libsecret-1-0 lld qt6-translations-l10n)
 declare -A servers=() # the package of each program
 for_tests=false needs_debian=false
 for option in "$@"; do
@@ -50,8 +50,8 @@ for option in "$@"; do
         packages+=(bind9-dnsutils golang-etcd-server-dev golang-go python3-etcd)
         servers+=([patroni]=patroni)
         ;;
-    --sanitizers) packages+=(clang libclang-rt-dev) ;;
-    --lint) packages+=(clang clang-format clang-tidy clazy git) ;;
+    --sanitizers) packages+=(libclang-rt-dev) ;;
+    --lint) packages+=(clang-format clang-tidy clazy git) ;;
     --pictures) packages+=(fonts-inter fonts-wqy-microhei) ;;
     --valgrind) packages+=(valgrind) ;;
     --packaging)
@@ -125,11 +125,11 @@ stop_with_advice() {
             "$(print_apt_command "${required[@]}" "${packages[@]}")" "$other_way"
     elif command -v dnf >/dev/null; then
         stop "Something that the build needs is missing. Run this, then try again:" \
-            "    sudo dnf install ccache cmake dejavu-sans-fonts etcd gcc-c++ jemalloc-devel libnghttp2-devel ninja-build openssl qt6-linguist qt6-qtbase-devel qt6-qtsvg-devel qt6-qttranslations qtkeychain-qt6-devel" \
+            "    sudo dnf install ccache clang cmake dejavu-sans-fonts etcd gcc-c++ jemalloc-devel libnghttp2-devel ninja-build openssl qt6-linguist qt6-qtbase-devel qt6-qtsvg-devel qt6-qttranslations qtkeychain-qt6-devel" \
             "$other_way"
     elif command -v pacman >/dev/null; then
         stop "Something that the build needs is missing. Run this, then try again:" \
-            "    sudo pacman -S --needed ccache cmake etcd gcc jemalloc libnghttp2 ninja openssl qt6-base qt6-svg qt6-tools qt6-translations qtkeychain-qt6 ttf-dejavu" \
+            "    sudo pacman -S --needed ccache clang cmake etcd gcc jemalloc libnghttp2 ninja openssl qt6-base qt6-svg qt6-tools qt6-translations qtkeychain-qt6 ttf-dejavu" \
             "$other_way"
     fi
     stop "The build needs a C++20 compiler, Qt 6.4 or later and etcd 3.4 or later, which set-up cannot get from this system's packages." \

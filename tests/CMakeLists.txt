@@ -3,9 +3,6 @@
 set_target_properties(Qt6::Test PROPERTIES INTERFACE_COMPILE_DEFINITIONS QT_TESTLIB_LIB)
 
 link_libraries(EtcdRegistry::Options)
-# The dev preset optimises only the product
-set(product_debug_flags "${CMAKE_CXX_FLAGS_DEBUG}")
-string(REPLACE "-Og" "" CMAKE_CXX_FLAGS_DEBUG "${CMAKE_CXX_FLAGS_DEBUG}")
 if(ETCD_REGISTRY_SANITIZE OR NOT CMAKE_BUILD_TYPE STREQUAL Debug)
     set(unoptimized -O0 -Wp,-U_FORTIFY_SOURCE) # optimising tests takes longer than running them
 endif()

@@ -19,8 +19,8 @@ find_conda() {
 install_conda_packages() {
     local program platform
     platform=linux-$(uname -m | sed s/x86_//)
-    local packages=("gxx_$platform" "sysroot_$platform=$glibc" ccache cmake curl 'etcd>=3.4' glib
-        jemalloc libnghttp2 libsecret ninja openssl pkg-config 'qt6-main>=6.4' zlib)
+    local packages=("gxx_$platform" "sysroot_$platform=$glibc" ccache clangxx cmake curl
+        'etcd>=3.4' glib jemalloc libnghttp2 libsecret ninja openssl pkg-config 'qt6-main>=6.4' zlib)
     [ "$(cat "$conda/packages.txt" 2>/dev/null)" != "${packages[*]}" ] || return 0
     program=$(find_conda) || {
         echo "This needs micromamba, mamba or conda in PATH. See $micromamba_url" >&2
@@ -37,7 +37,12 @@ install_conda_packages() {
         exit 1
     }
     cat >"$linux_cache/toolchain.cmake" <<END
-set(CMAKE_CXX_COMPILER "$conda/bin/$triplet-g++")
+list(APPEND CMAKE_TRY_COMPILE_PLATFORM_VARIABLES ETCD_REGISTRY_PREFER_CLANG)
+if(NOT ETCD_REGISTRY_PREFER_CLANG)
+    set(CMAKE_CXX_COMPILER "$conda/bin/$triplet-g++")
+elseif(NOT CMAKE_CXX_COMPILER AND "\$ENV{CXX}" STREQUAL "")
+    set(CMAKE_CXX_COMPILER "$conda/bin/$triplet-clang++" CACHE FILEPATH "CXX compiler")
+endif()
 list(APPEND CMAKE_PREFIX_PATH "$conda")
 set(CMAKE_EXE_LINKER_FLAGS_INIT "\"-Wl,-rpath-link,$conda/lib\"")
 set(LLD OFF CACHE FILEPATH "The system's lld may be too old for this compiler")

@@ -1,5 +1,3 @@
-set(CMAKE_CXX_FLAGS_DEBUG "${product_debug_flags}") # to share its precompiled header
-
 # fuzz_NAME.cpp has an LLVMFuzzerTestOneInput(). With ETCD_REGISTRY_SANITIZE it is a fuzzer, which tests/fuzz.sh runs.
 # In any case a test gives it the inputs that were kept.
 set(CMAKE_AUTOMOC OFF)

@@ -116,8 +116,9 @@ set_tests_properties(layers_wrong PROPERTIES PASS_REGULAR_EXPRESSION
     "wrong.h:4: #include \"etcd/store.h\" is not for http.*wrong.h:6: #  include \"etcd/store.h\"")
 set_tests_properties(layers layers_wrong PROPERTIES LABELS unit)
 
+add_test(NAME compiler COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/tst_compiler.sh)
 add_test(NAME setup COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/tst_setup.sh)
-set_tests_properties(setup PROPERTIES LABELS unit)
+set_tests_properties(compiler setup PROPERTIES LABELS unit)
 
 add_test(NAME translations COMMAND ${PROJECT_SOURCE_DIR}/tests/translations.sh)
 cmake_path(GET ETCD_REGISTRY_LRELEASE PARENT_PATH linguist)
