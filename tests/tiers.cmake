@@ -133,7 +133,7 @@ set(test_seconds
     tst_ownership=40 tst_ownership_long=170
     tst_ownregistrations_long=80 tst_paging=70 tst_problems=40 tst_problems_long=40
     tst_program_long=30 tst_quiet=100 tst_reach=40 tst_referencecli=50 tst_referencewindow=70
-    tst_registries=80 tst_registry=40 tst_releasedcommands=100 tst_releasedstores=50 tst_replace_long=170 tst_replay=120
+    tst_registries=80 tst_registry=40 tst_releasedcommands=100 tst_releasedstores=70 tst_replace_long=170 tst_replay=120
     tst_restore=50 tst_restore_long=160 tst_run=80 tst_scopes=50 tst_scopes_long=90 tst_secure=90
     tst_selection_long=50 tst_sharedstore=150 tst_siblings=40 tst_simulation=210
     tst_spares=50 tst_spares_long=270 tst_sparewindow_long=90 tst_stress=50

@@ -73,7 +73,12 @@ struct ReleasedHome
                    QCryptographicHash::hash(address.toUtf8(), QCryptographicHash::Sha1)
                        .toHex()
                        .first(12));
-        if (QVersionNumber::fromString(QLatin1StringView(release)) >= QVersionNumber(1, 2)) {
+        const auto number = QVersionNumber::fromString(QLatin1StringView(release));
+        if (number >= QVersionNumber(1, 4))
+            install("own-keys.json", u"services/own-keys.json"_s);
+        if (release == "1.4.0"_ba)
+            install("fleet.json", u"layouts/fleet.json"_s);
+        if (number >= QVersionNumber(1, 2)) {
             install("acme.json", u"layouts/acme.json"_s);
             install("own-exits.json", u"services/own-exits.json"_s);
         }
@@ -155,6 +160,18 @@ static QString journalExportLoss(const char *release)
                           Released::values(journalAs(u"jsonl"_s, entries, Secrets::Shown)));
 }
 
+/// Such as "chat degraded 2/3, feed healthy 1/1".
+static QString verdictsOf(const EtcdCluster &etcd, const QStringList &more = {})
+{
+    QStringList found;
+    for (const QJsonArray all = statusOf(etcd, more); const auto &each : all)
+        found += u"%1 %2 %3/%4"_s.arg(each[u"name"].toString(), each[u"state"].toString())
+                     .arg(each[u"instances"].toInt())
+                     .arg(each[u"expected"].toInt());
+    found.sort();
+    return found.join(u", ");
+}
+
 /// The files of earlier releases open whole, beside the etcd store that they belong to.
 class TestReleasedStores : public QObject
 {
@@ -172,7 +189,10 @@ private Q_SLOTS:
     void opensTheOtherFiles();
     void opensTheHistoryAndExitsOfRelease130();
     void opensTheQuietConnectionAndViewOfRelease130();
-    void keepsTheExportsOfRelease130();
+    void keepsTheScenarioAndTable_data();
+    void keepsTheScenarioAndTable();
+    void opensTheVerdictsOfRelease140();
+    void opensTheHistoryAndLayoutsOfRelease140();
     void opensTheNewFormatsOfRelease140();
     void importsExportsAndScenarios();
     void opensSettingsAndConnections();
@@ -336,19 +356,10 @@ void TestReleasedStores::opensTheVerdictsOfRelease130()
     ReleasedHome released;
     EtcdCluster &etcd = released.etcd;
     QVERIFY2(released.restore("1.3.0"), qPrintable(etcd.error()));
-    const auto verdicts = [&etcd](const QStringList &more) {
-        QStringList found;
-        for (const QJsonArray all = statusOf(etcd, more); const auto &each : all)
-            found += u"%1 %2 %3/%4"_s.arg(each[u"name"].toString(), each[u"state"].toString())
-                         .arg(each[u"instances"].toInt())
-                         .arg(each[u"expected"].toInt());
-        found.sort();
-        return found.join(u", ");
-    };
-    QCOMPARE(verdicts({}), u"chat degraded 2/3, feed healthy 1/1, orders healthy 1/1, "
-                           "payment down 0/2, stock healthy 2/2, web healthy 2/2"_s);
+    QCOMPARE(verdictsOf(etcd), u"chat degraded 2/3, feed healthy 1/1, orders healthy 1/1, "
+                               "payment down 0/2, stock healthy 2/2, web healthy 2/2"_s);
     const QString expectations = sample("expectations.json", "1.3.0");
-    QCOMPARE(verdicts({u"--expect"_s, expectations}),
+    QCOMPARE(verdictsOf(etcd, {u"--expect"_s, expectations}),
              u"chat degraded 2/3, feed healthy 1/1, orders healthy 1/1, "
              "payment down 0/1, stock healthy 2/2, web healthy 2/1"_s);
     Cli print({u"-e"_s, etcd.connectionString(), u"expect"_s, u"--print"_s});
@@ -387,6 +398,8 @@ void TestReleasedStores::keepsTheMetricsDrainsAndLayout_data()
     QTest::newRow("1.3.0") << "127.0.0.1:43265"_ba << 93
                            << QByteArrayList{"billing", "pr-17", "scratch"} << 3
                            << R"(","ip":"127.9.7.9","port":81,"zone":"c"})"_ba;
+    QTest::newRow("1.4.0") << "127.0.0.1:59217"_ba << 103 << QByteArrayList() << 3
+                           << R"(","ip":"127.9.7.9","port":81,"zone":"b"})"_ba;
 }
 
 void TestReleasedStores::keepsTheMetricsDrainsAndLayout()
@@ -416,6 +429,7 @@ void TestReleasedStores::opensTheOtherFiles_data()
     QTest::addColumn<bool>("isQuiet");
     QTest::newRow("1.2.0") << 6 << false;
     QTest::newRow("1.3.0") << 5 << true;
+    QTest::newRow("1.4.0") << 10 << false;
 }
 
 void TestReleasedStores::opensTheOtherFiles()
@@ -517,14 +531,25 @@ void TestReleasedStores::opensTheQuietConnectionAndViewOfRelease130()
         QVERIFY(!saved.value().isEmpty());
 }
 
-void TestReleasedStores::keepsTheExportsOfRelease130()
+void TestReleasedStores::keepsTheScenarioAndTable_data()
 {
+    QTest::addColumn<int>("rowCount");
+    QTest::addColumn<QStringList>("fields");
+    QTest::newRow("1.3.0") << 10 << QStringList{u"version"_s, u"zone"_s};
+    QTest::newRow("1.4.0") << 15 << QStringList{u"zone"_s, u"version"_s};
+}
+
+void TestReleasedStores::keepsTheScenarioAndTable()
+{
+    QFETCH(int, rowCount);
+    QFETCH(QStringList, fields);
+    const char *release = QTest::currentDataTag();
     ReleasedHome released;
     const EtcdCluster &etcd = released.etcd;
-    QVERIFY2(released.restore("1.3.0"), qPrintable(etcd.error()));
-    const QJsonArray records = arrayIn(sample("registrations.json", "1.3.0"), u"registrations");
+    QVERIFY2(released.restore(release), qPrintable(etcd.error()));
+    const QJsonArray records = arrayIn(sample("registrations.json", release), u"registrations");
     QCOMPARE(records.size(), 2);
-    Cli apply({u"-e"_s, etcd.connectionString(), u"apply"_s, sample("scenario-saved.json", "1.3.0"),
+    Cli apply({u"-e"_s, etcd.connectionString(), u"apply"_s, sample("scenario-saved.json", release),
                u"--dry-run"_s});
     QCOMPARE(apply.run().output.count('\n'), records.size());
     for (const auto &record : records)
@@ -539,16 +564,16 @@ void TestReleasedStores::keepsTheExportsOfRelease130()
             lines[i] = lines[i].section(u',', 0, 5) + u',' + lines[i].section(u',', 9);
         return lines;
     };
-    QStringList table = timeless(bytesInFile(sample("table.csv", "1.3.0")));
+    QStringList table = timeless(bytesInFile(sample("table.csv", release)));
     // The store no longer has the window's own registrations.
     table.removeIf([](const QString &line) { return line.contains("127.9.2."_L1); });
-    QCOMPARE(table.size(), 1 + 10);
+    QCOMPARE(table.size(), 1 + rowCount);
     reloadLayouts();
     Session session(*ConnectionString::parse(etcd.connectionString()));
     session.storeServicesIn(released.data.filePath(u"services"_s), ServiceFile::Access::ReadWrite);
     session.start();
     InstanceTable now{.columns = std::vector<int>(InstanceColumn::FixedColumns + 2),
-                      .fields = {u"version"_s, u"zone"_s}};
+                      .fields = fields};
     std::iota(now.columns.begin(), now.columns.end(), 0);
     const auto exported = [&] {
         now.rows = session.update()->rows;
@@ -558,13 +583,63 @@ void TestReleasedStores::keepsTheExportsOfRelease130()
     QTRY_COMPARE(exported(), table);
 }
 
-void TestReleasedStores::opensTheNewFormatsOfRelease140()
+void TestReleasedStores::opensTheVerdictsOfRelease140()
+{
+    ReleasedHome released;
+    const EtcdCluster &etcd = released.etcd;
+    QVERIFY2(released.restore("1.4.0"), qPrintable(etcd.error()));
+    // Without the history, only own-keys.json and own-exits.json say what was ours.
+    QVERIFY(QFile::remove(released.history));
+    QCOMPARE(verdictsOf(etcd),
+             u"cache healthy 1/1, chat degraded 2/3, db healthy 1/1, feed healthy 1/1, "
+             "orders healthy 1/1, payment down 0/2, routes healthy 1/1, stock healthy 2/2, "
+             "trucks healthy 2/2, web healthy 2/2"_s);
+    QCOMPARE(troubled(etcd, {u"--expect"_s, sample("expectations.json", "1.4.0")}),
+             u"chat degraded,payment down"_s);
+    const QByteArray move = run(etcd, u"status db"_s);
+    QVERIFY2(!move.contains("was 2") && !move.contains("without TTL"), move);
+    run(etcd, u"dismiss db --undo"_s);
+    QVERIFY(run(etcd, u"status db"_s).contains("1 without TTL"));
+
+    const QString services = released.data.filePath(u"services"_s);
+    QVERIFY(QFile::remove(services + "/own-exits.json"_L1));
+    QVERIFY(QFile::remove(services + "/own-keys.json"_L1));
+    QVERIFY2(troubled(etcd).startsWith(u"cart down,chat degraded,"), qPrintable(troubled(etcd)));
+}
+
+void TestReleasedStores::opensTheHistoryAndLayoutsOfRelease140()
 {
     ReleasedHome released;
     EtcdCluster &etcd = released.etcd;
     QVERIFY2(released.restore("1.4.0"), qPrintable(etcd.error()));
+    QVERIFY(RawKeys::compact(etcd)); // so that only the file has the past
+    Database database(released.history, Database::Mode::ReadOnly);
+    QCOMPARE(JournalTable().last(database, 1000).size(), 24);
+    QCOMPARE(eventCounts(etcd, {"joined", "expired", "left", "changed"}),
+             (QList<qsizetype>{27, 19, 4, 2, 2, 16}));
+    QCOMPARE(run(etcd, u"list --layout all --at rev:15"_s).count('\n'), 14);
+    run(etcd, u"join x -h 127.9.6.9 -p 81 --layout fleet --write-only"_s);
+    const QByteArray exported = run(etcd, u"export x --layout fleet"_s);
+    QVERIFY2(
+        exported.contains(R"({"meta":{"app":"x"},"net":{"ip":"127.9.6.9"},"ports":{"tcp":[81,)"),
+        exported);
+
+    Profiles profiles(released.install("connections.json", u"connections.json"_s));
+    QCOMPARE(profiles.load(), QString());
+    const QString connection = profiles.find(u"Shop"_s).value().connection;
+    QCOMPARE(connection, u"http://127.0.0.1:59217?refresh=false&proxy=none"_s);
+    Settings settings(released.install("etcd-registry-browser.conf", u"settings.conf"_s));
+    QCOMPARE(settings.view(Settings::viewName(*ConnectionString::parse(connection)))
+                 .columnWidths.value(),
+             (QStringList{u"1"_s, u"overview 302 4"_s}));
+}
+
+void TestReleasedStores::opensTheNewFormatsOfRelease140()
+{
+    ReleasedHome released;
+    EtcdCluster &etcd = released.etcd;
+    QVERIFY2(released.restore("1.4.0-nested"), qPrintable(etcd.error()));
     QVERIFY(RawKeys::compact(etcd)); // so that only the files have the past
-    released.install("own-keys.json", u"services/own-keys.json"_s);
     const QString services = released.data.filePath(u"services"_s);
     const QString before = u"services/db/3e65d255b8b8cab582446283aaecb58c4bef3fd0"_s;
     const QString after = u"services/db/8a79721f829f1b965a6cf424cf4470537f127e6b"_s;
