@@ -408,26 +408,41 @@ QFuture<Result<Swapped>> RegistryAccess::swap(Registry &client, RegistryId regis
     return target.withStore<Swapped>([&target, swap] { return target.store().swap(swap); });
 }
 
+quint64 RegistryAccess::clusterId(Registry &client)
+{
+    return client.d->connection.transport().pool().clusterId();
+}
+
+QFuture<Result<std::optional<Entry>>> RegistryAccess::remove(Registry &client, const Instance &seen)
+{
+    using Deleted = Result<std::optional<Entry>>;
+    const Entry entry = seenEntry(seen);
+    QList<qint64> ids;
+    for (const auto holders = client.d->holdersOf(seen.id()); const Holding *holder : holders)
+        ids += *holder->table().idOf(seen.key);
+    if (!ids.isEmpty()) {
+        return client.leave(ids) | then(&client, [entry](const Result<void> &left) {
+                   return left ? Deleted(std::optional(entry)) : Deleted(left.error());
+               });
+    }
+    const ConnectionString text = connectionFor(seen.registry, client.connection());
+    Connection &target = connectionTo(client, seen.registry);
+    return target.withStore<std::optional<Entry>>([&target, entry] {
+        return target.store().remove(entry);
+    }) | then(&client, [text, seen](const Deleted &deleted) -> Deleted {
+               if (!deleted)
+                   return withDeniedKeys(deleted.error(), text, seen.nameSpace, seen.service);
+               return deleted;
+           });
+}
+
 QFuture<Result<bool>> Registry::remove(const Instance &seen)
 {
     if (const auto error = threadError())
         return refusal<bool>(*error);
-    QList<qint64> ids;
-    for (const auto holders = d->holdersOf(seen.id()); const Holding *holder : holders)
-        ids += *holder->table().idOf(seen.key);
-    if (!ids.isEmpty()) {
-        return leave(ids) | then(this, [](const Result<void> &left) {
-                   return left ? Result<bool>(true) : Result<bool>(left.error());
-               });
-    }
-    const Entry entry = seenEntry(seen);
-    const ConnectionString text = connectionFor(seen.registry, connection());
-    Connection &target = RegistryAccess::connectionTo(*this, seen.registry);
-    return target.withStore<bool>([&target, entry] { return target.store().remove(entry); })
-           | then(this, [text, seen](const Result<bool> &removed) -> Result<bool> {
-                 if (!removed)
-                     return withDeniedKeys(removed.error(), text, seen.nameSpace, seen.service);
-                 return removed;
+    return RegistryAccess::remove(*this, seen)
+           | then(this, [](const Result<std::optional<Entry>> &deleted) {
+                 return deleted ? Result<bool>(deleted->has_value()) : deleted.error();
              });
 }
 

@@ -23,6 +23,10 @@ struct RegistryAccess
     static bool holds(Registry &client, const InstanceId &id);
     /// Store::swap() in that registry. The client's own registrations keep the result.
     static QFuture<Result<Swapped>> swap(Registry &client, RegistryId registry, const Swap &swap);
+    /// Registry::remove(), which returns the version that was deleted; no value: there was none.
+    static QFuture<Result<std::optional<Entry>>> remove(Registry &client, const Instance &seen);
+    /// etcd's ID of the cluster that has answered the client; 0: none has named one.
+    static quint64 clusterId(Registry &client);
     /// `text`, in which each host without a port has the one that the client found open.
     static ConnectionString withChosenPorts(Registry &client, ConnectionString text);
 

@@ -188,7 +188,7 @@ Scenario Scenario::of(const QList<Registration> &registrations, const Connection
             service.root = own.root;
             service.api = description->api ? std::nullopt : own.api;
         }
-        service.ownLease = service.restores = service.yieldsToOwner = false;
+        service.ownLease = service.restores = service.yieldsToOwner = service.isSimulated = false;
         service.abandonedRevision = 0;
         if (!scenario.groups.isEmpty()) {
             Group &last = scenario.groups.last();

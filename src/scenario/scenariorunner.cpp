@@ -12,7 +12,7 @@ ScenarioRunner::ScenarioRunner(Registry &registry, const Scenario &scenario, Own
 {
     for (const Scenario::Group &group : scenario.groups) {
         for (Service service : group.services(registry.connection())) {
-            service.restores = ownedKeys == OwnedKeys::Skip;
+            service.restores = service.isSimulated = ownedKeys == OwnedKeys::Skip;
             auto instance =
                 std::make_unique<ScenarioInstance>(registry, service, group.behaviour, m_report);
             connect(instance.get(), &ScenarioInstance::reported, this, &ScenarioRunner::reported);

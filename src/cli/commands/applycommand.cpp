@@ -109,8 +109,7 @@ void ApplyCommand::stop(ExitStatus status)
     if (std::exchange(m_stopping, true))
         return;
     m_runner->halt();
-    noteOwnExits();
-    m_reporter.shutDown() | then(this, [this, status](bool all) {
+    shutDownAndNote(m_reporter) | then(this, [this, status](bool all) {
         const ScenarioReport &report = m_runner->report();
         complain(u"%1: %2."_s.arg(m_options.arguments[0], report.text()));
         finish(all && report.failures == 0 ? status : Failed);

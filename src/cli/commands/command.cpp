@@ -8,6 +8,7 @@
 #include "cli/commands/scope.h"
 #include "cli/options/selection.h"
 #include "cli/output/output.h"
+#include "cli/output/registrationreporter.h"
 #include "cluster/elsewhere.h"
 #include "cluster/servicescan.h"
 #include "layout/layouts.h"
@@ -17,6 +18,7 @@
 #include "model/facts/detectionnotes.h"
 #include "model/session/ownrecords.h"
 #include "model/session/servicefile.h"
+#include "registryaccess.h"
 
 #include <QTimer>
 
@@ -154,12 +156,12 @@ void Command::finishEmpty(const QList<Instance> &others)
     QTimer::singleShot(maxHintTime, this, [report] { report({}); });
 }
 
-void Command::noteOwnExits(const QList<Instance> &instances, bool wereHeld,
-                           const QStringList &movedTo)
+void Command::noteOwnExits(const OwnExits &exits, Registry &client)
 {
     // Without a writable home folder they become questions, which is no reason to fail or warn.
-    std::ignore = addOwnExits(ServiceFile::defaultFolder(), instances,
-                              QDateTime::currentMSecsSinceEpoch(), wereHeld, movedTo);
+    std::ignore =
+        addOwnExits(ServiceFile::defaultFolder(), exits,
+                    {RegistryAccess::clusterId(client), addressesOf(client.connection())});
 }
 
 void Command::noteClaims(KeyClaim::Kind kind) const
@@ -168,21 +170,33 @@ void Command::noteClaims(KeyClaim::Kind kind) const
     const EpochMs now = QDateTime::currentMSecsSinceEpoch();
     for (const QList<Registration> all = m_registry.registrations();
          const Registration &each : all) {
-        if (each.lastBeat.isValid())
+        if (each.lastBeat.isValid() && !each.service.restores) // else it stands for a real service
             keys.insert(each.key, {each.lease, each.createRevision, now, kind});
     }
     std::ignore = addClaims(ServiceFile::defaultFolder(), keys);
 }
 
-void Command::noteOwnExits() const
+QFuture<bool> Command::shutDownAndNote(RegistrationReporter &reporter)
 {
-    QList<Instance> held;
-    for (const QList<Registration> all = m_registry.registrations();
-         const Registration &each : all) {
-        if (each.isHeld())
-            held += Instance{.key = each.key, .lease = each.lease};
-    }
-    noteOwnExits(held, true);
+    const auto exits = std::make_shared<OwnExits>();
+    const auto collect =
+        [exits, sent = QDateTime::currentMSecsSinceEpoch()](const QList<Registration> &changed) {
+            for (const Registration &each : changed) {
+                if (each.state != Registration::State::Left
+                    || each.cause != Registration::Cause::Asked || !each.lastBeat.isValid())
+                    continue;
+                const Api api = each.lease == 0 ? Api::V2 : Api::V3;
+                exits->insert(each.key, {.lease = each.lease,
+                                         .time = sent,
+                                         .wasHeld = true,
+                                         .deletion = OwnExit::Deletion{api, each.createRevision}});
+            }
+        };
+    connect(&m_registry, &Registry::registrationsChanged, this, collect);
+    return reporter.shutDown() | then(this, [this, exits](bool isComplete) {
+               noteOwnExits(*exits, m_registry);
+               return isComplete;
+           });
 }
 
 QSet<QString> Command::keysOf(const QList<Instance> &instances)

@@ -11,6 +11,7 @@
 namespace EtcdRegistry::Cli {
 
 class NameSearch;
+class RegistrationReporter;
 class RegistrySearch;
 
 constexpr qsizetype writesAtOnce = 64; // etcd commits parallel writes to the disk together
@@ -59,11 +60,11 @@ protected:
     bool refuse(const QString &reason); ///< ends with WrongUsage, unless `reason` is empty
     bool isEnding() const { return m_isEnding; }
 
-    /// Call it before ending these instances, so that their departure raises no alarm here.
-    static void noteOwnExits(const QList<Instance> &instances, bool wereHeld = false,
-                             const QStringList &movedTo = {});
-    void noteOwnExits() const;                  ///< of the registrations that it holds
-    void noteClaims(KeyClaim::Kind kind) const; ///< likewise
+    /// Call it once etcd has confirmed them to `client`, so that they raise no alarm here.
+    static void noteOwnExits(const OwnExits &exits, Registry &client);
+    /// RegistrationReporter::shutDown(), which also notes the exits.
+    QFuture<bool> shutDownAndNote(RegistrationReporter &reporter);
+    void noteClaims(KeyClaim::Kind kind) const; ///< of the registrations that it holds
     static QSet<QString> keysOf(const QList<Instance> &instances);
     static ExitStatus statusOf(const Error &error);
 

@@ -102,9 +102,9 @@ EditCommand::EditCommand(const Options &options, EditRequest request, bool isPro
     m_request.isPreview = true;
     m_session.storeServicesIn(ServiceFile::defaultFolder(), ServiceFile::Access::ReadOnly);
     m_session.setGuards({.isProduction = isProduction});
-    connect(&m_session.edits().editor(), &Editor::aboutToMove, this,
-            [](const QList<Instance> &instances, const QStringList &newKeys) {
-                noteOwnExits(instances, false, newKeys);
+    connect(&m_session.edits().editor(), &Editor::moved, this,
+            [this](const QString &oldKey, const OwnExit &exit) {
+                noteOwnExits({{oldKey, exit}}, m_session.registry());
             });
 }
 

@@ -127,7 +127,8 @@ bool HistoryCommand::reportStored()
     HistoryQuery stored = query();
     if (const Result<KeyClaims> claims = readClaims(ServiceFile::defaultFolder()))
         stored.verdict.cluster.claims = *claims;
-    if (const Result<OwnExits> exits = readOwnExits(ServiceFile::defaultFolder()))
+    if (const Result<OwnExits> exits =
+            readOwnExits(ServiceFile::defaultFolder(), {.addresses = addressesOf(connection)}))
         stored.verdict.cluster.ownExits = *exits;
     HistorySpan span;
     const auto file = openHistory(paths.first(), Database::Mode::ReadOnly, {});

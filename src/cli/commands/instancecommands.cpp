@@ -387,7 +387,6 @@ void LeaveCommand::leave(QList<Instance> instances)
     if (m_options.yes
         && descriptionOf(instances.constFirst().registry)) // else the prompt has said it
         complain(deleteConsequence(instances.constFirst().registry));
-    noteOwnExits(instances);
     m_instances = std::move(instances);
     m_isGone.resize(m_instances.size());
     for (qsizetype i = 0; i < std::min(writesAtOnce, m_instances.size()); ++i)
@@ -400,11 +399,14 @@ void LeaveCommand::leaveNext()
     const qsizetype at = m_next++;
     ++m_pending;
     Registry &registry = registryOf(m_instances[at].registry);
+    const EpochMs sent = QDateTime::currentMSecsSinceEpoch();
     deregister(registry, m_instances[at])
-        | then(this, [this, at](const Result<std::optional<Instance>> &removed) {
+        | then(this, [this, at, sent](const Result<std::optional<Instance>> &removed) {
               --m_pending;
-              if (removed && *removed) // a heartbeat may have changed it since it was listed
+              if (removed && *removed) { // a heartbeat may have changed it since it was listed
                   m_instances[at].createRevision = (*removed)->createRevision;
+                  m_exits.insert((*removed)->key, OwnExit::of(**removed, sent));
+              }
               if (removed)
                   m_isGone[at] = true;
               else if (!m_error)
@@ -420,6 +422,7 @@ void LeaveCommand::leaveNext()
 
 void LeaveCommand::tellWhatIsGone()
 {
+    noteOwnExits(m_exits, registryOf(m_instances.constFirst().registry));
     QList<Instance> gone;
     for (qsizetype i = 0; i < m_instances.size(); ++i) {
         if (m_isGone[i])
@@ -464,14 +467,21 @@ void LeaveCommand::lookForOwners()
         QHash<InstanceId, qint64> there;
         for (const Instance &instance : snapshot->instances)
             there.insert(instance.id(), instance.createRevision);
+        Registry &client = registryOf(m_instances.constFirst().registry);
+        OwnExits overtaken;
         m_instances.removeIf([&](const Instance &gone) {
             const bool isBack = there.value(gone.id(), gone.createRevision) != gone.createRevision;
             if (isBack) {
                 complain(tr("%1  %2 was re-registered by its owner after %3 s.")
                              .arg(gone.service, gone.url, after));
             }
+            if (OwnExit exit = m_exits.value(gone.key); isBack && exit.deletion) {
+                exit.deletion->hasOwnerReturned = true;
+                overtaken.insert(gone.key, exit);
+            }
             return isBack;
         });
+        noteOwnExits(overtaken, client);
         QTimer::singleShot(pause, this, &LeaveCommand::lookForOwners);
     });
 }

@@ -72,6 +72,7 @@ private:
 
     QList<Instance> m_instances; ///< to be deleted; later those whose owners may put them back
     QList<bool> m_isGone;        ///< whether each of them was deleted
+    OwnExits m_exits;            ///< the deletions that etcd has confirmed
     qsizetype m_next = 0;
     qsizetype m_pending = 0; ///< deletions that have not been answered
     std::optional<Error> m_error;

@@ -109,9 +109,7 @@ void JoinCommand::stopHolding(ExitStatus status)
     if (std::exchange(m_stopping, true))
         return;
     m_standby.reset();
-    if (status == Done)
-        noteOwnExits();
-    m_reporter.shutDown()
+    (status == Done ? shutDownAndNote(m_reporter) : m_reporter.shutDown())
         | then(this, [this, status](bool left) { finish(left ? status : Failed); });
 }
 

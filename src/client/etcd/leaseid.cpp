@@ -13,6 +13,9 @@ namespace EtcdRegistry {
 constexpr qint64 leaseSignature = 0x65720;
 constexpr int signatureShift = 44, modeShift = 42, intervalShift = 37;
 constexpr qint64 modeMask = 3, intervalMask = 31, serialMask = (1LL << intervalShift) - 1;
+// A scenario's serial numbers begin with these eight bits. Those of other leases begin with a zero.
+constexpr qint64 simulationTag = 0xb5;
+constexpr int tagShift = intervalShift - 8;
 // An unmarked lease inherits these bits from its predecessor. etcd's own IDs count in them.
 constexpr qint64 lineageMask = (1LL << 28) - 1;
 
@@ -27,16 +30,22 @@ qint64 newLeaseId(const LeaseMark &mark)
     // Counted, because a million random numbers of this size would collide.
     static std::atomic<qint64> serial = random & serialMask;
     const qint64 interval = mark.interval.count() <= intervalMask ? mark.interval.count() : 0;
+    const qint64 number = mark.isSimulated
+                              ? simulationTag << tagShift | (++serial & ((1LL << tagShift) - 1))
+                              : ++serial & (serialMask >> 1);
     return leaseSignature << signatureShift | qint64(mark.mode) << modeShift
-           | interval << intervalShift | (++serial & serialMask);
+           | interval << intervalShift | number;
 }
 
 LeaseMark markOf(qint64 lease)
 {
     if (lease >> signatureShift != leaseSignature)
         return {};
-    return {WriteMode(lease >> modeShift & modeMask),
-            std::chrono::seconds(lease >> intervalShift & intervalMask)};
+    const auto mode = WriteMode(lease >> modeShift & modeMask);
+    return {.mode = mode,
+            .interval = std::chrono::seconds(lease >> intervalShift & intervalMask),
+            .isSimulated =
+                mode == WriteMode::Restore && (lease & serialMask) >> tagShift == simulationTag};
 }
 
 bool isSuccessor(qint64 lease, qint64 former)

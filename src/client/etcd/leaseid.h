@@ -12,6 +12,7 @@ struct LeaseMark
     WriteMode mode = WriteMode::Join; ///< Join: any lease without a mark, including other programs'
     std::chrono::seconds interval{0}; ///< Restore: between two renewals; 0: not recorded
     qint64 predecessor = 0;           ///< the lease whose keys move to this one; see isSuccessor()
+    bool isSimulated = false;         ///< Restore: see Service::isSimulated
 
     bool isRenewed() const { return mode == WriteMode::Join || mode == WriteMode::Restore; }
 };

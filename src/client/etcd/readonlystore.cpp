@@ -28,9 +28,9 @@ void ReadOnlyStore::keepAlive(const Lease &, const QMap<QString, Kept> &, KeptAl
     refuse<Renewal>() | then(this, std::move(done));
 }
 
-QFuture<Result<bool>> ReadOnlyStore::remove(const Entry &)
+QFuture<Result<std::optional<Entry>>> ReadOnlyStore::remove(const Entry &)
 {
-    return refuse<bool>();
+    return refuse<std::optional<Entry>>();
 }
 
 QFuture<Result<Swapped>> ReadOnlyStore::swap(const Swap &swap)

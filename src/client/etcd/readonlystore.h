@@ -54,7 +54,7 @@ public:
     QFuture<Result<Written>> put(const QString &key, const Kept &own, const Lease &lease,
                                  WhenThere whenThere = WhenThere::Replace) override;
     void keepAlive(const Lease &lease, const QMap<QString, Kept> &keys, KeptAlive done) override;
-    QFuture<Result<bool>> remove(const Entry &seen) override;
+    QFuture<Result<std::optional<Entry>>> remove(const Entry &seen) override;
     QFuture<Result<Swapped>> swap(const Swap &swap) override;
     QFuture<Result<bool>> removeOwn(const QString &key, const Kept &own, const Lease &lease,
                                     WhenThere unseen = WhenThere::Replace) override;

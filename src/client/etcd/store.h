@@ -56,8 +56,9 @@ public:
     virtual QFuture<Result<QStringList>> lost(const Lease &lease, const QStringList &keys) = 0;
 
     /// Deletes a key, whoever wrote it, as it was seen. Conflict: it has been written again since
-    /// (v2: with another value, as each beat of an owner writes it). False: there was no such key.
-    virtual QFuture<Result<bool>> remove(const Entry &seen) = 0;
+    /// (v2: with another value, as each beat of an owner writes it). Returns the version that was
+    /// deleted; no value: there was no such key.
+    virtual QFuture<Result<std::optional<Entry>>> remove(const Entry &seen) = 0;
 
     /// Changes, creates or deletes a key if it is as it was seen, at most once. In v2, heartbeats
     /// that leave the value as it is are no conflict. After an error it may have been applied.

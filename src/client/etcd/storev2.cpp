@@ -309,7 +309,7 @@ QFuture<Result<std::optional<Entry>>> StoreV2::find(const QString &key)
     return m_writes.find(key);
 }
 
-QFuture<Result<bool>> StoreV2::remove(const Entry &seen)
+QFuture<Result<std::optional<Entry>>> StoreV2::remove(const Entry &seen)
 {
     return m_writes.remove(seen);
 }

@@ -188,7 +188,7 @@ QFuture<Result<std::optional<Entry>>> StoreV3::find(const QString &key)
              });
 }
 
-QFuture<Result<bool>> StoreV3::remove(const Entry &seen)
+QFuture<Result<std::optional<Entry>>> StoreV3::remove(const Entry &seen)
 {
     const QByteArray key = bytesOf(seen.key);
     const Message isAsSeen{{V3::Compare::key, key},
@@ -201,12 +201,13 @@ QFuture<Result<bool>> StoreV3::remove(const Entry &seen)
                                                       {V3::Txn::success, QList{remove}},
                                                       {V3::Txn::failure, QList{look}}});
     request.onlyHere = true; // other writes name a lease, which another cluster does not have
-    return m_calls.call(request) | then(this, [](const Result<HttpReply> &reply) -> Result<bool> {
+    using Deleted = Result<std::optional<Entry>>;
+    return m_calls.call(request) | then(this, [seen](const Result<HttpReply> &reply) -> Deleted {
                const Result<Answer> answer = Answer::of(reply);
                if (!answer)
                    return answer.error();
                if (answer->integer(V3::Txn::succeeded) > 0)
-                   return true;
+                   return std::optional(seen);
                bool isThere = false;
                const auto read =
                    forEachEntryOfTxn(*reply, [&isThere](const Entry &) { isThere = true; });
@@ -215,7 +216,8 @@ QFuture<Result<bool>> StoreV3::remove(const Entry &seen)
                if (isThere)
                    return Error{.code = Error::Code::Conflict,
                                 .endpoint = reply->endpoint.toString()};
-               return reply->uncertain; // a copy whose response was lost may have deleted it
+               // A copy whose response was lost may have deleted it.
+               return reply->uncertain ? std::optional(seen) : std::nullopt;
            });
 }
 

@@ -44,7 +44,7 @@ public:
                                  WhenThere whenThere = WhenThere::Replace) override;
     void keepAlive(const Lease &lease, const QMap<QString, Kept> &keys, KeptAlive done) override;
     QFuture<Result<QStringList>> lost(const Lease &lease, const QStringList &keys) override;
-    QFuture<Result<bool>> remove(const Entry &seen) override;
+    QFuture<Result<std::optional<Entry>>> remove(const Entry &seen) override;
     QFuture<Result<Swapped>> swap(const Swap &swap) override;
     QFuture<Result<bool>> removeOwn(const QString &key, const Kept &own, const Lease &lease,
                                     WhenThere unseen = WhenThere::Replace) override;

@@ -431,20 +431,23 @@ static constexpr auto removed = [](const Result<HttpReply> &reply) -> Result<boo
     return *error;
 };
 
-QFuture<Result<bool>> WritesV2::remove(const Entry &seen)
+QFuture<Result<std::optional<Entry>>> WritesV2::remove(const Entry &seen, int round)
 {
-    return removeOwn(seen.key, {.value = seen.value, .revision = seen.modRevision})
-           | then(this, [this, key = seen.key](const Result<bool> &removed) {
-                 if (!removed || *removed)
-                     return ready(removed);
-                 return find(key)
-                        | then(this, [](const Result<std::optional<Entry>> &found) -> Result<bool> {
-                              if (!found)
-                                  return found.error();
-                              if (*found)
-                                  return Error{.code = Error::Code::Conflict};
-                              return false;
-                          });
+    using Found = Result<std::optional<Entry>>;
+    const auto retry = [this, seen, round](const Found &found) { // a beat may have come between
+        if (!found || !*found)
+            return ready(found);
+        if ((*found)->value != seen.value || round >= mostRounds)
+            return ready(Found(Error{.code = Error::Code::Conflict}));
+        return remove(**found, round + 1);
+    };
+    if (seen.modRevision == 0)
+        return find(seen.key) | then(this, retry);
+    return removeAt(seen.key, seen.modRevision)
+           | then(this, [this, seen, retry](const Result<bool> &isRemoved) {
+                 if (isRemoved && !*isRemoved)
+                     return find(seen.key) | then(this, retry);
+                 return ready(isRemoved ? Found(std::optional(seen)) : Found(isRemoved.error()));
              });
 }
 

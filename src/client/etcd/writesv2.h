@@ -30,7 +30,7 @@ public:
     QFuture<Result<Written>> put(const QString &key, const Kept &own, const Lease &lease,
                                  WhenThere whenThere);
     void keepAlive(const QString &key, const Kept &own, const Lease &lease, Store::KeptAlive done);
-    QFuture<Result<bool>> remove(const Entry &seen);
+    QFuture<Result<std::optional<Entry>>> remove(const Entry &seen, int round = 0);
     QFuture<Result<bool>> removeOwn(const QString &key, const Kept &own);
     QFuture<Result<Swapped>> swap(const Swap &swap, int round = 1);
 

@@ -15,12 +15,12 @@ namespace EtcdRegistry {
 
 Heartbeat::Heartbeat(Store &store, std::chrono::milliseconds ttl,
                      std::chrono::milliseconds interval, Service::WhenTaken whenTaken,
-                     WriteMode mode, QObject *parent)
+                     const LeaseMark &mark, QObject *parent)
     : QObject(parent)
     , m_store(store)
     , m_interval(interval)
     , m_whenTaken(whenTaken)
-    , m_lease(store, ttl, {mode, std::chrono::ceil<std::chrono::seconds>(interval)})
+    , m_lease(store, ttl, mark)
 {}
 
 QFuture<Result<void>> Heartbeat::hold(const QString &key, const Kept &own, WhenThere whenThere)

@@ -29,7 +29,7 @@ public:
 
     /// interval: at most half the TTL.
     Heartbeat(Store &store, std::chrono::milliseconds ttl, std::chrono::milliseconds interval,
-              Service::WhenTaken whenTaken, WriteMode mode, QObject *parent = nullptr);
+              Service::WhenTaken whenTaken, const LeaseMark &mark, QObject *parent = nullptr);
 
     /// Writes the key, and again whenever a beat finds it missing, until release(). On
     /// Error::Code::Taken found() has told the other client's value that is at the key.

@@ -34,10 +34,13 @@ KeepAlive::KeepAlive(Connection &connection, HeldTable &table)
 std::shared_ptr<Heartbeat> KeepAlive::newHeartbeat(const Service &service)
 {
     const auto most = service.ttl / 2;
-    const auto interval = service.heartbeat > 0ms ? std::min(service.heartbeat, most) : most;
-    auto heartbeat = std::make_shared<Heartbeat>(m_connection.store(), service.ttl,
-                                                 std::max(interval, shortestInterval),
-                                                 service.whenTaken, heldMode(service));
+    const auto interval = std::max(
+        service.heartbeat > 0ms ? std::min(service.heartbeat, most) : most, shortestInterval);
+    const LeaseMark mark{.mode = heldMode(service),
+                         .interval = std::chrono::ceil<std::chrono::seconds>(interval),
+                         .isSimulated = service.isSimulated};
+    auto heartbeat = std::make_shared<Heartbeat>(m_connection.store(), service.ttl, interval,
+                                                 service.whenTaken, mark);
     const Heartbeat *beat = heartbeat.get();
     connect(beat, &Heartbeat::gotThrough, this, [this, beat] {
         QStringList there = beat->keys();
@@ -65,8 +68,8 @@ std::shared_ptr<Heartbeat> KeepAlive::heartbeatFor(const Service &service)
         return newHeartbeat(service);
     const bool isAuthenticated =
         !m_connection.text().user.isEmpty() || m_connection.transport().route().hasCertificate();
-    const Sharers sharers{service.nameSpace, service.ttl, service.heartbeat, service.whenTaken,
-                          heldMode(service)};
+    const Sharers sharers{service.nameSpace, service.ttl,       service.heartbeat,
+                          service.whenTaken, heldMode(service), service.isSimulated};
     std::erase_if(m_shared, [](const auto &shared) { return shared.second.expired(); });
     for (auto [shared, end] = m_shared.equal_range(sharers); shared != end; ++shared) {
         std::shared_ptr<Heartbeat> heartbeat = shared->second.lock();

@@ -26,7 +26,12 @@ QFuture<Result<Swapped>> Keyspace::swap(const Swap &swap)
 
 QFuture<Result<bool>> Keyspace::remove(const Entry &seen)
 {
-    return write<bool>([this, seen] { return m_connection.store().remove(seen); });
+    return write<bool>([this, seen] {
+        return m_connection.store().remove(seen)
+               | then(&m_connection, [](const Result<std::optional<Entry>> &deleted) {
+                     return deleted ? Result<bool>(deleted->has_value()) : deleted.error();
+                 });
+    });
 }
 
 QString childDirectory(const QString &prefix, const QString &key)

@@ -51,9 +51,12 @@ struct Service
     /// has found that its owner is gone.
     qint64 abandonedRevision = 0;
     /// An equal document does not make a key ours. With WhenThere::Refuse, any existing key is
-    /// Error::Code::Taken. Once another client keeps the key alive, the registration is given up,
-    /// and leaving does not delete the key. Since 1.4.0.
+    /// Error::Code::Taken. Once another client keeps the key alive or makes it permanent, the
+    /// registration is given up, and leaving does not delete the key. Since 1.4.0.
     bool yieldsToOwner = false;
+    /// With `restores`, in v3: no real service stands behind it, as in a scenario. Its lease says
+    /// so, and `status` on any machine then takes its departure for no loss. Since 1.5.0.
+    bool isSimulated = false;
 
     bool operator==(const Service &) const = default;
 };

@@ -26,13 +26,20 @@ QFuture<FoundInstance> attemptDeregistration(Registry &registry, const Instance 
                      return attemptDeregistration(registry, **found, attempt + 1);
                  });
     };
-    return registry.remove(seen) | then(&registry, [=](const Result<bool> &removed) {
-               if (removed)
-                   return ready(FoundInstance(*removed ? std::optional(seen) : std::nullopt));
-               if (removed.error().code == Error::Code::Conflict && attempt < maxWriteAttempts)
-                   return retry(removed.error());
-               return ready(FoundInstance(removed.error()));
-           });
+    return RegistryAccess::remove(registry, seen)
+           | then(&registry, [=](const Result<std::optional<Entry>> &removed) {
+                 if (removed && !*removed)
+                     return ready(FoundInstance(std::optional<Instance>()));
+                 if (removed) {
+                     Instance deleted = seen;
+                     deleted.createRevision = (*removed)->createRevision;
+                     deleted.modRevision = (*removed)->modRevision;
+                     return ready(FoundInstance(std::optional(deleted)));
+                 }
+                 if (removed.error().code == Error::Code::Conflict && attempt < maxWriteAttempts)
+                     return retry(removed.error());
+                 return ready(FoundInstance(removed.error()));
+             });
 }
 
 } // namespace

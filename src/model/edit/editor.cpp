@@ -352,17 +352,12 @@ QFuture<void> Editor::testRestoring(const std::shared_ptr<Run> &run, qsizetype i
 void Editor::recordAndApply(const std::shared_ptr<Run> &run)
 {
     Edits records;
-    QList<Instance> moving;
-    QStringList newKeys;
     for (EditStep &step : run->plan.steps) {
         step.edit.time = QDateTime::currentDateTimeUtc();
         if (step.status != EditStep::Status::Planned)
             continue;
-        if (step.arrival) {
+        if (step.arrival)
             step.arrival->time = step.edit.time;
-            moving += step.edit.instance;
-            newKeys += step.arrival->key;
-        }
         records += step.records();
     }
     if (records.isEmpty()) {
@@ -370,8 +365,6 @@ void Editor::recordAndApply(const std::shared_ptr<Run> &run)
         return run->promise.finish();
     }
     ++m_runs;
-    if (!moving.isEmpty())
-        Q_EMIT aboutToMove(moving, newKeys);
     record(records) | then(this, [this, run, records](const Result<void> &stored) {
         if (!stored && std::ranges::any_of(records, &Edit::isDrain))
             failPlanned(run->plan, tr("Nothing was drained, because the previous value could "
@@ -396,14 +389,20 @@ void Editor::applyNext(const std::shared_ptr<Run> &run)
         failPlanned(run->plan, allowed.error().message(), allowed.error());
         return finishRun(run);
     }
+    const EpochMs sent = QDateTime::currentMSecsSinceEpoch();
     writeStep(m_registry, steps[run->next], mayWrite, this)
-        | then(this, [this, run](const WrittenStep &written) {
+        | then(this, [this, run, sent](const WrittenStep &written) {
               const EditStep &step = written.step;
               run->plan.steps[run->next] = step;
               if (written.isUncertain)
                   run->uncertain = step.edit.id;
               if (step.status == Status::Failed)
                   failPlanned(run->plan, tr("Not attempted, because an earlier write failed."));
+              if (step.status == Status::Done && step.arrival) {
+                  OwnExit exit = OwnExit::of(step.edit.instance, sent);
+                  exit.movedTo = step.arrival->key;
+                  Q_EMIT moved(step.edit.instance.key, exit);
+              }
               if (step.status == Status::Done || written.isUncertain)
                   Q_EMIT applied(step);
               applyNext(run);

@@ -5,6 +5,7 @@
 #include "model/edit/editlog.h"
 #include "model/edit/editplan.h"
 #include "model/edit/writeguard.h"
+#include "model/rows/past.h"
 
 #include <QObject>
 
@@ -46,7 +47,7 @@ public:
 Q_SIGNALS:
     void logReplaced();
     void editsChanged();
-    void aboutToMove(const QList<EtcdRegistry::Instance> &instances, const QStringList &newKeys);
+    void moved(const QString &oldKey, const EtcdRegistry::OwnExit &exit);
     void applied(const EtcdRegistry::EditStep &step); ///< or possibly applied, if it has Failed
     void overwritten(const EtcdRegistry::Edit &edit); ///< once for each; see EditWatch
 

@@ -4,6 +4,8 @@
 #include "etcd/leaseid.h"
 #include "model/health/rules.h"
 
+#include <numeric>
+
 namespace EtcdRegistry {
 
 constexpr EpochMs notingDelay = 1000;                           ///< of a record, usually
@@ -45,11 +47,56 @@ static bool isJournalledTest(const Lifetime &life, const QString &key, const Clu
     return std::any_of(first, last, [&](EpochMs time) { return time > after && time <= until; });
 }
 
-Ownership ownershipOf(const Lifetime &life, const ClusterPast &cluster)
+/// Whether the exit may have ended this lifetime. `isJoin`: the command had registered it.
+static bool fits(const OwnExit &exit, const Lifetime &life, bool isJoin)
+{
+    const PackedInstance &instance = *life.instance;
+    if (exit.lease != instance.lease || (exit.deletion && exit.deletion->api != instance.api))
+        return false;
+    const qint64 created = exit.deletion ? exit.deletion->createRevision : 0;
+    if (created != 0) {
+        // In v2 a heartbeat may have created the key again since we last stored it.
+        if (instance.api == Api::V2 ? instance.createRevision > created
+                                    : instance.createRevision != created)
+            return false;
+        if (exit.lease != 0)
+            return true;
+    }
+    // A busy recorder can see the start after the exit, so a key of ours needs no clock.
+    const bool hadBegun = created != 0 || (exit.wasHeld && (isJoin || exit.lease != 0))
+                          || exit.time >= life.began.earliest;
+    // A key that was still listed after our exit has come back.
+    const EpochMs after = life.ended.earliest - (life.ended.isExact() ? maxDelay : notingDelay);
+    return hadBegun && exit.time <= life.ended.latest && exit.time >= after;
+}
+
+/// The exit that ended this lifetime; null: none did.
+static const OwnExit *exitThatEnded(const Lifetime &life, const QString &key, bool isJoin,
+                                    const OwnExits &exits, SpentExits &spent)
+{
+    const auto rank = [](const OwnExit *exit) { // the last word on a confirmed deletion comes first
+        return exit->deletion ? std::tuple(true, exit->time, exit->deletion->hasOwnerReturned)
+                              : std::tuple(false, -exit->time, false);
+    };
+    const OwnExit *best = nullptr;
+    for (auto [each, end] = exits.equal_range(key); each != end; ++each) {
+        if (!spent.contains(&*each) && fits(*each, life, isJoin)
+            && (!best || rank(&*each) > rank(best)))
+            best = &*each;
+    }
+    if (best && !best->deletion && !best->wasHeld)
+        spent.insert(best);
+    // Unless we saw it, the end that we know of may be that of the key which came back.
+    const bool mayBeLater =
+        best && best->deletion && best->deletion->hasOwnerReturned && !life.ended.isExact();
+    return mayBeLater ? nullptr : best;
+}
+
+Ownership ownershipOf(const Lifetime &life, const ClusterPast &cluster, SpentExits &spent)
 {
     using enum KeyClaim::Kind;
     const bool isRunning = life.exit == Exit::Running;
-    const bool isScenario = markOf(life.instance->lease).mode == WriteMode::Restore;
+    const bool isScenario = markOf(life.instance->lease).isSimulated;
     const bool hasRecords =
         !cluster.claims.isEmpty()
         || (!isRunning && cluster.ownExits.size() + cluster.testJoins.size() > 0);
@@ -63,17 +110,27 @@ Ownership ownershipOf(const Lifetime &life, const ClusterPast &cluster)
         return {.wasRegistered = isJoin || (isScenario && isRunning)};
     if (isScenario && (life.exit == Exit::Clean || !life.ended.isExact()))
         return {.wasRegistered = true, .wasEnded = true};
-    // A key that was still listed after our exit has come back.
-    const EpochMs after = life.ended.earliest - (life.ended.isExact() ? maxDelay : notingDelay);
-    for (auto [exit, end] = cluster.ownExits.equal_range(key); exit != end; ++exit) {
-        // A busy recorder can see the start after the exit, so a key of ours needs no clock.
-        const bool isThisLife =
-            (exit->wasHeld && (isJoin || exit->lease != 0)) || exit->time >= life.began.earliest;
-        if (exit->lease == life.instance->lease && isThisLife && exit->time <= life.ended.latest
-            && exit->time >= after)
-            return {false, isJoin || exit->wasHeld, true, exit->movedTo};
-    }
+    if (const OwnExit *exit = exitThatEnded(life, key, isJoin, cluster.ownExits, spent))
+        return {false, isJoin || exit->wasHeld, true, exit->movedTo};
     return {.wasRegistered = isJoin};
+}
+
+Ownership ownershipOf(const Lifetime &life, const ClusterPast &cluster)
+{
+    SpentExits spent;
+    return ownershipOf(life, cluster, spent);
+}
+
+QList<Ownership> ownershipsOf(const QList<Lifetime> &departures, const ClusterPast &cluster)
+{
+    std::vector<qsizetype> order(departures.size());
+    std::iota(order.begin(), order.end(), 0);
+    std::ranges::stable_sort(order, {}, [&](qsizetype i) { return departures[i].ended.revision; });
+    QList<Ownership> ownerships(departures.size());
+    SpentExits spent;
+    for (const qsizetype i : order)
+        ownerships[i] = ownershipOf(departures[i], cluster, spent);
+    return ownerships;
 }
 
 } // namespace EtcdRegistry

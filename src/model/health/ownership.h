@@ -14,8 +14,15 @@ struct Ownership
     QString movedTo{};          ///< see OwnExit
 };
 
+using SpentExits = QSet<const OwnExit *>; ///< of one ClusterPast
+
 /// Only this lifetime is meant, which may still run, and never another one of the same key. Pure;
 /// any thread.
 Ownership ownershipOf(const Lifetime &life, const ClusterPast &cluster);
+/// The same for one of a service's departures, which must come in etcd's order. An exit that names
+/// no version of its key then excuses only the first one that it fits, and is added to `spent`.
+Ownership ownershipOf(const Lifetime &life, const ClusterPast &cluster, SpentExits &spent);
+/// The same for all of them, in any order.
+QList<Ownership> ownershipsOf(const QList<Lifetime> &departures, const ClusterPast &cluster);
 
 } // namespace EtcdRegistry

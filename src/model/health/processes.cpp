@@ -26,6 +26,12 @@ bool isUnordered(const Process &process)
     return process.lastSeen != 0 && process.instance->api == Api::V3 && !process.ended.isExact();
 }
 
+/// Whether the registry was observed at any time from one event to a later one.
+bool wasObservedBetween(const Stamp &first, const Stamp &second)
+{
+    return first.isExact() || second.isExact() || second.earliest > first.earliest;
+}
+
 qsizetype countBetween(const QList<qint64> &samples, qint64 after, qint64 before)
 {
     return std::max<qsizetype>(
@@ -164,7 +170,8 @@ private:
         if (mayGrow && !isMove && m_trace.running >= std::max(m_lastSampled, 1))
             m_grownFrom = std::min(m_grownFrom, m_trace.running);
         m_lastArrival = index;
-        m_othersKeys += process.wasRegistered ? 0 : 1;
+        if (!process.wasRegistered && m_othersKeys++ == 0 && m_absentSince)
+            m_wasSeenAbsent |= wasObservedBetween(*m_absentSince, process.began);
         m_alive.emplace(revision, index);
         Address &address = m_addresses[addressHash(*process.instance)];
         const int previous = std::exchange(address.last, index);
@@ -191,8 +198,12 @@ private:
     {
         Process &process = m_all[index];
         const bool followsArrival = std::exchange(m_isArriving, false);
-        if (!process.wasRegistered && --m_othersKeys == 0)
+        if (!process.wasRegistered && --m_othersKeys == 0) {
             m_absence = process.isOurs ? Absence::Ours : Absence::New;
+            m_absentSince = process.isOurs ? nullptr : &process.ended;
+        }
+        m_wasSeenRunning |=
+            !process.wasRegistered && wasObservedBetween(process.began, process.ended);
         if (isUnordered(process))
             m_unknownUntil = std::max(m_unknownUntil, process.ended.revision);
         m_spare.erase({process.began.revision, index});
@@ -324,11 +335,14 @@ private:
         m_absences += std::exchange(m_absence, Absence::Counted) == Absence::New ? 1 : 0;
     }
 
-    bool isRecurring() const
+    bool wasOftenAbsent() const
     {
         return m_absences >= HealthRules::minAbsences
                && m_absentSamples * HealthRules::recurringShare >= m_deploys;
     }
+
+    /// What we saw outranks this guess.
+    bool isRecurring() const { return wasOftenAbsent() && (!m_wasSeenRunning || m_wasSeenAbsent); }
 
     bool isNumbered() const
     {
@@ -405,8 +419,9 @@ private:
         for (Process &last : m_all) {
             if (last.replacedAt != 0 || last.predecessor < 0)
                 continue;
-            if (const int count = countUnobservedRestarts(last);
-                count >= HealthRules::minRestarts && last.exit == Exit::Running && !isRecurring())
+            if (const int count = countUnobservedRestarts(last); count >= HealthRules::minRestarts
+                                                                 && last.exit == Exit::Running
+                                                                 && !wasOftenAbsent())
                 m_trace.unobservedRestarts += count;
             // The history also wants the loops that have ended.
             for (Process *head = &last; head; head = clock ? nullptr : predecessorOf(*head))
@@ -501,7 +516,10 @@ private:
     Ordered m_spare;                          ///< those of them that replaced none
     Ordered m_open;                           ///< departures that none has replaced, by their end
     std::vector<bool> m_emptiesService;
-    bool m_wasSeen = false; ///< a departed process was observed while it ran
+    bool m_wasSeen = false;               ///< a departed process was observed while it ran
+    bool m_wasSeenRunning = false;        ///< the same, of the processes that are not ours
+    bool m_wasSeenAbsent = false;         ///< between two of those
+    const Stamp *m_absentSince = nullptr; ///< the latest absence, unless we caused it
     qint64 m_revision = 0;
     qint64 m_firstEvent =
         std::numeric_limits<qint64>::max(); ///< of the processes that are not ours

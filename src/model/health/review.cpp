@@ -309,10 +309,12 @@ ServiceReview reviewService(const ServiceId &id, const Rows &rows, const Service
     if (!own.empty() && hasOnlyTextRecords(own))
         reviewTextRecords(review, id, rows);
     const bool hasMoved = own.empty() && isServedElsewhere(id, rows);
-    for (const Lifetime &each : past.departures) {
+    const QList<Ownership> ownerships = ownershipsOf(past.departures, cluster);
+    for (qsizetype i = 0; i < past.departures.size(); ++i) {
+        const Lifetime &each = past.departures[i];
         const PackedInstance &instance = *each.instance;
         const auto isItsRow = [&](const Row &row) { return isSameRow(*row.instance, instance); };
-        const Ownership ownership = ownershipOf(each, cluster);
+        const Ownership &ownership = ownerships[i];
         if (ownership.isTest || hasMoved || isIdleNode(instance) || isTextRecord(instance)
             || (!instance.isDrained && !isInTraffic(instance))
             || (drainedKeys.contains(instance.createRevision)

@@ -48,9 +48,15 @@ QList<qint64> deploySamples(const ClusterEvents &events)
     return samples;
 }
 
-QSet<ServiceId> numberedServices(const ClusterEvents &events, const QList<ServiceId> &services)
+namespace {
+
+/// Services whose names differ only in numbers.
+class NumberedFamily
 {
-    constexpr qint64 never = std::numeric_limits<qint64>::max();
+public:
+    static constexpr qint64 never = std::numeric_limits<qint64>::max();
+
+    /// From a service's first start to its last departure.
     struct Life
     {
         ServiceId id{};
@@ -58,6 +64,52 @@ QSet<ServiceId> numberedServices(const ClusterEvents &events, const QList<Servic
         qint64 end = never;
         int keys = 0;
     };
+
+    explicit NumberedFamily(std::vector<Life> members)
+        : m_members(std::move(members))
+        , m_firstEnds(m_members.size() + 1, never)
+    {
+        std::ranges::sort(m_members, {}, &Life::start);
+        for (size_t i = m_members.size(); i > 0; --i)
+            m_firstEnds[i - 1] = std::min(m_firstEnds[i], m_members[i - 1].end);
+    }
+
+    /// None unless the family has a chain. A member that saw a whole chain begin is a standing one.
+    QSet<ServiceId> transientMembers() const
+    {
+        QSet<ServiceId> transient;
+        if (!hasChainBetween(std::numeric_limits<qint64>::min(), never))
+            return transient;
+        for (const Life &each : m_members) {
+            if (!hasChainBetween(each.start, each.end))
+                transient.insert(each.id);
+        }
+        return transient;
+    }
+
+private:
+    /// Whether enough members began in that range, each after the previous one had ended.
+    bool hasChainBetween(qint64 after, qint64 before) const
+    {
+        for (int i = 0; i < HealthRules::minGenerations; ++i) {
+            const auto next = std::ranges::upper_bound(m_members, after, {}, &Life::start);
+            if (next == m_members.end() || next->start >= before)
+                return false;
+            after = m_firstEnds[next - m_members.begin()]; // this leaves most room for the rest
+        }
+        return true;
+    }
+
+    std::vector<Life> m_members;     ///< by their start
+    std::vector<qint64> m_firstEnds; ///< of the members from each index on
+};
+
+} // namespace
+
+QSet<ServiceId> numberedServices(const ClusterEvents &events, const QList<ServiceId> &services)
+{
+    using Life = NumberedFamily::Life;
+    constexpr qint64 never = NumberedFamily::never;
     std::vector<Life> lives(services.size());
     for (const ClusterEvent &event : events) {
         Life &life = lives.at(event.service);
@@ -76,22 +128,8 @@ QSet<ServiceId> numberedServices(const ClusterEvents &events, const QList<Servic
             families[family].push_back(lives[i]);
     }
     QSet<ServiceId> numbered;
-    for (std::vector<Life> &family : families) {
-        // The longest chain always continues with the member that ends first.
-        std::ranges::sort(family, {}, &Life::end);
-        int generations = 0;
-        qint64 end = std::numeric_limits<qint64>::min();
-        for (const Life &each : family) {
-            if (each.start > end) {
-                end = each.end;
-                ++generations;
-            }
-        }
-        if (generations < HealthRules::minGenerations)
-            continue;
-        for (const Life &each : family)
-            numbered.insert(each.id);
-    }
+    for (std::vector<Life> &family : families)
+        numbered += NumberedFamily(std::move(family)).transientMembers();
     return numbered;
 }
 

@@ -29,7 +29,8 @@ QList<qint64> startSamples(const ClusterEvents &events);
 QList<qint64> deploySamples(const ClusterEvents &events);
 
 /// Those of `services`, which the events index, whose names come and go with a number, as those of
-/// previews do: each of four first started after the previous one had ended.
+/// previews do: each of four first started after the previous one had ended. A member that ran
+/// while such a chain began is a standing one, and is left out.
 QSet<ServiceId> numberedServices(const ClusterEvents &events, const QList<ServiceId> &services);
 
 } // namespace EtcdRegistry

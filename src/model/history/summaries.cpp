@@ -193,6 +193,7 @@ private:
         const auto pastOf = [&record](const ServiceId &) -> ServicePast & { return record.past; };
         QHash<QString, EventIndexes> running;
         QHash<const PackedInstance *, EventIndexes> ended;
+        SpentExits spent;
         for (const qsizetype i : indexes) {
             const HistoryEvent &event = m_events[i];
             running[event.instance->key] += i;
@@ -200,7 +201,7 @@ private:
                     recordEvent(pastOf, event.kind, *event.instance, event.before.get(),
                                 Stamp::of(event.revision, event.when))) {
                 ended.insert(gone->instance.get(), running.take(event.instance->key));
-                if (const Ownership own = ownershipOf(*gone, m_context.verdict.cluster);
+                if (const Ownership own = ownershipOf(*gone, m_context.verdict.cluster, spent);
                     own.wasEnded)
                     m_ours.insert(i, own.isTest);
             }

@@ -39,6 +39,13 @@ Lifetime Lifetime::endedBy(Change::Kind kind, const PackedInstancePtr &last, Sta
     return {last, began, ended, exitOf(kind, *last)};
 }
 
+OwnExit OwnExit::of(const Instance &deleted, EpochMs time)
+{
+    return {.lease = deleted.lease,
+            .time = time,
+            .deletion = Deletion{deleted.api, deleted.createRevision}};
+}
+
 bool KeyClaim::covers(qint64 keyLease, qint64 keyCreateRevision) const
 {
     if (lease == 0 || keyLease == 0)

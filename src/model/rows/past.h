@@ -127,13 +127,27 @@ struct Shortage
     bool operator==(const Shortage &) const = default;
 };
 
-/// A key that a program on this machine ended.
+/// One deletion by a program on this machine.
 struct OwnExit
 {
+    /// The version of the key that etcd confirmed to have deleted.
+    struct Deletion
+    {
+        Api api = Api::V3;
+        qint64 createRevision = 0;     ///< 0: not known, but the lease was that program's own
+        bool hasOwnerReturned = false; ///< the key was seen to be registered again
+
+        bool operator==(const Deletion &) const = default;
+    };
+
     qint64 lease = 0;
-    EpochMs time = 0;
+    EpochMs time = 0;     ///< before the request was sent
     bool wasHeld = false; ///< that program had also registered it
     QString movedTo{};    ///< the key that an edit wrote in its place; empty: none
+    /// No value: a release up to 1.4.0 noted it, before a write that may have failed.
+    std::optional<Deletion> deletion{};
+
+    static OwnExit of(const Instance &deleted, EpochMs time);
 
     bool operator==(const OwnExit &) const = default;
 };

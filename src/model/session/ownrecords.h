@@ -12,11 +12,17 @@ namespace EtcdRegistry {
 Result<KeyClaims> readClaims(const QString &folder);
 [[nodiscard]] QString addClaims(const QString &folder, const KeyClaims &keys); ///< as addOwnExits()
 
-Result<OwnExits> readOwnExits(const QString &folder);
-/// `time`: before the first was deleted. `wereHeld`, and `movedTo` for each: see OwnExit. Returns
-/// an error in sentences, or nothing.
-[[nodiscard]] QString addOwnExits(const QString &folder, const QList<Instance> &instances,
-                                  EpochMs time, bool wereHeld = false,
-                                  const QStringList &movedTo = {});
+/// The cluster on which keys were deleted. Clusters that are deployed alike have the same ID.
+struct ExitSite
+{
+    quint64 clusterId = 0;     ///< 0: unknown
+    QSet<QString> addresses{}; ///< see addressesOf()
+};
+
+/// Those of this cluster, and those that name none.
+Result<OwnExits> readOwnExits(const QString &folder, const ExitSite &site);
+/// Returns an error in sentences, or nothing.
+[[nodiscard]] QString addOwnExits(const QString &folder, const OwnExits &exits,
+                                  const ExitSite &site);
 
 } // namespace EtcdRegistry

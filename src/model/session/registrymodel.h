@@ -5,6 +5,7 @@
 #include "model/edit/writeguard.h"
 #include "model/items/servicemodel.h"
 #include "model/rows/filteredrows.h"
+#include "model/rows/past.h"
 #include "registry.h"
 
 #include <QHash>
@@ -101,8 +102,8 @@ Q_SIGNALS:
     void registrationStatesChanged(const QList<EtcdRegistry::Registration> &changed);
     void leftAgain(const EtcdRegistry::Registration &registration); ///< see Registry
 
-    /// Of other clients, which leave() or a takeover is about to end.
-    void aboutToLeave(const QList<EtcdRegistry::Instance> &instances);
+    /// Another client's key, which leave() or a takeover has ended.
+    void ended(const QString &key, const EtcdRegistry::OwnExit &exit);
     void cannotUndo(const QString &reason); ///< of a leave(), which goes on
     void tookOver(const QString &warning);  ///< join() moved a key from another client's lease
     void leaving();                         ///< leaveAll() begins: join nothing from now on

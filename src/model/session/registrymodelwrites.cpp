@@ -20,6 +20,16 @@ Result<void> withoutValue(const Result<T> &result)
     return result ? Result<void>() : Result<void>(result.error());
 }
 
+bool hasLeftKeyAlone(const Registration &joined)
+{
+    return !joined.isHeld();
+}
+
+bool hasLeftKeyAlone(const Registry::WrittenOnce &written)
+{
+    return written.skipped != nullptr;
+}
+
 /// `earlier`: our registrations before the action.
 void recordJoin(UserAction &action, const Registration &joined, const QList<Registration> &earlier)
 {
@@ -110,13 +120,15 @@ Batch *RegistryModel::join(QList<Service> services, RegistryId registry, Upkeep 
         if (const Result<void> allowed = m_writeGuard.check(consent, layoutRefusal(registry));
             !allowed)
             return ready(allowed);
-        if (const std::optional<Row> owner =
-                services[i].whenThere == WhenThere::Replace
-                    ? row(plannedInstance(services[i], isOwn ? m_registries.own() : registry))
-                    : std::nullopt;
-            owner && owner->instance->lease != 0) // v2 shows no end of its process
-            Q_EMIT aboutToLeave({*owner->instance});
+        const std::optional<Row> owner =
+            services[i].whenThere == WhenThere::Replace
+                ? row(plannedInstance(services[i], isOwn ? m_registries.own() : registry))
+                : std::nullopt;
+        const EpochMs sent = QDateTime::currentMSecsSinceEpoch();
         const auto report = [=, this, name = services[i].name](const auto &written) {
+            // v2 shows no end of the owner's process.
+            if (written && owner && owner->instance->lease != 0 && !hasLeftKeyAlone(*written))
+                Q_EMIT ended(owner->instance->key(), OwnExit::of(*owner->instance, sent));
             if (written)
                 recordJoin(*action, *written, earlier);
             if (written && written->takenLease != 0)
@@ -157,9 +169,13 @@ Batch *RegistryModel::leave(const QList<Instance> &instances, Consent consent)
             return ready(allowed);
         if (ours.contains(instance.id())) // its heartbeat stops even if the deletion fails
             action->left += ours.value(instance.id());
+        const bool isOthers = !m_registered.contains(instance.id());
+        const EpochMs sent = QDateTime::currentMSecsSinceEpoch();
         return deregister(m_client, instance)
-               | then(this, [deletions, action,
+               | then(this, [this, deletions, action, isOthers, sent,
                              id = instance.id()](const Result<std::optional<Instance>> &removed) {
+                     if (isOthers && removed && *removed)
+                         Q_EMIT ended(id.key, OwnExit::of(**removed, sent));
                      Edits &records = deletions->records;
                      if (records.value(deletions->done).instance.id()
                          != id) // one of our registrations
@@ -182,7 +198,6 @@ Batch *RegistryModel::leave(const QList<Instance> &instances, Consent consent)
             return remove(instances[i]);
         QList<Instance> others = instances;
         others.removeIf([this](const Instance &each) { return m_registered.contains(each.id()); });
-        Q_EMIT aboutToLeave(others);
         const QString actionId = newActionId();
         for (const Instance &each : std::as_const(others)) {
             if (writeRefusal(each.registry).isEmpty())

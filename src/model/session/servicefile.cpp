@@ -253,7 +253,9 @@ ServiceRecords ServiceFile::load(bool withShortages)
                                   std::max(dismissed["minimum"_L1].toInt(), 0),
                                   {permanent.begin(), permanent.end()}};
     }
-    if (const Result<OwnExits> exits = readOwnExits(m_folder); !exits)
+    if (const Result<OwnExits> exits =
+            readOwnExits(m_folder, {m_clusterId.value_or(0), m_addresses});
+        !exits)
         setError(exits.error().detail);
     else if (*exits != m_loaded.ownExits.value_or(OwnExits()))
         records.ownExits = m_loaded.ownExits = *exits;
@@ -286,8 +288,19 @@ void ServiceFile::store(const ServiceRecords &changes)
         m_timer.start(500ms);
 }
 
+void ServiceFile::addExits(const OwnExits &exits)
+{
+    if (m_unsavedExits.isEmpty()) // soon, because they are questions until then
+        m_timer.start(100ms);
+    m_unsavedExits += exits;
+}
+
 void ServiceFile::flush()
 {
+    // If that fails, they stay questions.
+    if (m_clusterId)
+        std::ignore =
+            addOwnExits(m_folder, std::exchange(m_unsavedExits, {}), {*m_clusterId, m_addresses});
     if (m_unsaved.isEmpty() || !m_clusterId)
         return;
     const QString path = findClusterFile(m_folder, *m_clusterId, m_addresses);

@@ -29,6 +29,7 @@ public:
     void open(const ClusterIdentity &cluster, const ConnectionString &connection);
     /// Merges the changes into the file a moment later, but not before open().
     void store(const ServiceRecords &changes);
+    void addExits(const OwnExits &exits); ///< likewise, and also if the access is read-only
     void flush();
     const QString &folder() const { return m_folder; }
     const QString &error() const { return m_error; }
@@ -47,6 +48,7 @@ private:
     std::optional<quint64> m_clusterId; ///< no value until open()
     QSet<QString> m_addresses;
     ServiceRecords m_unsaved;
+    OwnExits m_unsavedExits;
     QString m_error;
     ServiceRecords m_loaded;
     QDateTime m_folderChanged;

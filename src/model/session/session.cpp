@@ -199,17 +199,14 @@ void Session::storeServicesIn(const QString &folder, ServiceFile::Access access)
     m_serviceFile = new ServiceFile(folder, access);
     moveTo(m_journalThread, *m_serviceFile);
     m_health->useFile(*m_serviceFile);
-    const auto noteExits = [this](const QList<Instance> &instances, const QStringList &movedTo) {
-        QMetaObject::invokeMethod(m_serviceFile, [file = m_serviceFile, instances, movedTo,
-                                                  now = QDateTime::currentMSecsSinceEpoch()] {
-            // If that fails, they become questions.
-            std::ignore = addOwnExits(file->folder(), instances, now, false, movedTo);
+    const auto noteExit = [this](const QString &key, const OwnExit &exit) {
+        QMetaObject::invokeMethod(m_serviceFile, [file = m_serviceFile, key, exit] {
+            file->addExits({{key, exit}});
         });
     };
-    connect(&m_model, &RegistryModel::aboutToLeave, this,
-            [noteExits](const QList<Instance> &instances) { noteExits(instances, {}); });
+    connect(&m_model, &RegistryModel::ended, this, noteExit);
     if (access != ServiceFile::Access::ReadOnly) // a command notes them itself, before it can exit
-        connect(&m_edits->editor(), &Editor::aboutToMove, this, noteExits);
+        connect(&m_edits->editor(), &Editor::moved, this, noteExit);
 }
 
 void Session::identifyCluster()
