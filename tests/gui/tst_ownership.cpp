@@ -345,6 +345,69 @@ private Q_SLOTS:
         QTRY_COMPARE(status(), u"1 down"_s);
     }
 
+    void yieldsToAPermanentEntry_data()
+    {
+        QTest::addColumn<QString>("field");
+        QTest::addColumn<bool>("quitsAtOnce");
+        QTest::newRow("another document") << u"role=primary"_s << false;
+        QTest::newRow("the same document") << u"protocol=http"_s << false;
+        QTest::newRow("before a heartbeat") << u"role=primary"_s << true;
+    }
+
+    void yieldsToAPermanentEntry()
+    {
+        QFETCH(const QString, field);
+        QFETCH(const bool, quitsAtOnce);
+        const Instance key = ownersKey();
+        Service service = orders();
+        service.document = R"({"protocol":"http"})";
+        service.heartbeat = quitsAtOnce ? 300s : 200ms;
+        QVERIFY(!outcomeOf(model().join({service})));
+        Cli command({u"-e"_s, connection(), u"join"_s, u"orders"_s, u"-h127.7.0.1"_s, u"-p6102"_s,
+                     u"--no-ttl"_s, u"--field"_s, field});
+        QCOMPARE(command.run().status(), 0);
+        const std::optional<QByteArray> permanent = m_etcd->get(m_api, key.key);
+        QVERIFY(permanent);
+        QTRY_VERIFY(quitsAtOnce || model().registrations().isEmpty());
+        QVERIFY(quit());
+        QCOMPARE(m_etcd->get(m_api, key.key), permanent);
+        QTRY_VERIFY(model().row(key) && !model().row(key)->instance->hasTtl);
+    }
+
+    void anEditFromTheShellIsNoNewOwner()
+    {
+        const Instance key = ownersKey();
+        const QString field = m_api == Api::V2 ? u"zone=%1"_s : u"tags.zone=%1"_s;
+        QVERIFY(join(orders()));
+        for (const QString &zone : {u"c"_s, u"d"_s}) {
+            Cli edit({u"-e"_s, connection(), u"edit"_s, u"orders"_s, u"--yes"_s, u"--field"_s,
+                      field.arg(zone)});
+            QVERIFY2(edit.runAside().status() == 0, edit.error);
+            const int beats = model().registrations().value(0).beatsSent;
+            QTRY_VERIFY(model().registrations().isEmpty()
+                        || model().registrations().constFirst().beatsSent > beats + 2);
+            QCOMPARE(model().registrations().size(), 1);
+            QVERIFY(m_etcd->get(m_api, key.key)
+                        .value()
+                        .contains(uR"("zone":"%1")"_s.arg(zone).toUtf8()));
+        }
+        QVERIFY(quit());
+        QVERIFY(!m_etcd->get(m_api, key.key));
+        QCOMPARE(status(), u"0"_s);
+    }
+
+    void yieldsToTheCommandAfterAnEdit()
+    {
+        QVERIFY(join(orders()));
+        const QString field = m_api == Api::V2 ? u"zone=c"_s : u"tags.zone=c"_s;
+        Cli edit({u"-e"_s, connection(), u"edit"_s, u"orders"_s, u"--yes"_s, u"--field"_s, field});
+        QCOMPARE(edit.runAside().status(), 0);
+        Held command({u"-e"_s, connection() + "&ttl=4"_L1, u"join"_s, u"orders"_s, u"-h127.7.0.1"_s,
+                      u"-p6102"_s, u"--field"_s, field});
+        QVERIFY(command.joined);
+        QTRY_VERIFY(model().registrations().isEmpty());
+    }
+
     void ourOwnExpiryIsNoOutage()
     {
         const Instance key = ownersKey();

@@ -64,6 +64,11 @@ Connection::Connection(const ConnectionString &text, Connection *first)
 
 Connection::~Connection() = default;
 
+void Connection::setEditCheck(const EditCheck &check)
+{
+    m_shared->setEditCheck(check);
+}
+
 void Connection::setFault(const Error &error)
 {
     m_shared->setFault(error);

@@ -40,6 +40,8 @@ public:
 
     /// open() fails with this error from now on, also in the connections that borrow from this one.
     void setFault(const Error &error);
+    /// Call it before open(). It also applies to the connections that borrow from this one.
+    void setEditCheck(const EditCheck &check);
 
     QFuture<Result<Cluster>> open();
     /// The first part of open(): opens the tunnel, and asks for the passphrase of the certificate's

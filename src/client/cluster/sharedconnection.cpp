@@ -323,8 +323,11 @@ QFuture<Result<Cluster>> SharedConnection::useV2()
                    return loggedIn ? useV2() : ready(Result<Cluster>(loggedIn.error()));
                });
     }
-    if (!m_v2)
-        m_v2 = std::make_unique<StoreV2>(m_transport);
+    if (!m_v2) {
+        auto store = std::make_unique<StoreV2>(m_transport);
+        store->setEditCheck(m_editCheck);
+        m_v2 = std::move(store);
+    }
     if (!m_v3)
         m_transport.setIdentification(askForMembers);
     return ready(Result<Cluster>(Cluster{Api::V2, m_version}));

@@ -34,6 +34,8 @@ public:
     void close();
     void setFault(const Error &error) { m_fault = error; } ///< open() fails with it from now on
 
+    void setEditCheck(const EditCheck &check) { m_editCheck = check; } ///< before open()
+
     Transport &transport() { return m_transport; }
     Store *store(Api api) const; ///< null until it is open
     StoreV3 *storeV3() const { return m_v3.get(); }
@@ -61,6 +63,7 @@ private:
 
     const ConnectionString m_text;
     Transport m_transport;
+    EditCheck m_editCheck;
     std::unique_ptr<Store> m_v2;
     std::unique_ptr<StoreV3> m_v3;
     std::unique_ptr<PastBudget> m_pastBudget;

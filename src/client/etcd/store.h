@@ -19,6 +19,10 @@ namespace EtcdRegistry {
 
 class Watch;
 
+/// Whether the last write of a v2 key that we hold was an edit by its user, and so not that of a
+/// new owner. It must say so only once for each edit.
+using EditCheck = std::function<QFuture<bool>(const Entry &found)>;
+
 /// One of etcd's two stores, v2 or v3: reads, writes and watches keys, and knows nothing of
 /// services. Every operation is idempotent, tries all nodes unless it names one, and ends by the
 /// connection's deadline; only a listing may take longer (see HttpRequest::large). Futures finish

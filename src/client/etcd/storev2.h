@@ -19,6 +19,8 @@ class StoreV2 : public Store
 public:
     explicit StoreV2(Transport &transport, QObject *parent = nullptr);
 
+    void setEditCheck(EditCheck check) { m_writes.setEditCheck(std::move(check)); }
+
     Api api() const override { return Api::V2; }
     QFuture<Result<Listing>> list(const QString &prefix) override;
     QFuture<Result<std::optional<Entry>>> find(const QString &key) override;

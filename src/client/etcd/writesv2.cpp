@@ -132,9 +132,36 @@ QFuture<Result<HttpReply>> WritesV2::sendWrite(const QString &key, const HttpReq
 bool WritesV2::mustYield(const Kept &own, const Entry &found) const
 {
     const OwnWrites writes = m_ownWrites.value(found.key);
-    const bool wasWritten = own.yields && writes.underWay == 0 && !writes.isUncertain
-                            && found.modRevision > writes.last;
-    return own.sparesOwner() && (found.createRevision > writes.put || wasWritten);
+    const bool wasWritten =
+        !found.hasTtl
+        || (writes.underWay == 0 && !writes.isUncertain && found.modRevision > writes.last);
+    return own.sparesOwner() && (found.createRevision > writes.put || (own.yields && wasWritten));
+}
+
+bool WritesV2::hasOurValue(const Kept &own, const Entry &found) const
+{
+    return own.isOurs(found.value) || m_ownWrites.value(found.key).edited == found.value;
+}
+
+QFuture<Result<std::optional<Entry>>> WritesV2::findOwn(const QString &key, const Kept &own,
+                                                        std::chrono::milliseconds within)
+{
+    using Found = Result<std::optional<Entry>>;
+    return find(key, within) | then(this, [this, key, own](const Found &found) {
+               // An edit keeps the key's TTL and the index of its creation.
+               if (!m_editCheck || !found || !*found || !(*found)->hasTtl
+                   || (*found)->createRevision > m_ownWrites.value(key).put
+                   || !mustYield(own, **found))
+                   return ready(found);
+               return m_editCheck(**found) | then(this, [this, key, found](bool isEdit) {
+                          if (isEdit && m_ownWrites.contains(key)) {
+                              OwnWrites &writes = m_ownWrites[key];
+                              writes.last = std::max(writes.last, (*found)->modRevision);
+                              writes.edited = (*found)->value;
+                          }
+                          return found;
+                      });
+           });
 }
 
 // ---- putting
@@ -161,7 +188,7 @@ struct WritesV2::Put
     bool mayRestoreOver(const Entry &entry, bool isForeign) const
     {
         if (!entry.hasTtl) // it stays permanent, unless it is our key and was overwritten
-            return lease.ttl == 0ms || !own.confirmed.isEmpty();
+            return lease.ttl == 0ms || (!own.confirmed.isEmpty() && !own.yields);
         // v2 does not show who owns a key. Writing it once can't end it: see putOver().
         if (own.mode == WriteMode::RestoreOnce)
             return lease.ttl > 0ms;
@@ -258,31 +285,32 @@ QFuture<Result<Written>> WritesV2::sendPut(const std::shared_ptr<Put> &put)
 /// refuses to.
 QFuture<Result<Written>> WritesV2::putOver(const std::shared_ptr<Put> &put)
 {
-    return find(put->key) | then(this, [this, put](const Result<std::optional<Entry>> &found) {
-               if (!found)
-                   return ready(Result<Written>(found.error()));
-               const std::optional<Entry> &entry = *found;
-               if (entry && !put->own.isOurs(entry->value)
-                   && m_ownWrites.value(put->key).put > entry->modRevision)
-                   m_ownWrites.remove(put->key); // our put is not what is there
-               put->isThere = entry && entry->value == put->own.value && put->lease.ttl > 0ms;
-               put->own.revision = entry ? entry->modRevision : 0;
-               put->createRevision = entry ? entry->createRevision : 0;
-               if (entry && put->own.mode == WriteMode::RestoreOnce && put->lease.ttl > 0ms)
-                   put->lease.ttl = std::max(put->lease.ttl, entry->timeLeft.value_or(0ms));
-               if (entry && put->own.sparesOwner()
-                   && !put->mayRestoreOver(*entry, mustYield(put->own, *entry))) {
-                   put->written.found = entry;
-                   put->written.refused = true;
-               } else if (entry && (put->distrustsValue() || !put->own.isOurs(entry->value))) {
-                   put->written.found = entry;
-                   put->written.refused = put->whenThere == WhenThere::Refuse;
-               } else if (entry && put->isResult(*entry)) {
-                   notePut(*put, entry->modRevision, entry->createRevision);
-                   return ready(Result<Written>(put->written));
-               }
-               return put->written.refused ? ready(Result<Written>(put->written)) : sendPut(put);
-           });
+    return findOwn(put->key, put->own)
+           | then(this, [this, put](const Result<std::optional<Entry>> &found) {
+                 if (!found)
+                     return ready(Result<Written>(found.error()));
+                 const std::optional<Entry> &entry = *found;
+                 if (entry && !put->own.isOurs(entry->value)
+                     && m_ownWrites.value(put->key).put > entry->modRevision)
+                     m_ownWrites.remove(put->key); // our put is not what is there
+                 put->isThere = entry && entry->value == put->own.value && put->lease.ttl > 0ms;
+                 put->own.revision = entry ? entry->modRevision : 0;
+                 put->createRevision = entry ? entry->createRevision : 0;
+                 if (entry && put->own.mode == WriteMode::RestoreOnce && put->lease.ttl > 0ms)
+                     put->lease.ttl = std::max(put->lease.ttl, entry->timeLeft.value_or(0ms));
+                 if (entry && put->own.sparesOwner()
+                     && !put->mayRestoreOver(*entry, mustYield(put->own, *entry))) {
+                     put->written.found = entry;
+                     put->written.refused = true;
+                 } else if (entry && (put->distrustsValue() || !put->own.isOurs(entry->value))) {
+                     put->written.found = entry;
+                     put->written.refused = put->whenThere == WhenThere::Refuse;
+                 } else if (entry && put->isResult(*entry)) {
+                     notePut(*put, entry->modRevision, entry->createRevision);
+                     return ready(Result<Written>(put->written));
+                 }
+                 return put->written.refused ? ready(Result<Written>(put->written)) : sendPut(put);
+             });
 }
 
 // ---- keeping alive
@@ -350,14 +378,15 @@ void WritesV2::sendBeat(const std::shared_ptr<Beat> &beat)
 /// of ours that was given up was carried out after all.
 void WritesV2::findAndBeat(const std::shared_ptr<Beat> &beat, std::chrono::milliseconds within)
 {
-    find(beat->key, within) | then(this, [this, beat](const Result<std::optional<Entry>> &found) {
-        if (!found)
-            return beat->done(found.error());
-        if (!*found || !beat->own.isOurs((*found)->value) || mustYield(beat->own, **found))
-            return beat->done(Renewal{.lost = {beat->key}});
-        beat->own.revision = (*found)->modRevision;
-        sendBeat(beat);
-    });
+    findOwn(beat->key, beat->own, within)
+        | then(this, [this, beat](const Result<std::optional<Entry>> &found) {
+              if (!found)
+                  return beat->done(found.error());
+              if (!*found || !hasOurValue(beat->own, **found) || mustYield(beat->own, **found))
+                  return beat->done(Renewal{.lost = {beat->key}});
+              beat->own.revision = (*found)->modRevision;
+              sendBeat(beat);
+          });
 }
 
 // ---- swapping
@@ -472,10 +501,10 @@ QFuture<Result<bool>> WritesV2::removeAt(const QString &key, qint64 revision)
 
 QFuture<Result<bool>> WritesV2::findAndRemove(const QString &key, const Kept &own, int round)
 {
-    return find(key) | then(this, [=, this](const Result<std::optional<Entry>> &found) {
+    return findOwn(key, own) | then(this, [=, this](const Result<std::optional<Entry>> &found) {
                if (!found)
                    return ready(Result<bool>(found.error()));
-               if (!*found || !own.isOurs((*found)->value) || mustYield(own, **found))
+               if (!*found || !hasOurValue(own, **found) || mustYield(own, **found))
                    return ready(Result<bool>(false));
                return removeAt(key, (*found)->modRevision)
                       | then(

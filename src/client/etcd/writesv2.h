@@ -24,6 +24,8 @@ class WritesV2 : public QObject
 public:
     WritesV2(Transport &transport, LeadersV2 &leaders);
 
+    void setEditCheck(EditCheck check) { m_editCheck = std::move(check); }
+
     // See Store.
     QFuture<Result<std::optional<Entry>>> find(const QString &key,
                                                std::chrono::milliseconds within = {});
@@ -53,6 +55,10 @@ private:
     QFuture<Result<HttpReply>> sendWrite(const QString &key, const HttpRequest &request);
     void noteSending(const QString &key);
     void noteReply(const QString &key, const Result<HttpReply> &reply);
+    /// find() of a key that we hold. An edit that m_editCheck knows counts as a write of ours.
+    QFuture<Result<std::optional<Entry>>> findOwn(const QString &key, const Kept &own,
+                                                  std::chrono::milliseconds within = {});
+    bool hasOurValue(const Kept &own, const Entry &found) const;
     /// Whether the key must be left to another client, which has written or renewed it.
     bool mustYield(const Kept &own, const Entry &found) const;
 
@@ -63,9 +69,11 @@ private:
         qint64 last = 0; ///< that of our last write of any kind
         int underWay = 0;
         bool isUncertain = false; ///< a write since then may be applied at any later index
+        std::optional<QByteArray> edited{}; ///< the value of the last edit since our put
     };
 
     QHash<QString, OwnWrites> m_ownWrites; ///< of the keys that yield to their owner
+    EditCheck m_editCheck;
     Transport &m_transport;
     LeadersV2 &m_leaders;
 };

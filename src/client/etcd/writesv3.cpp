@@ -66,7 +66,7 @@ struct WritesV3::Write
     bool mayRestoreOver(const Entry &entry) const
     {
         if (entry.lease == 0) // it stays permanent, unless it is our key and was overwritten
-            return lease.id == 0 || own.lease != 0;
+            return lease.id == 0 || (own.lease != 0 && !own.yields);
         return isOnOurLease(entry) || !markOf(entry.lease).isRenewed();
     }
 

@@ -96,7 +96,10 @@ void Scenarios::run(const Scenario &scenario, Consent consent)
     if (!allowed)
         return m_dialog->showState(State::Idle, allowed.error().message());
     m_error.clear();
-    m_runner = std::make_unique<ScenarioRunner>(m_session.registry(), scenario);
+    Scenario yielding = scenario;
+    for (Scenario::Group &group : yielding.groups)
+        group.service.yieldsToOwner = true;
+    m_runner = std::make_unique<ScenarioRunner>(m_session.registry(), yielding);
     connect(m_runner.get(), &ScenarioRunner::failed, this,
             [this](const Error &error) { m_error = error.message(); });
     connect(m_runner.get(), &ScenarioRunner::skipped, this,

@@ -12,6 +12,8 @@
 #include "model/rows/rowoverlay.h"
 #include "registryaccess.h"
 
+#include <QPointer>
+
 #include <algorithm>
 
 namespace EtcdRegistry {
@@ -131,7 +133,31 @@ struct Editor::Run
 Editor::Editor(Registry &registry, WriteGuard &guard)
     : m_registry(registry)
     , m_guard(guard)
-{}
+{
+    RegistryAccess::connectionTo(registry, {})
+        .setEditCheck([self = QPointer(this)](const Entry &found) {
+            return self ? self->isLoggedEdit(found) : ready(false);
+        });
+}
+
+/// Every program on this machine logs an edit before it sends it.
+QFuture<bool> Editor::isLoggedEdit(const Entry &found)
+{
+    return reload() | then(this, [this, found](const Result<void> &) {
+               bool isLogged = false;
+               // Earlier edits of the key are over. Later ones may not have been sent yet.
+               for (auto edit = m_edits.crbegin(); edit != m_edits.crend(); ++edit) {
+                   if (edit->key != found.key || edit->instance.api != Api::V2
+                       || edit->instance.createRevision != found.createRevision
+                       || m_recognised.contains(edit->id))
+                       continue;
+                   isLogged |= edit->after == found.value;
+                   if (isLogged)
+                       m_recognised.insert(edit->id);
+               }
+               return isLogged;
+           });
+}
 
 void Editor::setLog(std::shared_ptr<EditLog> log)
 {
@@ -359,6 +385,9 @@ void Editor::recordAndApply(const std::shared_ptr<Run> &run)
         if (step.arrival)
             step.arrival->time = step.edit.time;
         records += step.records();
+        // The client accounts for its own writes.
+        if (RegistryAccess::holds(m_registry, step.edit.instance.id()))
+            m_recognised.insert(step.edit.id);
     }
     if (records.isEmpty()) {
         run->promise.addResult(run->plan);

@@ -56,6 +56,7 @@ private:
 
     QFuture<Result<void>> useLog(const std::function<Result<Edits>(EditLog &log)> &use);
     void setEdits(const Edits &edits);
+    QFuture<bool> isLoggedEdit(const Entry &found); ///< see EditCheck
     QFuture<Result<EditSurvey>> finishSurvey(const Result<EditSurvey> &survey);
     QFuture<void> testRestoring(const std::shared_ptr<Run> &run, qsizetype index);
     void recordAndApply(const std::shared_ptr<Run> &run);
@@ -66,6 +67,7 @@ private:
     WriteGuard &m_guard;
     std::shared_ptr<EditLog> m_log = std::make_shared<EditLog>();
     Edits m_edits;
+    QSet<QString> m_recognised; ///< the edits that isLoggedEdit() has used up
     int m_runs = 0;
     Workers m_worker{1};
 };
