@@ -60,6 +60,7 @@ set(long_tst_deadservices FIRST recordsUntilItReturns answersPatterns historyJud
 set(long_tst_demopanel FIRST presentsAnIncidentOnTheWall leavesNothingBehind asksForEtcd)
 set(long_tst_heartbeatwindow WHOLE)
 set(long_tst_editwindow FIRST editsThroughAConflict drainsAndReportsItsEnd readOnlyChangesNothing)
+set(long_tst_excuses FIRST aLeaveExcusesOnlyItsOwnDeletion:v3 aPatternIsNamed)
 set(long_tst_gate FIRST judgesRolloutsAsDocumented)
 set(long_tst_history FIRST marksGaps v2HasOnlyTheNetEffectOfAGap)
 set(long_tst_historyview FIRST showsAnUnwatchedIncident keepsTheBannerShort)
@@ -94,7 +95,7 @@ set(long_tst_undo FIRST takesBackTheLastActionOrSaysWhy asksBeforeItRemovesAMini
 set(guard_tests
     tst_windowguards tst_confirmations tst_drains tst_rotation tst_verdict tst_healthinvariants
     tst_deadservices_long tst_scopes_long tst_selection_long tst_ownregistrations_long
-    tst_ownership_long)
+    tst_ownership_long tst_excuses_long)
 
 # These compute and have no deadlines. They run at a low priority, so as not to delay heartbeats.
 set(computing_tests tst_hostilemodels tst_hostiletexts tst_simulation)

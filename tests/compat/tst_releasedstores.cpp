@@ -490,7 +490,7 @@ void TestReleasedStores::opensTheHistoryAndExitsOfRelease130()
     QVERIFY2(past.startsWith("billing stock stock chat chat feed payment web web orders"), past);
     QVERIFY(run(etcd, u"history payment --json"_s).contains(":57.603")); // in any time zone
 
-    const Result<OwnExits> exits = readOwnExits(released.data.filePath(u"services"_s));
+    const Result<OwnExits> exits = readOwnExits(released.data.filePath(u"services"_s), {});
     QVERIFY(exits);
     QCOMPARE(exits->size(), 2);
     QCOMPARE(exits->value(u"/acme/svc/billing/pod-3"_s),
@@ -648,7 +648,7 @@ void TestReleasedStores::opensTheNewFormatsOfRelease140()
     QVERIFY(claims);
     QCOMPARE(*claims, (KeyClaims{{u"services/scratch/eb7efd3ecea0321c3d0040b87eac01712b15cab9"_s,
                                   {6305588018289965173, 0, 1798814492019, KeyClaim::Kind::Join}}}));
-    const Result<OwnExits> exits = readOwnExits(services);
+    const Result<OwnExits> exits = readOwnExits(services, {});
     QVERIFY(exits);
     QCOMPARE(*exits, (OwnExits{{before, {0, 1798814498013, false, after}}}));
     QCOMPARE(released.edits().size(), 2); // the halves of that move

@@ -9,6 +9,7 @@
 #include "gui/problems/problemsview.h"
 #include "gui/widgets/noticebar.h"
 #include "layout/nativelayout.h"
+#include "model/health/review.h"
 #include "model/rows/servicestate.h"
 #include "testmain.h"
 
@@ -34,7 +35,9 @@ private Q_SLOTS:
     void leadsWithAnAlarmOfEtcd();
     void noKeyChangesAVerdict();
     void showsAndChangesMonitoring();
+    void namesThePatternThatOverridesDefault();
     void actsOnWhatIsShown();
+    void keepsTheFilterWhenAHostIsOpened();
     void offersWhatTheFrameworkCanDo();
     void keepsThePausedRow();
     void acceptsAPermanentEntry();
@@ -305,6 +308,44 @@ void TestCrowdedActions::actsOnWhatIsShown()
     QCOMPARE(std::ranges::count(window.session().rows(), host,
                                 [](const Row &row) { return row.instance->hostname(); }),
              selection.hiddenInstances);
+}
+
+void TestCrowdedActions::namesThePatternThatOverridesDefault()
+{
+    const CrowdedWindow &window = *m_window;
+    ServiceId pattern = window.idOf(u"inventory"_s);
+    pattern.name = u"inv*"_s;
+    window.session().health().answer({pattern}, Expectation{.isOptional = true, .isPattern = true});
+    QTRY_VERIFY(!window.session().update()->patterns.isEmpty());
+    QVERIFY(window.highlight(u"inventory"_s));
+    window.trigger("monitoring");
+    const auto *dialog = openDialog<MonitoringDialog>();
+    QVERIFY(dialog);
+    child<QRadioButton>(*dialog, u"standard"_s)->click();
+    QVERIFY(child<QLabel>(*dialog, u"effect"_s)->text().contains("The pattern inv* makes"_L1));
+    QVERIFY(!button(*dialog, u"Save"_s)->isEnabled());
+    child<QRadioButton>(*dialog, u"required"_s)->click();
+    QVERIFY(button(*dialog, u"Save"_s)->isEnabled());
+}
+
+void TestCrowdedActions::keepsTheFilterWhenAHostIsOpened()
+{
+    const CrowdedWindow &window = *m_window;
+    const QString filter = u"service:\"inventory\""_s;
+    const ServiceId inventory = window.idOf(u"inventory"_s);
+    const QString host = rowsOfService(window.session().rows(), inventory)[0].instance->hostname();
+    window.filter(filter);
+    window.panel().setMode(InstancePanel::Mode::Hosts);
+    QTRY_COMPARE(window.panel().model().rowCount(), 3);
+    QVERIFY(window.highlight(host));
+    const Selection counted = window.page().selection();
+    QCOMPARE_GT(counted.hiddenInstances, 0);
+    QTest::keyClick(window.panel().currentTable(), Qt::Key_Return);
+    QTRY_VERIFY(window.panel().showsInstances());
+    QTRY_COMPARE(window.panel().model().rowCount(), counted.rows.size());
+    QTRY_COMPARE(window.page().selection().rows.size(), counted.rows.size());
+    window.panel().setMode(InstancePanel::Mode::Hosts);
+    QCOMPARE(child(*window.operator->(), u"filter"_s)->text(), filter);
 }
 
 void TestCrowdedActions::offersWhatTheFrameworkCanDo()

@@ -69,6 +69,7 @@ etcd_registry_tests(integration
         leasechecks
         clistatus
         deadservices
+        excuses
         clifindings
         clifailures
         prometheus

@@ -106,7 +106,9 @@ void TestMoves::movesAndUndoes()
     QVERIFY(!current(old));
     QVERIFY(edits().undoStack().lastTitle().startsWith("address change ("_L1));
     QTRY_VERIFY(!edits().isKeyTaken(old));
-    QTRY_VERIFY(readOwnExits(ServiceFile::defaultFolder())->contains(old.key));
+    QTRY_VERIFY(readOwnExits(ServiceFile::defaultFolder(),
+                             {.addresses = addressesOf(m_session->connection())})
+                    ->contains(old.key));
     QTRY_COMPARE(ownChangesOf(m_name), 2);
 
     const QSignalSpy movedBack(&edits().undoStack(), &UndoStack::movedBack);
@@ -145,7 +147,9 @@ void TestMoves::commandMoves()
     QCOMPARE(printed["writtenKey"_L1].toString(), at(2).key);
     QCOMPARE(printed["before"_L1].toString().toUtf8(), old.document);
     QCOMPARE(printed["after"_L1].toString().toUtf8(), at(2).document);
-    QVERIFY(readOwnExits(ServiceFile::defaultFolder())->contains(old.key));
+    QVERIFY(readOwnExits(ServiceFile::defaultFolder(),
+                         {.addresses = addressesOf(m_session->connection())})
+                ->contains(old.key));
 
     QCOMPARE(run(u"edit %1 --field url=http://10.0.0.1:3 --yes"_s.arg(m_name)), 0);
     QCOMPARE(valueOf(at(3)), at(3).document);

@@ -7,6 +7,7 @@ add_library(testsupport STATIC
     loadrecords.cpp
     paths.cpp paths.h
     seededrandom.h
+    standingplots.h
     timedout.h
     volume.h
     waiting.h

@@ -57,6 +57,12 @@ void HealthStory::play(const QString &words)
             change('j', n + 5);
             change('a', n);
             break;
+        case 'b':
+        case 'i':
+            m_keptLease = instances.at(n).instance->lease;
+            change(letter, n);
+            change('j', n);
+            break;
         case 'z':
             restart(n == 1);
             break;
@@ -106,9 +112,9 @@ void HealthStory::assess()
 void HealthStory::change(char letter, int n)
 {
     using enum Change::Kind;
-    const QMap<char, Change::Kind> kinds{{'l', Left},    {'e', Left},    {'x', Expired},
-                                         {'g', Gone},    {'d', Changed}, {'u', Changed},
-                                         {'n', Renewed}, {'a', Left}};
+    const QMap<char, Change::Kind> kinds{
+        {'l', Left},    {'e', Left},    {'x', Expired}, {'g', Gone}, {'d', Changed},
+        {'u', Changed}, {'n', Renewed}, {'a', Left},    {'b', Left}, {'i', Left}};
     const EpochMs time = now.toMSecsSinceEpoch();
     Row &row = instances[n];
     ++revision;
@@ -131,6 +137,7 @@ void HealthStory::change(char letter, int n)
              .modRevision = revision,
              .lease = api == Api::V2                           ? 0
                       : change.kind == Changed && row.instance ? row.instance->lease
+                      : m_keptLease != 0                       ? std::exchange(m_keptLease, 0)
                                                                : (1LL << 62) + ++leases,
              .hasTtl = true},
             api, {});
@@ -142,12 +149,9 @@ void HealthStory::change(char letter, int n)
         row.ours = letter == 'o';
     }
     change.live.instance = row.instance;
-    if (letter == 'e' || letter == 'a') {
-        const QString movedTo = letter == 'a' ? instances.at(n + 5).instance->key() : QString();
-        file.ownExits = file.ownExits.value_or(OwnExits());
-        file.ownExits->insert(row.instance->key(), {row.instance->lease, time, false, movedTo});
-        tracker.restore({.ownExits = file.ownExits});
-    }
+    if (QByteArrayView("eabi").contains(letter))
+        noteExit(letter, *row.instance,
+                 letter == 'a' ? instances.at(n + 5).instance->key() : QString());
     const Stamp when{revision, isWatched ? time : lastWatched, time + (isWatched ? 0 : 1)};
     if (letter == 'o' || letter == 'c')
         tracker.addClaims({{row.instance->key(),
@@ -157,6 +161,18 @@ void HealthStory::change(char letter, int n)
     history.append({change, when});
     if (isGone(change.kind))
         instances.erase(n);
+}
+
+void HealthStory::noteExit(char letter, const PackedInstance &instance, const QString &movedTo)
+{
+    OwnExit exit = OwnExit::of(instance, now.toMSecsSinceEpoch());
+    exit.movedTo = movedTo;
+    if (letter == 'i')
+        exit.deletion.reset();
+    file.ownExits = file.ownExits.value_or(OwnExits());
+    file.ownExits->insert(instance.key(), exit);
+    tracker.restore({.ownExits = file.ownExits});
+    ownDeletions += revision;
 }
 
 const ServiceCounts *HealthStory::verdict(int service) const

@@ -10,7 +10,8 @@ namespace EtcdRegistry {
 /// Instance n joins (j), is joined by the window (o) or the command (c), leaves (l), is ended by us
 /// (e), expires (x), is gone (g), is written by a new process (n), is drained (d), undrained (u),
 /// late (s) or moved by our edit to n
-/// + 5 (a). 1, 11 and 21 have one address. Those below 100 belong to service 0, "web"; those below
+/// + 5 (a). It is ended by us and put back by its owner (b), or the same as release 1.4.0 noted it
+/// (i). 1, 11 and 21 have one address. Those below 100 belong to service 0, "web"; those below
 /// 200 to service 1, and so on.
 ///
 /// n seconds pass (t); other programs write n times (r); new instances have version n (v); we watch
@@ -33,6 +34,7 @@ struct HealthStory
     RowsUpdate update;
     ServiceRecords file;
     QList<std::pair<Change, Stamp>> history;
+    QList<qint64> ownDeletions; ///< their revisions
     qint64 revision = 1;
     qint64 leases = 0;
     int version = 0;
@@ -45,6 +47,9 @@ struct HealthStory
 private:
     void restart(bool withHistory);
     void assess();
+    void noteExit(char letter, const PackedInstance &instance, const QString &movedTo);
+
+    qint64 m_keptLease = 0; ///< for the next instance; 0: it gets a new one
 };
 
 } // namespace EtcdRegistry

@@ -328,6 +328,8 @@ private Q_SLOTS:
         QTest::newRow("three generations") << "+pr1 -pr1 +pr2 -pr2 +pr3 +pr4 -pr3 -pr4" << 0;
         QTest::newRow("no original shard lives") << "+s1 +s2 +s3 -s3 +s4 +s5 -s1 -s2" << 0;
         QTest::newRow("a member returns") << "+s1 -s1 +s2 -s2 +s3 -s3 +s4 +s1 -s4" << 0;
+        QTest::newRow("a standing member") << "+t17 +t1 -t1 +t2 -t2 +t3 -t3 +t4 -t4 -t17" << 4;
+        QTest::newRow("it has outlived three") << "+t1 +t17 -t1 +t2 -t2 +t3 -t3 +t4 -t4 -t17" << 5;
         QTest::newRow("one successor") << "+pr1 -pr1 +pr2 -pr2" << 0;
         QTest::newRow("shards") << "+s1 +s2 +s3 -s1 -s2 -s3" << 0;
         QTest::newRow("added shards") << "+s1 +s2 -s1 +s3 +s4 -s4" << 0;
@@ -386,15 +388,25 @@ private Q_SLOTS:
     void keepsADamagedFileOfOwnExits()
     {
         const QTemporaryDir folder;
-        const Instance instance{.key = u"k"_s, .lease = (1LL << 62) + 1};
-        QCOMPARE(addOwnExits(folder.path(), {instance}, 5), QString());
-        QCOMPARE(readOwnExits(folder.path())->value(u"k"_s), (OwnExit{instance.lease, 5}));
-        QCOMPARE(addOwnExits(folder.path(), {Instance{.key = u"a"_s}}, 5, false, {u"b"_s}),
-                 QString());
-        QCOMPARE(readOwnExits(folder.path())->value(u"a"_s).movedTo, u"b"_s);
+        OwnExits exits{{u"k"_s, OwnExit::of({.createRevision = 7, .lease = (1LL << 62) + 1}, 5)},
+                       {u"a"_s, {.time = 5, .movedTo = u"b"_s}}};
+        exits.find(u"k"_s)->deletion.value().hasOwnerReturned = true;
+        QCOMPARE(addOwnExits(folder.path(), exits, {}), QString());
+        QCOMPARE(*readOwnExits(folder.path(), {}), exits);
         QCOMPARE(saveFile(folder.filePath(u"own-exits.json"_s), "{"), QString());
-        QVERIFY(addOwnExits(folder.path(), {instance}, 6).contains("own-exits.json"_L1));
-        QVERIFY(!readOwnExits(folder.path()));
+        QVERIFY(addOwnExits(folder.path(), exits, {}).contains("own-exits.json"_L1));
+        QVERIFY(!readOwnExits(folder.path(), {}));
+    }
+
+    void readsOnlyTheExitsOfItsCluster()
+    {
+        const QTemporaryDir folder;
+        const OwnExits exits{{u"leased"_s, OwnExit::of({.createRevision = 7, .lease = 9}, 5)},
+                             {u"permanent"_s, OwnExit::of({.createRevision = 7}, 5)}};
+        QCOMPARE(addOwnExits(folder.path(), exits, {1, {u"a:1"_s}}), QString());
+        QCOMPARE(*readOwnExits(folder.path(), {1, {u"a:1"_s, u"b:1"_s}}), exits);
+        QCOMPARE(readOwnExits(folder.path(), {1, {u"twin:1"_s}})->keys(), QStringList{u"leased"_s});
+        QVERIFY(readOwnExits(folder.path(), {2, {u"a:1"_s}})->isEmpty());
     }
 
     void keepsALossBesideALongLoop()

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "healthstory.h"
 #include "model/health/judgement.h"
+#include "model/health/ownership.h"
 #include "model/rows/servicestate.h"
 #include "seededrandom.h"
+#include "standingplots.h"
 #include "testmain.h"
 
 #include <QTest>
@@ -14,7 +16,8 @@ using namespace Qt::StringLiterals;
 namespace HealthInvariantsTests {
 
 /// The words of a random HealthStory, in which web starts, is deployed and dies among the deploys
-/// of three other services. It may follow a test of ours, and have up to two earlier outages.
+/// of three other services. It may follow a test of ours, and have up to six earlier outages. With
+/// enough of those to seem a job, it is seen running once.
 class Plot
 {
 public:
@@ -32,7 +35,14 @@ public:
         life += start(0);
         if (m_random.bounded(3) > 0)
             life += deploys(0);
-        for (int outages = m_random.bounded(3); outages > 0; --outages) {
+        int outages = m_random.bounded(7);
+        const bool needsVisit = !m_isWatched && outages >= HealthRules::minAbsences;
+        const int visited = needsVisit ? m_random.bounded(outages + 1) : -1;
+        for (; outages >= 0; --outages) {
+            if (outages == visited)
+                life << u"t1"_s << u"w1"_s << u"w0"_s;
+            if (outages == 0)
+                break;
             for (const QList<int> last = m_running.take(0); const int process : last)
                 life += u"x%1"_s.arg(process);
             life += deploys(1);
@@ -55,8 +65,21 @@ public:
     HealthStory story(const QStringList &steps) const { return HealthStory(words(steps), api); }
     QStringList untilDeath() const { return before + life + death; }
 
-    /// Services 10 and up are shards, which may follow tests and are resharded up to twice. Returns
-    /// the steps up to the death of the `victims`.
+    /// The steps up to web's death, with leaves of ours that its owners overtake.
+    QStringList overtakenLeaves() const
+    {
+        QRandomGenerator random = m_random;
+        QStringList steps = before + life;
+        for (const QString &end : death.first(death.size() - 1)) {
+            for (int leaves = random.bounded(4); leaves > 0; --leaves)
+                steps << (random.bounded(3) == 0 ? u'i' : u'b') + end.sliced(1)
+                      << u"t%1"_s.arg(1 + random.bounded(2) * random.bounded(900));
+        }
+        return steps + death;
+    }
+
+    /// Services 10 and up are shards, which may follow tests and have up to six generations.
+    /// Returns the steps up to the death of the `victims`, none of which the rule Numbered excuses.
     QStringList reshard(QList<int> &victims) const
     {
         QRandomGenerator random = m_random;
@@ -65,19 +88,35 @@ public:
         for (int tests = random.bounded(4); tests > 0; --tests, ++next)
             steps +=
                 (random.bounded(2) == 1 ? u"o%1 t9 l%1"_s : u"c%1 t9 e%1"_s).arg(100 * next + 1);
+        QMap<int, int> generations; // the longest chain that began and ended in each one's life
+        QMap<int, QMap<int, int>> atStart; // of each shard: `generations` of the others
+        int longest = 0;
+        QMap<int, int> depths; // the longest chain that ends with each shard
         const auto add = [&](int count) {
-            for (; count > 0; --count)
-                steps += u"j%1"_s.arg(100 * victims.emplaceBack(next++) + 1);
+            for (; count > 0; --count, ++next) {
+                steps += u"j%1"_s.arg(100 * victims.emplaceBack(next) + 1);
+                atStart[next] = generations;
+                generations[next] = 0;
+                depths[next] = longest + 1;
+            }
             steps += u"t700"_s;
         };
         add(random.bounded(1, 4));
-        for (int rounds = random.bounded(3); rounds > 0; --rounds) {
-            for (qsizetype count = random.bounded(victims.size()) + 1; count > 0; --count)
-                steps += u"l%1"_s.arg(100 * victims.takeAt(random.bounded(victims.size())) + 1);
+        for (int rounds = random.bounded(6); rounds > 0; --rounds) {
+            for (qsizetype count = random.bounded(victims.size()) + 1; count > 0; --count) {
+                const int shard = victims.takeAt(random.bounded(victims.size()));
+                steps += u"l%1"_s.arg(100 * shard + 1);
+                longest = std::max(longest, depths[shard]);
+                for (const auto &[older, chain] : atStart[shard].asKeyValueRange())
+                    generations[older] = std::max(generations[older], chain + 1);
+            }
             add(random.bounded(1, 4));
         }
+        if (longest + 1 >= HealthRules::minGenerations)
+            victims.removeIf(
+                [&](int shard) { return generations[shard] < HealthRules::minGenerations; });
         std::shuffle(victims.begin(), victims.end(), random);
-        victims.resize(random.bounded(victims.size()) + 1);
+        victims.resize(victims.isEmpty() ? 0 : random.bounded(victims.size()) + 1);
         for (const int shard : std::as_const(victims))
             steps << u"x%1"_s.arg(100 * shard + 1) << u"t60"_s;
         return steps;
@@ -186,6 +225,37 @@ private Q_SLOTS:
                 return false;
             story.play(u"z1"_s);
             return std::ranges::all_of(victims, isDown);
+        });
+    }
+
+    void noStandingServiceIsOnlyANote()
+    {
+        QRandomGenerator random = seededRandom();
+        for (int i = 0; i < 200; ++i) {
+            const QRandomGenerator own(random.generate());
+            const StandingPlot plot =
+                i % 2 == 0 ? StandingPlot::stoppedFirst(own) : StandingPlot::besideShortLived(own);
+            const QString words = u"w0 %1 %2"_s.arg(plot.steps.join(u' '), StandingPlot::visit());
+            const HealthStory story(words);
+            for (const int victim : plot.victims)
+                QVERIFY2(isReported(story, victim), qPrintable(words));
+        }
+    }
+
+    void aLeaveExcusesOnlyItsOwnDeletion()
+    {
+        forAll([](const Plot &plot) {
+            HealthStory story = plot.story(plot.overtakenLeaves() + plot.later);
+            story.play(u"z1"_s);
+            const QList<Lifetime> departures =
+                story.update.pasts.value(HealthStory::serviceId(0, plot.api)).departures;
+            const QList<Ownership> ownerships = ownershipsOf(departures, story.update.cluster);
+            for (qsizetype i = 0; i < departures.size(); ++i) {
+                if (ownerships[i].wasEnded && !ownerships[i].isTest
+                    && !story.ownDeletions.contains(departures[i].ended.revision))
+                    return false;
+            }
+            return isReported(story);
         });
     }
 

@@ -9,6 +9,7 @@
 #include "cli/output/resulttable.h"
 #include "model/health/expectedservices.h"
 #include "model/health/review.h"
+#include "model/join/copyas.h"
 #include "model/rows/permanentkeys.h"
 #include "model/rows/registrytitles.h"
 #include "model/rows/servicestate.h"
@@ -79,6 +80,10 @@ QList<ServiceId> ExpectCommand::namedServices() const
     }
     if (!m_request.expectation)
         return named;
+    for (const ServiceId &id : m_session.update()->orphanedMinimums) {
+        if (m_request.expectation == Expectation() && isSelected(id, m_options))
+            return {id};
+    }
     for (const ServiceId &id : m_session.update()->dormant) {
         if (isSelected(id, m_options))
             named += id;
@@ -150,22 +155,41 @@ void ExpectCommand::surveyed()
     }
     if (!m_request.expectation) {
         m_session.health().answer({services.first()});
-        return save({{services.first(), tr("Dismissed the losses of %1.").arg(name)}});
+        return save({{services.first(), dismissedText(services.first(), name)}});
     }
+    setExpectation(services.first(), name);
+}
+
+void ExpectCommand::setExpectation(const ServiceId &service, const QString &name)
+{
     const Expectation expectation = *m_request.expectation;
-    m_session.health().answer({services.first()}, expectation);
-    save({{services.first(), expectation.isOptional ? tr("%1 may be absent.").arg(name)
-                             : expectation.minimum > 0
-                                 ? tr("%1 is expected to have at least %2.")
-                                       .arg(name, instancesText(expectation.minimum))
-                                 : tr("%1 has no minimum and is not optional.").arg(name)}});
+    QString confirmation = expectation.isOptional ? tr("%1 may be absent.").arg(name)
+                           : expectation.minimum > 0
+                               ? tr("%1 is expected to have at least %2.")
+                                     .arg(name, instancesText(expectation.minimum))
+                               : tr("%1 has no minimum and is not optional.").arg(name);
+    if (const QStringList patterns = patternsCovering(service, m_session.update()->patterns);
+        expectation == Expectation() && !patterns.isEmpty()) {
+        const QString pattern = plainLine(patterns.first());
+        const ServiceCounts *verdict = findService(m_session.services(), service);
+        if (!verdict || verdict->expectation.minimum == 0) {
+            complain(tr("Nothing was changed: the pattern %2 makes %1 optional. Give the service a "
+                        "minimum with --min N, or remove the pattern with: expect %3 --clear")
+                         .arg(name, pattern, shellWord(pattern)));
+            return finish(WrongUsage);
+        }
+        confirmation =
+            tr("%1 has no minimum, so the pattern %2 makes it optional.").arg(name, pattern);
+    }
+    m_session.health().answer({service}, expectation);
+    save({{service, confirmation}});
 }
 
 /// A service may be expected before it exists, but its name may also be mistyped. Returns false if
 /// the registry of such a service is not clear.
 bool ExpectCommand::reportUnknownName(const QList<ServiceId> &places)
 {
-    const QList<ServiceId> known = knownServices();
+    const QList<ServiceId> known = knownServices() + m_session.update()->orphanedMinimums;
     if (std::ranges::any_of(places, [&known](const ServiceId &id) { return known.contains(id); }))
         return true;
     complain(tr("No service named %1 has been seen.").arg(plainLine(m_options.name())));
@@ -185,27 +209,60 @@ bool ExpectCommand::hasPattern() const
                knownServices(), [this](const ServiceId &id) { return isSelected(id, m_options); });
 }
 
+/// Says which services that affects, because their deaths are then no longer reported, or again.
+void ExpectCommand::setPattern()
+{
+    const QString pattern = m_options.name();
+    const bool isOptional = m_request.expectation->isOptional;
+    const RegistryTitles titles(m_session.services());
+    QMap<ServiceId, QString> confirmations;
+    for (const QList<RegistryId> registries = m_session.registries().shown();
+         const RegistryId registry : registries)
+        confirmations.insert({registry, m_options.connection.nameSpace, pattern},
+                             (isOptional ? tr("Services named %1 may be absent from %2.")
+                                         : tr("Services named %1 are no longer optional in %2."))
+                                 .arg(plainLine(pattern), plainLine(titles.registry(registry))));
+    const QList<ServiceId> changed = confirmations.keys();
+    QList<ServiceId> others = m_session.update()->patterns;
+    const bool isStored =
+        others.removeIf([&](const ServiceId &id) { return changed.contains(id); }) > 0;
+    QStringList covered;
+    QStringList stillOptional;
+    for (const ServiceCounts &each : m_session.services()) {
+        if (each.expectation.minimum > 0 || patternsCovering(each.id(), changed).isEmpty())
+            continue;
+        covered += plainLine(titles.service(each.id()));
+        if (const QStringList names = patternsCovering(each.id(), others); !names.isEmpty())
+            stillOptional += tr("%1 stays optional because of the pattern %2.")
+                                 .arg(covered.constLast(), plainLine(names.first()));
+    }
+    if (isOptional && !covered.isEmpty())
+        complain(tr("This covers %1. If such a service dies, nothing raises an alarm. To exempt "
+                    "one, use expect NAME --min N.")
+                     .arg(covered.join(u", ")));
+    if (!isOptional && !stillOptional.isEmpty()) {
+        complain(stillOptional.join(u'\n'));
+        if (!isStored) {
+            complain(tr("Nothing was changed, because %1 is not a stored pattern.")
+                         .arg(plainLine(pattern)));
+            return finish(WrongUsage);
+        }
+    }
+    m_session.health().answer(changed,
+                              Expectation{.isOptional = isOptional, .isPattern = isOptional});
+    save(confirmations);
+}
+
 void ExpectCommand::answerPattern()
 {
+    if (m_request.expectation)
+        return setPattern();
     const QString pattern = m_options.name();
     Options scope = m_options;
     scope.arguments.clear();
     const RowsUpdate &update = *m_session.update();
     const RegistryTitles titles(m_session.services());
     QMap<ServiceId, QString> confirmations;
-    if (m_request.expectation) {
-        const bool isOptional = m_request.expectation->isOptional;
-        for (const QList<RegistryId> registries = m_session.registries().shown();
-             const RegistryId registry : registries)
-            confirmations.insert(
-                {registry, m_options.connection.nameSpace, pattern},
-                (isOptional ? tr("Services named %1 may be absent from %2.")
-                            : tr("Services named %1 are no longer optional in %2."))
-                    .arg(plainLine(pattern), plainLine(titles.registry(registry))));
-        m_session.health().answer(confirmations.keys(),
-                                  Expectation{.isOptional = isOptional, .isPattern = isOptional});
-        return save(confirmations);
-    }
     QList<ServiceId> candidates = m_request.undoes ? update.dismissed : QList<ServiceId>();
     for (const auto all = update.services + update.unlisted; const ServiceCounts &each : all) {
         if (!m_request.undoes && canDismiss(each))
@@ -216,8 +273,7 @@ void ExpectCommand::answerPattern()
         if (!id.name.contains(names) || !isSelected(id, scope))
             continue;
         const QString name = plainLine(titles.service(id));
-        confirmations.insert(id, m_request.undoes ? undoneText(id, name)
-                                                  : tr("Dismissed the losses of %1.").arg(name));
+        confirmations.insert(id, m_request.undoes ? undoneText(id, name) : dismissedText(id, name));
         if (m_request.undoes)
             m_session.health().undismiss(id);
     }
@@ -276,6 +332,17 @@ void ExpectCommand::acceptPermanent()
     save(confirmations);
 }
 
+QString ExpectCommand::dismissedText(const ServiceId &service, const QString &name) const
+{
+    const ServiceCounts *verdict = findService(m_session.services(), service);
+    if (!verdict || verdict->expectation.minimum == 0 || verdict->expectation.isFromFile
+        || !rowsOfService(m_session.update()->registered, service).empty())
+        return tr("Dismissed the losses of %1.").arg(name);
+    return tr("Dismissed the losses of %1, and removed its minimum of %2. dismiss --undo restores "
+              "it.")
+        .arg(name, instancesText(verdict->expectation.minimum));
+}
+
 QString ExpectCommand::undoneText(const ServiceId &service, const QString &name) const
 {
     const bool hasAcceptedKeys =
@@ -292,9 +359,8 @@ void ExpectCommand::setBaseline()
     for (const QList<ServiceCounts> changes = changesOf(*m_session.update());
          const ServiceCounts &each : changes) {
         if (isSelected(each.id(), m_options))
-            confirmations.insert(
-                each.id(),
-                tr("Dismissed the losses of %1.").arg(plainLine(titles.service(each.id()))));
+            confirmations.insert(each.id(),
+                                 dismissedText(each.id(), plainLine(titles.service(each.id()))));
     }
     if (confirmations.isEmpty()) {
         complain(tr("There is no question or note to dismiss."));

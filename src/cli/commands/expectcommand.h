@@ -32,8 +32,11 @@ private:
     void setBaseline();
     bool hasPattern() const;
     void answerPattern();
+    void setPattern();
+    void setExpectation(const ServiceId &service, const QString &name);
     Rows rowsWithoutTtl() const;
     void acceptPermanent();
+    QString dismissedText(const ServiceId &service, const QString &name) const;
     QString undoneText(const ServiceId &service, const QString &name) const;
     void save(const QMap<ServiceId, QString> &confirmations);
 

@@ -169,6 +169,14 @@ void StatusCommand::report()
                     "check a single registry."));
         isWhole = false;
     }
+    if (std::ranges::any_of(m_session.update()->orphanedMinimums,
+                            [this](const ServiceId &id) { return isSelected(id, m_options); })) {
+        for (const QStringList lines = m_session.health().uncheckedMinimums();
+             const QString &line : lines) {
+            complain(line);
+            isWhole = false;
+        }
+    }
     if (all.empty())
         reportNothingFound();
     const auto isIgnored = [this](const ServiceStatus &each) {

@@ -335,6 +335,14 @@ void WaitCommand::report(ExitStatus status)
         notes += tr("No instance of %1 was seen. Check the name if you expected one.")
                      .arg(m_options.name());
     }
+    if (!m_wasSeen) {
+        QList<ServiceId> others;
+        for (const ServiceCounts &each : m_session.services()) {
+            if (each.counts.total() > 0 && !isSelected(each.id(), m_options))
+                others += each.id();
+        }
+        notes += suggestions(resembling(others, m_options), m_options);
+    }
     if (m_bestFit < NameFit::AnyLayout && !m_services.isEmpty())
         notes += tr("Using %1.").arg(fullNames(m_services));
     if (m_matching == 0)

@@ -112,6 +112,7 @@ QByteArray prometheusMetrics(const std::vector<ServiceStatus> &services, const S
     gauge("complete", "Whether all registries, expectations and past losses could be read.");
     sample(isUp && session.isComplete() && session.errors().isEmpty() && isSearchComplete(session)
                    && session.health().pastWarning().isEmpty()
+                   && session.health().uncheckedMinimums().isEmpty()
                ? 1
                : 0);
     gauge("last_update_timestamp_seconds", "When these metrics were written.");

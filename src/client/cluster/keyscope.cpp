@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "cluster/keyscope.h"
 
+#include "cluster/pastdetection.h"
 #include "etcd/keyranges.h"
 #include "etcd/rangesv3.h"
 #include "etcd/storev3.h"
@@ -238,6 +239,7 @@ QFuture<Result<QList<KeyRange>>> KeyScope::rangesAt(qint64 revision)
            | then(this, [this, past](const Result<void> &searched) -> Ranges {
                  if (!searched)
                      return searched.error();
+                 m_pastSurveyCost += surveyCost(past->overview());
                  // Unused key space counts only if it was unused both then and now.
                  QList<KeyRange> ranges;
                  const QList<KeyRange> earlier = past->ranges(false);

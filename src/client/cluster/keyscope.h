@@ -37,6 +37,7 @@ public:
     bool mayRead(const QString &key) const;
     /// v3: ranges(), and where a rootless registry had further keys at a past revision.
     QFuture<Result<QList<KeyRange>>> rangesAt(qint64 revision);
+    qint64 pastSurveyCost() const { return m_pastSurveyCost; } ///< of all those; see surveyCost()
     void searchAgain(); ///< of a rootless scope that is watched; may lead to outdated()
 
     /// The reader, if any, gets the entries instead of the result. It is not used in v2, which has
@@ -79,6 +80,7 @@ private:
     Waiters<Result<void>> m_searchWaiters;
     QList<KeyRange> m_searched; ///< what was readable when the ranges were chosen
     KeyCounts m_counts;
+    qint64 m_pastSurveyCost = 0;
     qsizetype m_foreignBytes = 0; ///< that the watch has received
     int m_intrusions = 0;         ///< how often they were too many
     QTimer m_permissionsTimer;

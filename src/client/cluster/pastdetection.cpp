@@ -10,13 +10,11 @@
 
 namespace EtcdRegistry {
 
-constexpr qint64 maxPastDetectionCost = 4000;
 constexpr qint64 countedKeysPerCost = 50;
 /// The first samples lie at both ends and in the middle, and so show how large the store has been.
 constexpr qsizetype looksBeforeReadAhead = 3;
 
-/// Dense at both ends, and the most useful first.
-static QList<qint64> pastRevisionSamples(const Backlog &backlog)
+QList<qint64> pastRevisionSamples(const Backlog &backlog)
 {
     const qint64 span = backlog.revision - backlog.oldest;
     QList<qint64> samples;
@@ -35,7 +33,7 @@ static QList<qint64> pastRevisionSamples(const Backlog &backlog)
     return samples;
 }
 
-static qint64 surveyCost(const KeySurvey::Overview &overview)
+qint64 surveyCost(const KeySurvey::Overview &overview)
 {
     qint64 cost = overview.keys.size();
     for (const auto &counts : {overview.skipped, overview.programs})
@@ -102,14 +100,14 @@ void PastDetection::readAhead()
         return;
     const qint64 spent = std::accumulate(m_costs.cbegin(), m_costs.cend(), qint64(0));
     const qint64 largest = std::ranges::max(std::as_const(m_costs));
-    while (!m_revisions.isEmpty() && spent + std::ssize(m_ahead) * largest <= maxPastDetectionCost)
+    while (!m_revisions.isEmpty() && spent + std::ssize(m_ahead) * largest <= maxPastSurveyCost)
         m_ahead.emplace_back(takeSurvey())->readAhead();
 }
 
 QFuture<Result<void>> PastDetection::lookNext()
 {
     if ((m_revisions.isEmpty() && m_ahead.empty())
-        || std::accumulate(m_costs.cbegin(), m_costs.cend(), qint64(0)) > maxPastDetectionCost)
+        || std::accumulate(m_costs.cbegin(), m_costs.cend(), qint64(0)) > maxPastSurveyCost)
         return ready(Result<void>());
     readAhead();
     if (m_ahead.empty())

@@ -8,6 +8,14 @@
 
 namespace EtcdRegistry {
 
+struct Backlog;
+
+/// Revisions at which to look for keys that have gone: dense at both ends, and the most useful
+/// first. Stop when the surveys have cost more than maxPastSurveyCost together.
+QList<qint64> pastRevisionSamples(const Backlog &backlog);
+qint64 surveyCost(const KeySurvey::Overview &overview);
+constexpr qint64 maxPastSurveyCost = 4000;
+
 /// Finds the v3 registries that had keys at past revisions, and may have none now. For one run().
 /// Lives in the thread of `first`, which must outlive it.
 class PastDetection : public QObject

@@ -90,9 +90,10 @@ bool hasInstanceFirst(const KeySegments &segments, qsizetype last)
            && !hasRegistryWord(segments.value(last - 3).text);
 }
 
-/// The segment with the service's name, up to `last`; -1: only the value has it.
+/// The segment with the service's name, up to `last`; -1: only the value has it. `isExplicit`: the
+/// field that has `declared` says that it is the service's name.
 qsizetype serviceSegment(const KeySegments &segments, qsizetype last, const QString &declared,
-                         const QString &host)
+                         bool isExplicit, const QString &host)
 {
     using enum SegmentKind;
     const auto nameAt = [&](qsizetype i) {
@@ -127,6 +128,11 @@ qsizetype serviceSegment(const KeySegments &segments, qsizetype last, const QStr
     if (!declared.isEmpty() && (before == Registry || (parentMayBeRoot && !hasDigit(declared))))
         return -1;
     if (!declared.isEmpty() && segments[last].text.startsWith(declared + u'-'))
+        return -1;
+    // The field outranks a guess, which a segment is unless it follows "services" or resembles it.
+    if (isExplicit && parent >= 0 && (parent == 0 || segmentKind(nameAt(parent - 1)) != Registry)
+        && !declared.contains(nameAt(parent), Qt::CaseInsensitive)
+        && !nameAt(parent).contains(declared, Qt::CaseInsensitive))
         return -1;
     return parent >= 0 ? parent : std::min(last, std::max(first, last - 1));
 }
@@ -184,7 +190,12 @@ static KeyRoles rolesWithName(const QString &key, const QString &host, const QSt
         segments[last].role = Role::Service;
         return roles;
     }
-    const qsizetype service = serviceSegment(segments, last, declared, host);
+    // These two fields may also identify the instance.
+    const bool isExplicit =
+        !declared.isEmpty() && nameField != "name"_L1
+        && (nameField != KeyRoles::serviceIdField
+            || std::ranges::none_of(declared, [](QChar c) { return c.isDigit(); }));
+    const qsizetype service = serviceSegment(segments, last, declared, isExplicit, host);
     segments[last].role = Role::Instance;
     if (service < 0)
         return roles;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "live/replay.h"
 
+#include "cluster/pastdetection.h"
 #include "etcd/keyranges.h"
 #include "etcd/rangesv3.h"
 
@@ -30,6 +31,17 @@ QFuture<Result<void>> Replay::locateAt(qint64 revision)
                                 : *ranges;
                  return {};
              });
+}
+
+QFuture<Result<void>> Replay::locateAtSamples(QList<qint64> revisions)
+{
+    const qint64 first = revisions.takeFirst();
+    return locateAt(first) | then(this, [this, revisions](const Result<void> &located) {
+               return located && !revisions.isEmpty() && m_scope
+                              && m_scope->pastSurveyCost() <= maxPastSurveyCost
+                          ? locateAtSamples(revisions)
+                          : ready(located);
+           });
 }
 
 QFuture<Result<QList<Entry>>> Replay::list(qint64 revision)

@@ -30,6 +30,8 @@ public:
     /// Makes later calls read the ranges in which a rootless registry had keys at this revision
     /// too.
     QFuture<Result<void>> locateAt(qint64 revision);
+    /// The same for the first of these revisions, and for as many more as maxPastSurveyCost allows.
+    QFuture<Result<void>> locateAtSamples(QList<qint64> revisions);
     QFuture<Result<QList<Entry>>> list(qint64 revision);
     QFuture<Result<QList<Entry>>> get(const QString &key, qint64 revision); ///< at most one
     /// A revision after `from`, up to `to`, at which the last key with the prefix was deleted.

@@ -200,8 +200,11 @@ void InstancePanel::setUpSummaries()
     connect(m_hosts, &SummaryView::opened, this, [this](const ServiceCounts &host) {
         setMode(Mode::Instances);
         m_openedHost = host.id();
-        m_hostFilter =
+        // The row has counted only what the user's filter shows.
+        m_typedFilter = InstanceFilter::parse(m_filterText) ? m_filterText : QString();
+        const QString term =
             host.service.isEmpty() ? u"!host:/^[^:]/"_s : u"host:\"%1\""_s.arg(host.service);
+        m_hostFilter = QString(term + u' ' + m_typedFilter).trimmed();
         m_table->clearSelection();
         m_toHighlight = Highlight::All;
         Q_EMIT filterRequested(m_hostFilter);
@@ -212,8 +215,9 @@ void InstancePanel::setUpSummaries()
 void InstancePanel::dropHostFilter()
 {
     if (hasHostFilter()) {
-        Q_EMIT filterRequested({});
-        m_session.model().filteredRows().setFilter({}); // the field applies its text only later
+        Q_EMIT filterRequested(m_typedFilter);
+        // The field applies its text only later.
+        m_session.model().filteredRows().setFilter(InstanceFilter::parse(m_typedFilter).value());
     }
     m_hostFilter.clear();
     if (m_toHighlight == Highlight::All)

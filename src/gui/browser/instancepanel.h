@@ -58,6 +58,7 @@ public:
     void enter(); ///< gives the keyboard to the table, in which a row is then selected
 
     void setScope(const Scope &scope);
+    void setFilterText(const QString &text) { m_filterText = text; } ///< as it is in the field
     void setFilterFault(const QString &fault); ///< see FilterField::faultChanged()
 
 Q_SIGNALS:
@@ -95,6 +96,8 @@ private:
     Session &m_session;
     InstanceModel m_model;
     QString m_filterFault;
+    QString m_filterText;
+    QString m_typedFilter; ///< the user's part of m_hostFilter
     QString m_hostFilter;
     ServiceId m_openedHost; ///< that of m_hostFilter
     ScopeHeading *m_heading;

@@ -40,8 +40,9 @@ void ClusterNotices::showErrors()
     // They follow from a lost connection or quorum, which the banner explains.
     const bool isExplained = m_session.freshness() == Session::Freshness::Stale
                              && !troubleText(m_session.status(), m_session.nodes()).isEmpty();
-    const QStringList errors =
-        isExplained ? QStringList() : m_session.errors() + layoutFileErrors();
+    const QStringList errors = isExplained ? QStringList()
+                                           : m_session.errors() + layoutFileErrors()
+                                                 + m_session.health().uncheckedMinimums();
     m_bar->setNextStep(tr("Retry no&w"), [this] { m_session.refresh(); });
     m_bar->setState(errors.mid(0, 3).join(u'\n'));
 }

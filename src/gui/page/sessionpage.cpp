@@ -375,6 +375,9 @@ void SessionPage::makeBrowser()
     connect(&m_session->edits().undoStack(), &UndoStack::changed, m_browser,
             [this] { Q_EMIT offersChanged(); });
     connect(m_browser->instances(), &InstancePanel::filterRequested, m_filter, &QLineEdit::setText);
+    connect(m_filter, &QLineEdit::textChanged, m_browser->instances(),
+            &InstancePanel::setFilterText);
+    m_browser->instances()->setFilterText(m_filter->text());
     connect(m_browser, &Browser::clearFilterRequested, this, &SessionPage::clearFilter);
     connect(m_browser, &Browser::selectionChanged, this, &SessionPage::offersChanged);
     const auto updateOffers = [this] { Q_EMIT offersChanged(); };

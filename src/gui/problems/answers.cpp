@@ -106,7 +106,8 @@ void Answers::changeMonitoring(Kind kind, const Selection &selection)
     for (const auto found = verdictsOf(selection); const ServiceCounts *each : found)
         verdicts += *each;
     const QString names = namesOf(selection.services);
-    auto *dialog = new MonitoringDialog(verdicts, names, m_session.writeGuard().title(), m_window);
+    auto *dialog = new MonitoringDialog(verdicts, m_session.update()->patterns, names,
+                                        m_session.writeGuard().title(), m_window);
     if (kind != Kind::Monitoring)
         dialog->propose(kind == Kind::Optional ? MonitoringDialog::Setting::ComesAndGoes
                                                : MonitoringDialog::Setting::MustRun);

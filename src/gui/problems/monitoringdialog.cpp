@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "gui/problems/monitoringdialog.h"
 
+#include "base/plaintext.h"
 #include "gui/style/measures.h"
+#include "model/health/expectedservices.h"
+#include "model/join/copyas.h"
 #include "model/rows/servicestate.h"
 #include "ui_monitoringdialog.h"
 
@@ -16,11 +19,12 @@ static bool hasSetting(const ServiceCounts &service, const Expectation &expectat
            && service.expectation.isOptional == expectation.isOptional;
 }
 
-MonitoringDialog::MonitoringDialog(QList<ServiceCounts> services, const QString &names,
-                                   const QString &cluster, QWidget *parent)
+MonitoringDialog::MonitoringDialog(QList<ServiceCounts> services, QList<ServiceId> patterns,
+                                   const QString &names, const QString &cluster, QWidget *parent)
     : QDialog(parent)
     , m_ui(std::make_unique<Ui::MonitoringDialog>())
     , m_services(std::move(services))
+    , m_patterns(std::move(patterns))
 {
     m_ui->setupUi(this);
     Measures::fit(*this);
@@ -97,8 +101,28 @@ void MonitoringDialog::showEffect()
                                        : tr("The minimum will be removed.");
     if (isAny([&](const ServiceCounts &each) { return each.inTraffic < wanted.minimum; }))
         warnings += tr("Fewer are in traffic now, so this raises an alarm.");
-    m_ui->effect->say(FieldMessage::Kind::Warning, warnings.join(u'\n'));
-    m_ui->buttons->button(QDialogButtonBox::Save)->setEnabled(isChange);
+    QString refusal;
+    for (const ServiceCounts &each : std::as_const(m_services)) {
+        const QStringList patterns = patternsCovering(each.id(), m_patterns);
+        if (!m_ui->standard->isChecked() || patterns.isEmpty())
+            continue;
+        const QString name = plainLine(each.service);
+        const QString pattern = plainLine(patterns.first());
+        if (each.expectation.minimum > 0) {
+            warnings += tr("The pattern %2 then makes %1 optional: if all instances crash, nothing "
+                           "will raise an alarm.")
+                            .arg(name, pattern);
+        } else {
+            refusal = tr("The pattern %2 makes %1 optional. Set a minimum, or remove the pattern "
+                         "with: etcd-registry expect %3 --clear")
+                          .arg(name, pattern, shellWord(pattern));
+        }
+    }
+    if (refusal.isEmpty())
+        m_ui->effect->say(FieldMessage::Kind::Warning, warnings.join(u'\n'));
+    else
+        m_ui->effect->say(FieldMessage::Kind::Error, refusal);
+    m_ui->buttons->button(QDialogButtonBox::Save)->setEnabled(isChange && refusal.isEmpty());
     Measures::resizeOnScreen(*this, 84); // a window does not grow for wrapped text by itself
 }
 

@@ -22,8 +22,9 @@ public:
     enum class Setting : quint8 { Default, MustRun, ComesAndGoes };
 
     /// `services` must not be empty. `names` and `cluster` are plain lines for the headline.
-    MonitoringDialog(QList<ServiceCounts> services, const QString &names, const QString &cluster,
-                     QWidget *parent);
+    /// `patterns`: see RowsUpdate.
+    MonitoringDialog(QList<ServiceCounts> services, QList<ServiceId> patterns, const QString &names,
+                     const QString &cluster, QWidget *parent);
     ~MonitoringDialog() override;
 
     void propose(Setting setting);
@@ -34,6 +35,7 @@ private:
 
     std::unique_ptr<Ui::MonitoringDialog> m_ui;
     QList<ServiceCounts> m_services;
+    QList<ServiceId> m_patterns;
 };
 
 } // namespace EtcdRegistry

@@ -39,6 +39,27 @@ QRegularExpression namePattern(const QString &pattern)
         QRegularExpression::escape(pattern).replace(u"\\*"_s, u".*"_s)));
 }
 
+ExpectedService patternEntry(const ServiceId &pattern)
+{
+    return {.name = pattern.name,
+            .layout = pattern.registry.layout(),
+            .root = pattern.registry.root(),
+            .expectation = {.isOptional = true},
+            .scope = pattern.nameSpace,
+            .isPattern = true};
+}
+
+QStringList patternsCovering(const ServiceId &service, const QList<ServiceId> &patterns)
+{
+    QStringList names;
+    for (const ServiceId &each : patterns) {
+        if (!resolveExpectations({patternEntry(each)}, {}, {service}).services.empty())
+            names += each.name;
+    }
+    names.removeDuplicates();
+    return names;
+}
+
 QStringList namesOf(const ServiceId &id)
 {
     return hasSharedKeys(id.registry) ? id.name.split(serviceSeparator) : QStringList{id.name};

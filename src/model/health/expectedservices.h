@@ -36,6 +36,10 @@ struct ResolvedExpectations
 
 QRegularExpression namePattern(const QString &pattern); ///< * stands for any text
 
+ExpectedService patternEntry(const ServiceId &pattern); ///< for a stored Expectation::isPattern
+/// The names of those stored patterns that make this service optional, unless it has a minimum.
+QStringList patternsCovering(const ServiceId &service, const QList<ServiceId> &patterns);
+
 QStringList namesOf(const ServiceId &id); ///< several if hasSharedKeys()
 
 /// Whether two services that share a name are one: in both stores, or with shared keys.

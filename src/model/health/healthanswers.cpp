@@ -111,12 +111,7 @@ ResolvedExpectations HealthMonitor::trackExpected(const QList<ServiceCounts> &re
     ExpectedServices entries = m_expected;
     for (const auto &[id, service] : m_services) {
         if (service.expectation.isPattern)
-            entries += {.name = id.name,
-                        .layout = id.registry.layout(),
-                        .root = id.registry.root(),
-                        .expectation = {.isOptional = true},
-                        .scope = id.nameSpace,
-                        .isPattern = true};
+            entries += patternEntry(id);
     }
     if (entries.isEmpty())
         return {};

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "model/health/healthmonitor.h"
 
+#include "layout/layouts.h"
+#include "layout/nativelayout.h"
 #include "layout/semantics.h"
 #include "model/base/thismachine.h"
 #include "model/health/judgement.h"
@@ -475,6 +477,8 @@ RowsUpdate HealthMonitor::update(const Rows &before, const Rows &registered, Hea
     auto next = present.cbegin();
     QList<ServiceId> dormant;
     QList<ServiceId> dismissed;
+    QList<ServiceId> patterns;
+    QList<ServiceId> orphanedMinimums;
     QList<ServiceCounts> unlisted;
     QList<ServiceCounts> services;
     services.reserve(std::ssize(m_services));
@@ -503,6 +507,11 @@ RowsUpdate HealthMonitor::update(const Rows &before, const Rows &registered, Hea
         }
         if (!service.dismissal.isEmpty())
             dismissed += id;
+        if (service.expectation.isPattern)
+            patterns += id;
+        if (service.expectation.minimum > 0 && !m_listed.contains(id.registry)
+            && id.registry != nativeLayout().id(id.registry.api()) && !descriptionOf(id.registry))
+            orphanedMinimums += id;
         const bool isUnused = !isPresent && !isInFile && service.past.departures.isEmpty()
                               && service.expectation == Expectation()
                               && service.dismissal.isEmpty();
@@ -527,6 +536,8 @@ RowsUpdate HealthMonitor::update(const Rows &before, const Rows &registered, Hea
     update.pasts = m_pasts;
     update.cluster = m_cluster;
     update.dismissed = dismissed;
+    update.patterns = patterns;
+    update.orphanedMinimums = orphanedMinimums;
     update.unlisted = unlisted;
     update.ambiguities = expected.ambiguities;
     update.isDevelopment = isDevelopment;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/history/backfill.h"
 
+#include "cluster/pastdetection.h"
 #include "etcd/etcderror.h"
 #include "layout/layouts.h"
 
@@ -89,7 +90,11 @@ void Backfill::fill(const RevisionGap &gap, qint64 lastEvent, const Backlog &bac
     m_to = gap.to;
     const qint64 first = std::max(gap.from, backlog.oldest);
     if (std::exchange(m_locatedAt, first) != first && KeyScope::isRootless(m_source.prefix)) {
-        m_replay->locateAt(first) | then(this, [this](const Result<void> &located) {
+        // If it has no keys now, it may have come and gone among those of another program.
+        QList<qint64> revisions = m_instances == 0 ? pastRevisionSamples(backlog) : QList<qint64>();
+        revisions.removeIf([&](qint64 each) { return each <= first || each >= gap.to; });
+        revisions.prepend(first);
+        m_replay->locateAtSamples(revisions) | then(this, [this](const Result<void> &located) {
             located ? start() : fail(located.error());
         });
         return;

@@ -116,6 +116,8 @@ struct RowsUpdate
     ClusterPast cluster;                 ///< with which the history judges earlier events
     QList<ServiceId> dismissed;          ///< services with a dismissal
     QList<ServiceCounts> unlisted;       ///< absent services that have a note, but no row
+    QList<ServiceId> patterns;           ///< the stored ones; see Expectation::isPattern
+    QList<ServiceId> orphanedMinimums;   ///< services with a minimum, whose layout has gone
     QStringList ambiguities; ///< sentences about expected names that could not be resolved
 
     /// Whether rows were added or removed, so that indexes have changed.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/session/sessionhealth.h"
 
+#include "base/plaintext.h"
 #include "cluster/pastdetection.h"
 #include "etcd/etcderror.h"
 #include "layout/layouts.h"
@@ -8,6 +9,7 @@
 #include "layout/titledlayout.h"
 #include "model/health/rowkeeper.h"
 #include "model/history/history.h"
+#include "model/join/copyas.h"
 #include "model/journal/journal.h"
 #include "model/rows/permanentkeys.h"
 #include "model/session/session.h"
@@ -15,6 +17,8 @@
 #include "registryaccess.h"
 
 namespace EtcdRegistry {
+
+using namespace Qt::StringLiterals;
 
 SessionHealth::SessionHealth(Session &session, RowKeeper &keeper, Journal &journal)
     : m_session(session)
@@ -42,6 +46,20 @@ QStringList SessionHealth::errors() const
     if (!m_expectations.error.isEmpty())
         errors += tr("The expected services could not be loaded. %1").arg(m_expectations.error);
     return errors + m_session.update()->ambiguities;
+}
+
+QStringList SessionHealth::uncheckedMinimums() const
+{
+    QStringList sentences;
+    if (!m_session.registries().isAutomatic())
+        return sentences;
+    for (const ServiceId &id : m_session.update()->orphanedMinimums)
+        sentences +=
+            tr("The minimum of %1 can't be checked, because the layout %2 is missing or "
+               "faulty. Restore its file, or remove the minimum with: %3")
+                .arg(plainLine(id.name), plainLine(id.registry.layout()),
+                     plainLine(u"etcd-registry expect %1 --clear"_s.arg(shellWord(id.name))));
+    return sentences;
 }
 
 QStringList SessionHealth::pastProblems() const

@@ -28,7 +28,10 @@ public:
     SessionHealth(Session &session, RowKeeper &keeper, Journal &journal);
 
     Readiness readiness() const;
-    QStringList errors() const;       ///< sentences about the answers and expectations
+    QStringList errors() const; ///< sentences about the answers and expectations
+    /// A sentence for each minimum whose layout has gone, if all registries are wanted. These make
+    /// the verdict incomplete, but unlike errors() no listing.
+    QStringList uncheckedMinimums() const;
     QStringList pastProblems() const; ///< a sentence for each part that could not be read
     QString pastWarning() const;      ///< what those mean for the verdict; empty: there are none
 
