@@ -4,14 +4,14 @@
 #include "holding/registration.h"
 #include "live/livestatus.h"
 
-namespace EtcdRegistry {
+namespace EtcdRegistry::DebugOutputPrivate {
 
 // Each switch has no default, so that the compiler reports a value without a name.
 #define NAME_OF(value)                                                                             \
     case value:                                                                                    \
         return debug << #value
 
-QDebug operator<<(QDebug debug, Error::Code code)
+QDebug print(QDebug debug, Error::Code code)
 {
     using enum Error::Code;
     switch (code) {
@@ -38,7 +38,7 @@ QDebug operator<<(QDebug debug, Error::Code code)
     return debug << int(code);
 }
 
-QDebug operator<<(QDebug debug, Registration::State state)
+QDebug print(QDebug debug, Registration::State state)
 {
     using enum Registration::State;
     switch (state) {
@@ -55,7 +55,7 @@ QDebug operator<<(QDebug debug, Registration::State state)
     return debug << int(state);
 }
 
-QDebug operator<<(QDebug debug, LiveStatus::Freshness freshness)
+QDebug print(QDebug debug, LiveStatus::Freshness freshness)
 {
     using enum LiveStatus::Freshness;
     switch (freshness) {
@@ -67,7 +67,7 @@ QDebug operator<<(QDebug debug, LiveStatus::Freshness freshness)
     return debug << int(freshness);
 }
 
-QDebug operator<<(QDebug debug, Change::Kind kind)
+QDebug print(QDebug debug, Change::Kind kind)
 {
     using enum Change::Kind;
     switch (kind) {
@@ -85,13 +85,14 @@ QDebug operator<<(QDebug debug, Change::Kind kind)
 
 #undef NAME_OF
 
-QDebug operator<<(QDebug debug, const Error &error)
+QDebug print(QDebug debug, const Error &error)
 {
     const QDebugStateSaver saver(debug);
-    return debug.nospace() << "Error(" << error.code << ", " << error.message() << ')';
+    debug.nospace() << "Error(";
+    return print(debug, error.code) << ", " << error.message() << ')';
 }
 
-QDebug operator<<(QDebug debug, const Instance &instance)
+QDebug print(QDebug debug, const Instance &instance)
 {
     const QDebugStateSaver saver(debug);
     const QString path = instance.nameSpace.isEmpty()
@@ -103,28 +104,29 @@ QDebug operator<<(QDebug debug, const Instance &instance)
                            << (instance.isDrained ? ", drained)" : ")");
 }
 
-QDebug operator<<(QDebug debug, const InstancePtr &instance)
+QDebug print(QDebug debug, const InstancePtr &instance)
 {
-    return instance ? debug << *instance : debug << "Instance(null)";
+    return instance ? print(debug, *instance) : debug << "Instance(null)";
 }
 
-QDebug operator<<(QDebug debug, const Registration &registration)
+QDebug print(QDebug debug, const Registration &registration)
 {
     const QDebugStateSaver saver(debug);
-    debug.nospace() << "Registration(" << quotable(registration.service.name) << ", "
-                    << registration.state;
+    debug.nospace() << "Registration(" << quotable(registration.service.name) << ", ";
+    print(debug, registration.state);
     if (registration.lastError)
-        debug << ", " << *registration.lastError;
+        print(debug << ", ", *registration.lastError);
     return debug << ')';
 }
 
-QDebug operator<<(QDebug debug, const LiveStatus &status)
+QDebug print(QDebug debug, const LiveStatus &status)
 {
     const QDebugStateSaver saver(debug);
-    debug.nospace() << "LiveStatus(" << status.freshness << ", " << status.endpoint;
+    debug.nospace() << "LiveStatus(";
+    print(debug, status.freshness) << ", " << status.endpoint;
     if (status.error)
-        debug << ", " << *status.error;
+        print(debug << ", ", *status.error);
     return debug << ')';
 }
 
-} // namespace EtcdRegistry
+} // namespace EtcdRegistry::DebugOutputPrivate

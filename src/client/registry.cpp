@@ -452,7 +452,7 @@ QFuture<Result<Registry::WrittenOnce>> Registry::write(const Service &service)
         return refusal<Registry::WrittenOnce>(*error);
     if (Registry *other = d->otherFor(service))
         return other->write(service);
-    const Result<Service> checked = withCheckedAddress(service);
+    const Result<Service> checked = withCheckedAddress(service, layoutOf(connection()));
     if (!checked)
         return d->connection.transport().later(Result<WrittenOnce>(checked.error()));
     return writeOnce(d->connection, *checked, this);

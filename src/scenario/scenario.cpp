@@ -140,7 +140,8 @@ QByteArray Scenario::Behaviour::FieldChange::applied(const QByteArray &document,
 QList<Service> Scenario::Group::services(const ConnectionString &given) const
 {
     const ConnectionString connection = connectionFor(service, given);
-    const Result<Service> checked = withCheckedAddress(service); // else the join reports it
+    // A scenario with a bad address can be opened, but not run: see Purpose.
+    const Result<Service> checked = withCheckedAddress(service, layoutOf(connection));
     Service each = checked ? *checked : service;
     if (!each.nameSpace.startsWith(u'/'))
         each.nameSpace.prepend(connection.nameSpace + u'/');

@@ -96,11 +96,16 @@ struct Scenario
     static constexpr qint64 maxBytes = 128 << 20; ///< of all instances' documents together
     static constexpr int maxListSize = 100'000;   ///< of marks, and of all changes' values together
     static constexpr Behaviour::Duration shortestTime{100};
+    enum class Purpose : quint8 {
+        Open,
+        Run, ///< an address that gives no usable URL is a fault too
+    };
     /// What may be registered depends on the layout of the connection, as far as the text names
     /// none. `effects`: those that marks may have; empty: any.
     static std::variant<Scenario, Fault> parse(const QByteArray &text,
                                                const ConnectionString &connection = {},
-                                               const QStringList &effects = {});
+                                               const QStringList &effects = {},
+                                               Purpose purpose = Purpose::Open);
 
     /// The layouts' warnings about the values that the groups' field changes write.
     QStringList changeWarnings(const ConnectionString &connection) const;

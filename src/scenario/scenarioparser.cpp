@@ -3,6 +3,7 @@
 #include "base/duration.h"
 #include "base/jsonreader.h"
 #include "layout/layouts.h"
+#include "layout/serviceaddress.h"
 #include "scenario/scenario.h"
 
 #include <QCoreApplication>
@@ -25,9 +26,11 @@ class Parser : JsonReader
 {
     Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::Scenario)
 public:
-    Parser(const ConnectionString &connection, const QStringList &effects)
+    Parser(const ConnectionString &connection, const QStringList &effects,
+           Scenario::Purpose purpose)
         : m_connection(connection)
         , m_effects(effects)
+        , m_purpose(purpose)
     {}
 
     std::variant<Scenario, Scenario::Fault> parse(const QByteArray &text)
@@ -77,7 +80,7 @@ private:
     {
         Scenario::Group group;
         Service &service = group.service;
-        QByteArrayView heartbeat, layout = text, root = text;
+        QByteArrayView heartbeat, layout = text, root = text, hostname = text;
         object(text,
                {{"name", this->text(service.name), Required},
                 {"layout", placed(this->text(service.layout), layout)},
@@ -86,7 +89,7 @@ private:
                 {"namespace", this->text(service.nameSpace)},
                 {"count", number(group.count, 1, maxPort)},
                 {"port", number(service.port, 1, maxPort)},
-                {"hostname", this->text(service.hostname)},
+                {"hostname", placed(this->text(service.hostname), hostname)},
                 {"protocol", this->text(service.protocol)},
                 {"document", document(service.document)},
                 {"ttl", seconds(service.ttl, 1)},
@@ -95,13 +98,11 @@ private:
                 {"behaviour", [&](QByteArrayView value) { behaviour(value, group.behaviour); }}});
         if (service.ttl > milliseconds(0) && service.heartbeat > service.ttl / 2)
             fail(heartbeat, tr("the heartbeat must be at most half the ttl"));
-        if (service.port + group.count - 1 > maxPort) {
-            fail(text, tr("%1 consecutive ports starting at %2 would exceed port 65535")
-                           .arg(group.count)
-                           .arg(service.port));
-        }
+        checkPorts(text, service.port, group.count);
         m_scenario.groups += group;
         checkLayout(service, layout, root);
+        if (m_reason.isEmpty() && m_purpose == Scenario::Purpose::Run)
+            checkAddress(hostname, group);
         if (m_reason.isEmpty())
             checkKeys(text, group);
     }
@@ -216,6 +217,24 @@ private:
         });
     }
 
+    void checkPorts(QByteArrayView text, int first, int count)
+    {
+        if (first + count - 1 > maxPort)
+            fail(text, tr("%1 consecutive ports starting at %2 would exceed port 65535")
+                           .arg(count)
+                           .arg(first));
+    }
+
+    void checkAddress(QByteArrayView text, const Scenario::Group &group)
+    {
+        const Result<Service> checked =
+            withCheckedAddress(group.service, layoutOf(connectionFor(group.service, m_connection)));
+        if (checked)
+            checkPorts(text, checked->port, group.count);
+        else
+            fail(text, checked.error());
+    }
+
     void checkLayout(const Service &service, QByteArrayView layout, QByteArrayView root)
     {
         const ConnectionString own = connectionFor(service, m_connection);
@@ -287,6 +306,7 @@ private:
 
     const ConnectionString m_connection;
     const QStringList m_effects;
+    const Scenario::Purpose m_purpose;
     Scenario m_scenario;
     QHash<QString, Use> m_keys; ///< of all instances
     int m_values = 0;           ///< of all changes
@@ -296,9 +316,9 @@ private:
 
 std::variant<Scenario, Scenario::Fault> Scenario::parse(const QByteArray &text,
                                                         const ConnectionString &connection,
-                                                        const QStringList &effects)
+                                                        const QStringList &effects, Purpose purpose)
 {
-    return Parser(connection, effects).parse(text);
+    return Parser(connection, effects, purpose).parse(text);
 }
 
 } // namespace EtcdRegistry

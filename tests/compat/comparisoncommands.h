@@ -76,6 +76,26 @@ inline const QList<Command> commands{
     {"apply scenario.json --dry-run"},
     {"join mail -h 127.72.9.1 -p 1 --field n:=1 --write-only --json"},
     {"join mail -h 127.72.9.2 -p 1 --no-ttl --json"},
+    // Documents with unusual fields
+    {"join odd -h 127.72.9.3 --field protocol=HTTP/1.1 --field url=http://127.72.9.3:1 --no-ttl "
+     "--json"},
+    {R"(join odd -h 127.72.9.3 --field port:={"http":80} --field url=http://127.72.9.3:2 --no-ttl --json)"},
+    {"join odd -h 127.72.9.3 --field port=8080/tcp --field url=http://127.72.9.3:3 --no-ttl "
+     "--json"},
+    {R"(join odd --field hostname:="Build\u0020agent" --field url=http://127.72.9.3:4 --no-ttl --json)"},
+    {"join odd -h 127.72.9.3 -p 5 --field protocol=jdbc:postgresql --no-ttl --json"},
+    {"join odd -h /run/x.sock --field protocol=unix --no-ttl --json"},
+    {"join odd -h gw.localhost/orders --no-ttl --json"},
+    {"join odd -h git@127.72.9.3 -p 6 --field protocol=ssh --no-ttl --json"},
+    {"join plain -h 127.72.9.4:1 --field url=http://127.72.9.4:1/x --no-ttl --json"},
+    {"join plain -h HTTPS://127.72.9.4:2/ --no-ttl --json"},
+    {"join plain -h 127.72.9.4 -p 3 --field host=127.72.9.5 --no-ttl --json"},
+    {"join plain -h 0.0.0.0 -p 4 --no-ttl --json"},
+    {"join plain -h * -p 5 --no-ttl --json"},
+    {"join plain -h :: -p 6 --no-ttl --json"},
+    {"join plain -h 127.72.9.4 --field port:=null --field protocol:=false --no-ttl --json"},
+    {"join wrong -h 127.72.9.4:1 -p 2 --no-ttl --json"},
+    {"leave odd --yes --json"},
     {"leave cart --dry-run --json"},
     {"leave mail --yes --json"},
     {"import before.jsonl --write-only", Output::Lines},
@@ -89,6 +109,9 @@ struct Correction
 };
 
 /// Empty this list after each release.
-inline const QList<Correction> corrections{};
+inline const QList<Correction> corrections{
+    // It refused documents that give a usable URL.
+    {"1.4.0", R"([^:]+: (join|leave) odd )"},
+};
 
 } // namespace EtcdRegistry::Comparison

@@ -62,15 +62,20 @@ private Q_SLOTS:
             u"localhost/shop"_s);
         good("host name", u"hostname"_s, u"web-1.example.com"_s);
         good("IPv6", u"hostname"_s, u"[fe80::1]"_s);
-        row("bare IPv6", u"hostname"_s, u"fe80::1"_s, Kind::Error, u"[brackets]"_s);
-        row("path in host", u"hostname"_s, u"web/x"_s, Kind::Error, u"without protocol"_s);
+        good("bare IPv6", u"hostname"_s, u"::1"_s);
+        good("host and port", u"hostname"_s, u"web:8080"_s);
+        good("URL", u"hostname"_s, u"https://web:8443/"_s);
+        row("URL with a path", u"hostname"_s, u"http://web:8000/api"_s, Kind::Error,
+            u"field url"_s);
+        row("blank in host", u"hostname"_s, u"a b"_s, Kind::Error, u"Invalid host"_s);
+        good("nested protocol", u"protocol"_s, u"jdbc:postgresql"_s);
         good("no port", u"port"_s, u""_s);
         good("last port", u"port"_s, u"65535"_s);
         row("port 0", u"port"_s, u"0"_s, Kind::Error, u"from 1 to 65535"_s);
         row("port 65536", u"port"_s, u"65536"_s, Kind::Error, u"from 1 to 65535"_s);
         row("port word", u"port"_s, u"http"_s, Kind::Error, u"from 1 to 65535"_s);
         good("protocol", u"protocol"_s, u"grpc"_s);
-        row("protocol with colon", u"protocol"_s, u"http:"_s, Kind::Error, u"a protocol name"_s);
+        row("protocol with colon", u"protocol"_s, u"http:"_s, Kind::Error, u"Invalid protocol"_s);
         good("TTL", u"ttl"_s, u"30"_s);
         good("TTL with a unit", u"ttl"_s, u"2 min"_s);
         row("no TTL", u"ttl"_s, u""_s, Kind::Error, u"number of seconds"_s);
@@ -152,7 +157,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("parts");
         QTest::newRow("10.0.0.1:8080") << u" 10.0.0.1 8080"_s;
-        QTest::newRow("https://web.example/health") << u"https web.example "_s;
+        QTest::newRow("https://web.example/") << u"https web.example "_s;
         QTest::newRow("grpc://[::1]:9") << u"grpc [::1] 9"_s;
     }
 

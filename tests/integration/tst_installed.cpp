@@ -101,6 +101,12 @@ private Q_SLOTS:
         QCOMPARE(frozen.exitCode(), 0);
     }
 
+    void aProgramKeepsItsOwnFunctions()
+    {
+        QCOMPARE(QProcess::execute(m_folder.filePath(u"build/ownfunctions"_s), {}), 0);
+        QCOMPARE(QProcess::execute(m_folder.filePath(u"build/ownfunctions-inside"_s), {}), 0);
+    }
+
     void consumerFollowsTheService()
     {
         EtcdCluster cluster;

@@ -78,7 +78,7 @@ private Q_SLOTS:
         expectWarning(u"Invalid port"_s);
         QCOMPARE(await(registry.join("db", {{u"port"_s, 80800}})).error().code,
                  Error::Code::InvalidArgument);
-        QVERIFY(!await(registry.write({.name = u"db"_s, .port = -1})));
+        QVERIFY(!await(registry.write({.name = u"db"_s, .port = 65536})));
         QCOMPARE(await(registry.list())->instances.size(), 1);
     }
 

@@ -127,6 +127,13 @@ void TestAddressChange::followsInNativeDocuments_data()
     row("hostname", plain, "hostname=b", doc("1", "b", "b:1", "http://b:1"));
     row("host", plain, "host=b:2", moved);
     row("url", plain, "url=http://b:2", moved);
+    row("hostname with a port", plain, "hostname=b:2", moved);
+    row("hostname with a line end", plain, "hostname=b\n", doc("1", "b", "b:1", "http://b:1"));
+    row("nested protocol", doc("1", "a", "a:1", "jdbc:pg://a:1"), "hostname=b",
+        doc("1", "b", "b:1", "jdbc:pg://b:1"));
+    row("socket", plain, "url=unix:///run/a", doc("1", "a", "a:1", "unix:///run/a"));
+    row("not the host", doc("1", "Agent #7", "a:1", "http://a:1"), "hostname=Agent#8",
+        doc("1", "Agent#8", "a:1", "http://a:1"), false);
     row("both parts", plain, "hostname=b port=2", moved);
     row("agreeing", plain, "url=http://b:2 port=2", moved);
     row("path alone", plain, "url=http://a:1/x", doc("1", "a", "a:1", "http://a:1/x"));
@@ -170,7 +177,7 @@ void TestAddressChange::followsInNativeDocuments_data()
     for (const char *change : {"port=0", "port=65536", "port=-1", "port=1.5", "port:=\"x\"",
                                "host=a:", "url=http://a:99999"})
         row(change, plain, change, "!Invalid port");
-    for (const char *change : {"hostname=", "hostname=a/b", "hostname=a:2", "hostname=10.0.0.300",
+    for (const char *change : {"hostname=", "hostname=a/b", "hostname=a:x", "hostname=10.0.0.300",
                                "host=::1:1", "url=http://:1"})
         row(change, plain, change, "!invalid host");
     row("no URL", plain, "url=a:2", "!must be a URL");

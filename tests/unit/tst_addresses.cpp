@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include "cluster/spares.h"
+#include "layout/layouts.h"
 #include "layout/nativelayout.h"
+#include "layout/semantics.h"
 #include "layout/serviceaddress.h"
 #include "model/session/storedname.h"
+#include "scenario/scenario.h"
 #include "testmain.h"
 
 #include <QTest>
@@ -44,8 +47,21 @@ private Q_SLOTS:
         row("a", 0, "http://a", R"({"port":0})");
         row("a", 0, "http://a", R"({"port":null})");
         row("a", 1, "unix:///run/a", "{\"url\":\"unix:///run/a\"}");
-        for (const int port : {-1, 65536})
-            row("a", port, "Invalid port");
+        row("a", 65536, "Invalid port");
+        row("a", -1, "http://a");
+        row("127.0.0.5 ", 80, "http://127.0.0.5:80");
+        row("", 0, "http://a:1", R"({"hostname":" a:1\n"})");
+        // Unusual parts that give a usable URL
+        for (const char *field : {R"("protocol":"HTTP/1.1")", R"("port":{"http":80,"grpc":9000})",
+                                  R"("port":"8080/tcp")", R"("hostname":"Build agent 7")"})
+            row("", 0, "http://b:1", (R"({"url":"http://b:1",)"_ba + field + '}').constData());
+        row("Build agent 7", 0, "http://b:1", R"({"host":"b:1"})");
+        row("a", 5432, "jdbc:postgresql://a:5432", R"({"protocol":"jdbc:postgresql"})");
+        row("/run/x.sock", 0, "unix:///run/x.sock", R"({"protocol":"unix"})");
+        row("gw.localhost/orders", 0, "http://gw.localhost/orders");
+        row("git@a", 22, "ssh://git@a:22", R"({"protocol":"ssh"})");
+        row("a,b", 1, "mongodb://a,b:1", R"({"protocol":"mongodb"})");
+        row("a", 0, "Invalid protocol", R"({"protocol":"HTTP/1.1"})");
         for (const char *document :
              {R"({"port":80800})", R"({"port":-1})", R"({"port":"http"})", R"({"port":1.5})"})
             row("a", 0, "Invalid port", document);
@@ -53,10 +69,10 @@ private Q_SLOTS:
             row(host, 0, "Invalid port");
         for (const char *host :
              {":80", "a b", "a..b", "10.0.0", "10.0.0.256", "8080", "[a]", "[::1", "a:1:2",
-              "http://", "http://::1:80", "[127.0.0.5:8080]", "a,b", "a\n"})
+              "http://", "http://::1:80", "[127.0.0.5:8080]", "a,b", " ", "a\nb"})
             row(host, 0, "Invalid host");
-        for (const char *host : {"http://a/api", "user:secret@a:1", "a/b", "a?x"})
-            row(host, 0, "A host name can't");
+        for (const char *host : {"http://a/api", "user:secret@a:1", "/run/x.sock", "a/b c"})
+            row(host, 0, "This host name gives no");
         row("a:1", 2, "The host name has the port");
         row("1a://a", 0, "Invalid protocol");
         row("https://a", 0, "The host name has the protocol", R"({"protocol":"grpc"})");
@@ -68,7 +84,7 @@ private Q_SLOTS:
         QFETCH(QByteArray, document);
         QFETCH(QString, result);
         Service service{.name = u"web"_s, .document = document, .hostname = hostname, .port = port};
-        if (const Result<Service> checked = withCheckedAddress(service)) {
+        if (const Result<Service> checked = withCheckedAddress(service, nativeLayout())) {
             const Layout::Record record = *nativeLayout().encode(*checked);
             QCOMPARE(
                 nativeLayout().decode({.key = record.key, .value = record.value}, Api::V3, {}).url,
@@ -79,7 +95,49 @@ private Q_SLOTS:
                      qPrintable(message));
         }
         service.restores = true; // as imports and Undo do
-        QCOMPARE(*withCheckedAddress(service), service);
+        QCOMPARE(*withCheckedAddress(service, nativeLayout()), service);
+    }
+
+    void ofOtherLayouts()
+    {
+        const Layout &goZero = layoutOf(RegistryId(Api::V3, u"go-zero"_s));
+        const Service service{
+            .name = u"web"_s, .hostname = u"a"_s, .port = 1, .protocol = u"HTTP/2"_s};
+        QVERIFY(withCheckedAddress(service, goZero)); // it stores no protocol
+        QVERIFY(!withCheckedAddress(service, layoutOf(RegistryId(Api::V3, u"kratos"_s))));
+        QVERIFY(!withCheckedAddress(
+            {.name = u"web"_s, .document = R"({"url":"http://b:1"})", .hostname = u"a b"_s},
+            goZero));
+    }
+
+    void warnsOfALostPort()
+    {
+        const Service service{.name = u"x"_s, .document = R"({"host":"127.0.0.5"})", .port = 8080};
+        QVERIFY(joinWarnings(service, {}).join(u' ').contains(u"without the port 8080"));
+        QCOMPARE(joinWarnings({.name = u"x"_s, .hostname = u"a"_s, .port = 8080}, {}),
+                 QStringList());
+    }
+
+    void ofScenarios_data()
+    {
+        QTest::addColumn<QByteArray>("fields");
+        QTest::addColumn<QString>("reason");
+        QTest::newRow("two ports")
+            << R"("hostname":"127.9.2.1:8080","port":80)"_ba << u"port 8080"_s;
+        QTest::newRow("path") << R"("hostname":"http://127.9.2.1/api","port":80)"_ba
+                              << u"no usable"_s;
+        QTest::newRow("count") << R"("hostname":"a:65535","count":2)"_ba << u"exceed port"_s;
+    }
+    void ofScenarios()
+    {
+        QFETCH(const QByteArray, fields);
+        QFETCH(const QString, reason);
+        const QByteArray text = "{\"registrations\":[{\"name\":\"a\",\n" + fields + "}]}";
+        QVERIFY(std::holds_alternative<Scenario>(Scenario::parse(text)));
+        const auto parsed = Scenario::parse(text, {}, {}, Scenario::Purpose::Run);
+        QVERIFY(std::holds_alternative<Scenario::Fault>(parsed));
+        const QString message = std::get<Scenario::Fault>(parsed).message();
+        QVERIFY2(message.startsWith(u"Line 2") && message.contains(reason), qPrintable(message));
     }
 
     void ofSpares_data()

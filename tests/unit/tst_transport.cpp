@@ -44,8 +44,7 @@ private Q_SLOTS:
     void keepsTheAnswerIfARetryIsCutShort();
     void asksTheHealthyOneFirst();
     void waitsForALargeAnswer();
-    void limitsWhatQtBuffers_data();
-    void limitsWhatQtBuffers();
+    void waitsForASlowListing();
     void waitsNotLongForAPage();
     void readsAnswersInAnyChunks_data();
     void readsAnswersInAnyChunks();
@@ -291,34 +290,17 @@ void TestTransport::waitsForALargeAnswer()
     QCOMPARE(await(transport.send({.path = path, .large = true}))->body, "too early");
 }
 
-void TestTransport::limitsWhatQtBuffers_data()
+/// etcd builds a large v2 listing before it sends the first byte.
+void TestTransport::waitsForASlowListing()
 {
-    QTest::addColumn<QByteArray>("start");
-    QTest::addColumn<QByteArray>("piece");
-    QTest::newRow("401") << "HTTP/1.1 401 No\r\n\r\n"_ba
-                         << "x"_ba;
-    QTest::newRow("status line") << "HTTP/1.1 200 "_ba
-                                 << "x"_ba;
-    QTest::newRow("header line") << "HTTP/1.1 200 OK\r\nA: "_ba
-                                 << "x"_ba;
-    QTest::newRow("headers") << "HTTP/1.1 200 OK\r\n"_ba
-                             << "A: b\r\n"_ba;
-    QTest::newRow("chunk size") << "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n"_ba
-                                << "0"_ba;
-    QTest::newRow("100") << QByteArray() << "HTTP/1.1 100 Continue\r\n\r\n"_ba;
-}
-
-void TestTransport::limitsWhatQtBuffers()
-{
-    QFETCH(QByteArray, start);
-    QFETCH(QByteArray, piece);
     FakeServer node;
-    node.on(path, {.bytes = start + piece, .more = [piece] { return piece; }, .every = 500ms});
+    FakeServer::Answer slow = FakeServer::reply(200, "{}");
+    slow.delay = 17s;
+    node.on(path, slow);
     node.on("/version", FakeServer::reply(200, "{}"));
     Transport transport(nodes({&node}, {}));
     const auto reply = await(transport.send({.path = path, .large = true}), 2min);
-    QVERIFY(!reply);
-    QVERIFY2(reply.error().detail.contains(u"within 15 s"), qPrintable(reply.error().detail));
+    QVERIFY2(reply, qPrintable(reply ? QString() : reply.error().detail));
 }
 
 /// The node lives, but waits for a leader that has gone; asked again it knows.

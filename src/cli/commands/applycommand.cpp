@@ -25,7 +25,13 @@ CommandFactory ApplyCommand::parse(CommandLine &line)
         line.fail(text.error().detail);
         return {};
     }
-    const auto parsed = Scenario::parse(*text, line.options.connection);
+    auto parsed = Scenario::parse(*text, line.options.connection, {}, Scenario::Purpose::Run);
+    if (const auto *fault = std::get_if<Scenario::Fault>(&parsed); fault && line.options.dryRun) {
+        const QString warning = CommandLine::tr("%1 can't be run. %2").arg(file, fault->message());
+        parsed = Scenario::parse(*text, line.options.connection);
+        if (std::holds_alternative<Scenario>(parsed))
+            line.options.warnings += warning;
+    }
     if (const auto *fault = std::get_if<Scenario::Fault>(&parsed)) {
         line.fail(file + u": "_s + fault->message());
         return {};

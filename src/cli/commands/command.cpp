@@ -133,6 +133,7 @@ void Command::finishEmpty(const QList<Instance> &others)
                      ? tr("No instance in this namespace has the URL %1.").arg(m_options.url)
                      : tr("No instance of %1 in this namespace has the URL %2.")
                            .arg(name, m_options.url));
+        complain(urlsText(others));
         return finish(NothingFound);
     }
     const auto report = [=, this,

@@ -112,9 +112,7 @@ void EditCommand::surveyed()
 {
     QList<Instance> named = instancesOf(selectedRows());
     named.removeIf([this](const Instance &each) { return !isNamedExactly(each, m_options); });
-    QList<Instance> instances = named;
-    instances.removeIf([this](const Instance &each) { return !hasUrl(each, m_options); });
-    m_request.instances = preferOwnNamespace(instances, m_options);
+    m_request.instances = preferOwnNamespace(withUrl(named, m_options), m_options);
     if (m_request.instances.isEmpty())
         return finishWithoutMatch(!named.isEmpty());
     if (refuse(ambiguity(servicesOf(m_request.instances), m_options)))

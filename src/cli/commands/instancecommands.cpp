@@ -340,8 +340,7 @@ void LeaveCommand::selected(const Snapshot &snapshot)
 {
     QList<Instance> named = snapshot.instances;
     named.removeIf([this](const Instance &each) { return !isNamed(each); });
-    QList<Instance> instances = named;
-    instances.removeIf([this](const Instance &each) { return !hasUrl(each, m_options); });
+    const QList<Instance> instances = withUrl(named, m_options);
     if (instances.isEmpty())
         return finishEmpty(named);
     if (m_search && !m_search->reportGaps()) // the name could be ambiguous

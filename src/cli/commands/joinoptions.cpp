@@ -119,7 +119,7 @@ std::optional<Service> readService(CommandLine &line, int port)
     service.port = port;
     if (!readDocument(line, service.document))
         return {};
-    const Result<Service> checked = withCheckedAddress(service);
+    const Result<Service> checked = withCheckedAddress(service, layoutOf(line.options.connection));
     if (!checked) {
         line.fail(checked.error().detail);
         return {};

@@ -197,13 +197,42 @@ bool matchesFilter(const Instance &instance, const Options &options)
     return options.filter.matches({live, stateOf(live, instance.observed, instance.observed)});
 }
 
-bool hasUrl(const Instance &instance, const Options &options)
+static bool hasExactUrl(const Instance &instance, const QString &wanted)
 {
-    const auto isMeant = [&wanted = options.url](const QString &url) {
+    const auto isMeant = [&wanted](const QString &url) {
         return url == wanted || withoutLogin(url) == wanted || maskSecrets(url) == wanted;
     };
-    return options.url.isEmpty() || instance.host == options.url || instance.key == options.url
+    return instance.host == wanted || instance.key == wanted
            || std::ranges::any_of(endpointsOf(instance), isMeant);
+}
+
+bool hasUrl(const Instance &instance, const Options &options)
+{
+    const QString &url = options.url;
+    return url.isEmpty() || hasExactUrl(instance, url)
+           || (url.size() > 1
+               && hasExactUrl(instance, url.endsWith(u'/') ? url.chopped(1) : QString(url + u'/')));
+}
+
+QList<Instance> withUrl(QList<Instance> instances, const Options &options)
+{
+    const auto isExact = [&](const Instance &each) { return hasExactUrl(each, options.url); };
+    if (!options.url.isEmpty() && std::ranges::any_of(std::as_const(instances), isExact))
+        instances.removeIf(std::not_fn(isExact));
+    else
+        instances.removeIf([&](const Instance &each) { return !hasUrl(each, options); });
+    return instances;
+}
+
+QString urlsText(const QList<Instance> &instances)
+{
+    constexpr qsizetype maxListed = 10;
+    QStringList urls;
+    for (const Instance &each : instances.first(std::min(instances.size(), maxListed)))
+        urls += plainLine(maskSecrets(each.url.isEmpty() ? each.key : each.url));
+    if (instances.size() > maxListed)
+        urls += u"..."_s;
+    return SelectionText::tr("Registered: %1").arg(urls.join(u", "));
 }
 
 bool isNamedExactly(const Instance &instance, const Options &options)

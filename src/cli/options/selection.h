@@ -32,7 +32,11 @@ QStringList suggestions(const QList<ServiceId> &services, const Options &options
 /// Whether NAME, which may be a path such as Kratos/cart, and the namespace select it for reading.
 bool isSelected(const Instance &instance, const Options &options);
 bool isSelected(const ServiceId &service, const Options &options);
-bool hasUrl(const Instance &instance, const Options &options);        ///< or there is no --url
+/// With or without a final slash; or there is no --url.
+bool hasUrl(const Instance &instance, const Options &options);
+/// Those for which hasUrl(), but only exact matches if there are any. For commands that write.
+QList<Instance> withUrl(QList<Instance> instances, const Options &options);
+QString urlsText(const QList<Instance> &instances); ///< names the first few, for a wrong --url
 bool matchesFilter(const Instance &instance, const Options &options); ///< as one listing shows it
 
 /// For writing, similar names and the DNS records below a name do not count.

@@ -22,7 +22,7 @@ bool isIpv6(const QString &text)
 const QRegularExpression &addressPattern()
 {
     static const QRegularExpression pattern(
-        uR"(\A(?:(?<protocol>[^:/]*)://)?(?:(?<user>[^/?#]*)@)?(?<host>\[[^\]]*\]|[^/?#]*?))"
+        uR"(\A(?:(?<protocol>[^:/]*(?::[A-Za-z]\w*)*)://)?(?:(?<user>[^/?#]*)@)?(?<host>\[[^\]]*\]|[^/?#]*?))"
         uR"((?::(?<port>[^:/?#]*))?(?<path>[/?#].*)?\z)"_s,
         QRegularExpression::DotMatchesEverythingOption);
     return pattern;
@@ -40,6 +40,13 @@ Address Address::split(const QString &text)
 bool Address::isHostOnly() const
 {
     return protocol.isNull() && user.isNull() && port.isNull() && path.isNull();
+}
+
+bool Address::isSplittable() const
+{
+    return (!protocol.isEmpty() || !port.isEmpty()) && user.isNull()
+           && (path.isNull() || path == u'/') && isValidHost(host)
+           && (host.startsWith(u'[') || !host.contains(u':'));
 }
 
 bool isValidProtocol(const QString &protocol)
@@ -65,6 +72,26 @@ bool isValidPort(const QString &port)
 {
     static const QRegularExpression digits(uR"(\A[1-9][0-9]{0,4}\z)"_s);
     return port.contains(digits) && port.toInt() <= maxPort;
+}
+
+bool isUsableUrl(const QString &url)
+{
+    static const QRegularExpression blank(uR"([\s\p{C}])"_s);
+    static const QRegularExpression digits(uR"(\A[0-9]+\z)"_s);
+    const Address address = Address::split(url);
+    if (url.contains(blank) || address.user.contains(u'[')
+        || !std::ranges::all_of(address.protocol.split(u':'), isValidProtocol))
+        return false;
+    if (!address.port.isNull()
+        && !(address.port.contains(digits) && isValidPort(QString::number(address.port.toInt()))))
+        return false;
+    const bool isHttp = address.protocol.startsWith("http"_L1, Qt::CaseInsensitive);
+    if (address.host.isEmpty()) // a socket's or a file's
+        return !isHttp && address.port.isNull() && address.path.size() > 1;
+    const auto isHost = [](const QString &host) {
+        return isValidHost(host) && (host.startsWith(u'[') || !host.contains(u':'));
+    };
+    return isHttp ? isHost(address.host) : std::ranges::all_of(address.host.split(u','), isHost);
 }
 
 QString withoutBrackets(const QString &host)

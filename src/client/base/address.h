@@ -24,12 +24,17 @@ struct Address
 
     static Address split(const QString &text); ///< does not validate the parts
     bool isHostOnly() const;
+    /// Whether it is a valid host with a protocol or a port, and nothing else.
+    bool isSplittable() const;
 };
 
 bool isValidProtocol(const QString &protocol);
 /// A host name, an IPv4 or IPv6 address, or a wildcard.
 bool isValidHost(const QString &host);
 bool isValidPort(const QString &port); ///< digits only, from 1 to maxPort
+/// Whether a client can dial it. It may have a login and a path. Protocols other than HTTP may be
+/// nested, as in jdbc:postgresql, and have several hosts, or only a path.
+bool isUsableUrl(const QString &url);
 
 QString withoutBrackets(const QString &host); ///< of an IPv6 address
 bool isWildcardHost(QStringView host);        ///< an IPv6 address may have brackets

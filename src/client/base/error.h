@@ -55,9 +55,23 @@ struct Error
     bool operator==(const Error &) const = default;
 };
 
+namespace DebugOutputPrivate {
+QDebug print(QDebug debug, const Error &error);
+QDebug print(QDebug debug, Error::Code code);
+} // namespace DebugOutputPrivate
+
 /// For qDebug(). The text is for people, and may change. Since 1.4.0.
-QDebug operator<<(QDebug debug, const Error &error);
-QDebug operator<<(QDebug debug, Error::Code code);
+/// These operators are templates, so that a program's own take precedence.
+template <typename = void>
+QDebug operator<<(QDebug debug, const Error &error)
+{
+    return DebugOutputPrivate::print(std::move(debug), error);
+}
+template <typename = void>
+QDebug operator<<(QDebug debug, Error::Code code)
+{
+    return DebugOutputPrivate::print(std::move(debug), code);
+}
 
 /// Text that a node sent, made fit for a line that people read: on one line, with at most `most`
 /// characters, and none that would control a terminal or reverse the text's direction.

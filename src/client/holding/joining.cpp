@@ -28,7 +28,7 @@ QFuture<Result<Registration>> Joining::join(const Service &given, WhenUnavailabl
     const auto refuse = [this](const Error &error) {
         return m_connection.transport().later(Result<Registration>(error));
     };
-    const Result<Service> checked = withCheckedAddress(given);
+    const Result<Service> checked = withCheckedAddress(given, layoutOf(m_connection.text()));
     if (!checked)
         return refuse(checked.error());
     const Service &service = *checked;

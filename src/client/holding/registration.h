@@ -66,9 +66,22 @@ struct Registration
     bool operator==(const Registration &) const = default;
 };
 
+namespace DebugOutputPrivate {
+QDebug print(QDebug debug, const Registration &registration);
+QDebug print(QDebug debug, Registration::State state);
+} // namespace DebugOutputPrivate
+
 /// For qDebug(). The text is for people, and may change. Since 1.4.0.
-QDebug operator<<(QDebug debug, const Registration &registration);
-QDebug operator<<(QDebug debug, Registration::State state);
+template <typename = void>
+QDebug operator<<(QDebug debug, const Registration &registration)
+{
+    return DebugOutputPrivate::print(std::move(debug), registration);
+}
+template <typename = void>
+QDebug operator<<(QDebug debug, Registration::State state)
+{
+    return DebugOutputPrivate::print(std::move(debug), state);
+}
 
 /// Why a registration is in its state, as a sentence for users; empty where that goes without
 /// saying.

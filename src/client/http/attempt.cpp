@@ -41,17 +41,8 @@ void Attempt::send()
     connect(m_exchange.get(), &Exchange::finished, this, &Attempt::finish);
 }
 
-void Attempt::beLarge(QDeadlineTimer deadline, QDeadlineTimer begun,
-                      std::chrono::milliseconds maxStall, IsAlive isAlive)
+void Attempt::beLarge(QDeadlineTimer deadline, QDeadlineTimer begun, IsAlive isAlive)
 {
-    connect(&m_stallTimer, &QTimer::timeout, this, [this] {
-        if (!m_done || !m_exchange->buffersWithoutLimit())
-            return;
-        m_timeout = m_stallTimer.intervalAsDuration();
-        abortTimedOut();
-    });
-    m_stallTimer.setTimerType(Qt::PreciseTimer);
-    m_stallTimer.start(std::min<std::chrono::milliseconds>(maxStall, longestTime));
     m_deadline = deadline;
     m_begun = begun;
     m_isAlive = std::move(isAlive);
@@ -108,7 +99,6 @@ void Attempt::read()
         abortTimedOut();
     } else if (m_isLarge && m_body.size() - m_counted >= slowest) {
         m_counted = m_body.size();
-        m_stallTimer.start();
         m_timer.start(m_timeout);
     }
 }

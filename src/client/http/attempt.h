@@ -52,10 +52,7 @@ public:
     /// For HttpRequest::large: from now on the attempt times out only if the answer has stalled and
     /// the node gives no sign of life. After `deadline`, or if nothing of the answer has come by
     /// `begun`, the next stall ends the attempt in any case, and after longestTime it ends at once.
-    /// If Exchange::buffersWithoutLimit(), a stall or the wait for the body ends it after
-    /// `maxStall`.
-    void beLarge(QDeadlineTimer deadline, QDeadlineTimer begun, std::chrono::milliseconds maxStall,
-                 IsAlive isAlive);
+    void beLarge(QDeadlineTimer deadline, QDeadlineTimer begun, IsAlive isAlive);
 
     bool isComing() const { return !m_body.isEmpty(); } ///< part of the answer's body has come
 
@@ -86,7 +83,6 @@ private:
     Limit m_limit;
     bool m_isLarge = false;
     QTimer m_timer;
-    QTimer m_stallTimer;
     QByteArray m_body;
     qsizetype m_counted = 0;    ///< size of m_body when its growth last restarted m_timer
     bool m_isUncertain = false; ///< see HttpReply

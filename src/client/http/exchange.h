@@ -42,9 +42,6 @@ public:
     /// Whether the node may have carried out a copy of the request to which no response came.
     virtual bool isUncertain() const { return false; }
 
-    /// Whether it buffers any amount of what is not the body, such as headers and chunk sizes.
-    virtual bool buffersWithoutLimit() const { return false; }
-
     /// Whether the body is one of gRPC: see Grpc::frameSize().
     virtual bool isGrpc() const { return false; }
     /// gRPC's status; no value: it is not here, or the answer came by HTTP/1.1.

@@ -39,7 +39,6 @@ public:
     bool isFinished() const override { return m_isFinished; }
     std::optional<Error> failure() const override { return m_failure; }
     bool isUntouched() const override { return m_wasInterim || (m_wasDropped && m_sends < 2); }
-    bool buffersWithoutLimit() const override { return true; }
     /// Qt repeats any request, a write too, if the connection closes without a response.
     bool isUncertain() const override
     {

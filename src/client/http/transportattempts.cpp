@@ -118,9 +118,7 @@ void Transport::beLarge(Attempt &attempt, const QUrl &endpoint, QDeadlineTimer d
 {
     const QDeadlineTimer begun =
         page ? QDeadlineTimer(3 * timeout(endpoint)) : QDeadlineTimer(QDeadlineTimer::Forever);
-    const auto maxStall =
-        std::max<std::chrono::milliseconds>(15s, 3 * timeouts().deadline(endpoint));
-    attempt.beLarge(deadline, begun, maxStall, [this, endpoint](auto tell) {
+    attempt.beLarge(deadline, begun, [this, endpoint](auto tell) {
         ask(endpoint, signOfLife(endpoint))
             | then(this, [tell](const Result<HttpReply> &alive) { tell(bool(alive)); });
     });

@@ -50,6 +50,11 @@ public:
         if (firstChanged() == m_copies.end()) // each look at a copy parses the document
             return edit;
         for (const AddressCopy &copy : m_copies) {
+            if (isChanged(copy) && splitHost(copy))
+                edit.followingFields += nameOf(copy);
+        }
+        edit.result = m_typed;
+        for (const AddressCopy &copy : m_copies) {
             if (const QString problem = isChanged(copy) ? read(copy) : QString();
                 !problem.isEmpty())
                 return {faultAt(m_typed, copy.path, problem)};
@@ -118,6 +123,28 @@ private:
         return {};
     }
 
+    /// Reads a field for the host alone as joining does, which trims it and splits HOST:PORT.
+    /// Returns whether that has changed it.
+    bool splitHost(const AddressCopy &copy)
+    {
+        if (copy.form != AddressCopy::Form::Part || copy.keyPart >= 0
+            || matchIn(copy, m_typed).capturedLength(u"host") == 0)
+            return false;
+        const QString typed = copy.textIn(m_typed).value_or(QString());
+        const Address address = Address::split(typed.trimmed());
+        const bool isPlain =
+            address.isSplittable()
+                ? (address.port.isNull() || isValidPort(address.port))
+                      && (address.protocol.isNull() || isValidProtocol(address.protocol))
+                : address.isHostOnly() && isValidHost(address.host);
+        if (!isPlain || address.host == typed)
+            return false;
+        m_typed = copy.withText(m_typed, address.host);
+        m_port = {address.port, nameOf(copy), !address.port.isNull()};
+        m_protocol = {address.protocol.toLower(), nameOf(copy), !address.protocol.isNull()};
+        return true;
+    }
+
     /// Takes the parts that a changed copy states. Returns why that is not possible.
     QString read(const AddressCopy &copy)
     {
@@ -136,16 +163,20 @@ private:
             copy.form != AddressCopy::Form::Part && host.contains(u':') && !host.startsWith(u'[');
         if (m_isNative && copy.path == "url"_L1 && protocol.isEmpty())
             return AddressChangeText::tr("url must be a URL, such as http://10.0.0.1:8080.");
-        if (isNew(u"protocol") && !isValidProtocol(protocol))
+        const bool isUsable = isUsableUrl(now.captured());
+        if (!isUsable && isNew(u"protocol")
+            && !std::ranges::all_of(protocol.split(u':'), isValidProtocol))
             return AddressChangeText::tr("%1 has an invalid protocol. Write one such as https.")
                 .arg(name);
-        if (isNew(u"host") && (!isValidHost(host) || lacksBrackets))
+        if (isNew(u"host") && !(isUsable && copy.form != AddressCopy::Form::Part)
+            && (!isValidHost(host) || lacksBrackets))
             return AddressChangeText::tr("%1 has an invalid host. Write a host name, an IPv4 "
                                          "address, or an IPv6 address in brackets.")
                 .arg(name);
         if (isNew(u"port") && !isValidPort(port))
             return AddressChangeText::tr("Invalid port: %1 needs one from 1 to 65535.").arg(name);
-        if (port.isEmpty() && !old.captured(u"port").isEmpty() && !statedPort().isEmpty())
+        if (port.isEmpty() && !host.isEmpty() && !old.captured(u"port").isEmpty()
+            && !statedPort().isEmpty())
             return AddressChangeText::tr("%1 has no port, but the instance has one. Add the port.")
                 .arg(name);
         for (const auto &[part, text, differs] :

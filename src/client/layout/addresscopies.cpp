@@ -258,7 +258,11 @@ QList<AddressCopy> addressCopiesOf(const Instance &instance)
     // An owner that gives its own URL may use the other names for something else.
     copies.removeIf([&instance](const AddressCopy &copy) {
         const QByteArrayView value = Json::valueAt(instance.document, copy.path);
+        const QString text = isNull(value) ? QString() : Json::text(value);
+        const bool isOtherData = (copy.path == "hostname"_L1 && !isValidHost(text))
+                                 || (copy.path == "port"_L1 && text.toInt() == 0 && text != u'0');
         return value.startsWith('{') || value.startsWith('[')
+               || (isOtherData && !instance.url.contains(text) && isUsableUrl(instance.url))
                || (copy.path == "protocol"_L1 && !isNull(value)
                    && !instance.url.startsWith(Json::text(value) + u':', Qt::CaseInsensitive));
     });

@@ -77,9 +77,22 @@ struct Instance
 /// Shared by all who show the instance, so that a listing of 100,000 is in memory once.
 using InstancePtr = std::shared_ptr<const Instance>;
 
+namespace DebugOutputPrivate {
+QDebug print(QDebug debug, const Instance &instance);
+QDebug print(QDebug debug, const InstancePtr &instance);
+} // namespace DebugOutputPrivate
+
 /// For qDebug(): the name and the URL, with its secrets masked. Since 1.4.0.
-QDebug operator<<(QDebug debug, const Instance &instance);
-QDebug operator<<(QDebug debug, const InstancePtr &instance);
+template <typename = void>
+QDebug operator<<(QDebug debug, const Instance &instance)
+{
+    return DebugOutputPrivate::print(std::move(debug), instance);
+}
+template <typename = void>
+QDebug operator<<(QDebug debug, const InstancePtr &instance)
+{
+    return DebugOutputPrivate::print(std::move(debug), instance);
+}
 
 } // namespace EtcdRegistry
 

@@ -2,6 +2,7 @@
 #include "layout/semantics.h"
 #include "etcd/leaseid.h"
 
+#include "base/address.h"
 #include "base/jsonpath.h"
 #include "layout/addresssearch.h"
 #include "layout/entryreader.h"
@@ -183,6 +184,22 @@ std::optional<Instance> plannedInstance(const Service &service, const Connection
                                 own.api.value_or(Api::V3), {});
 }
 
+/// About a native URL that is made of the other fields. Empty: it is as the user would expect.
+static QStringList derivedUrlWarnings(const Service &service, const Instance &instance)
+{
+    if (!Json::valueAt(service.document, u"url").isNull())
+        return {};
+    const QString url = quotable(maskSecrets(instance.url));
+    if (!isUsableUrl(instance.url))
+        return {SemanticsText::tr("Clients can't use the URL %1. Check the field host.").arg(url)};
+    if (isValidPort(instance.port) && Address::split(instance.url).port.isNull()
+        && instance.port.toInt() != defaultPortOf(Address::split(instance.url).protocol))
+        return {SemanticsText::tr("The URL is %1, without the port %2. Put the whole URL in the "
+                                  "field url, or the host alone in hostname.")
+                    .arg(url, instance.port)};
+    return {};
+}
+
 QStringList joinWarnings(const Service &service, const ConnectionString &connection)
 {
     const std::optional<Instance> planned = plannedInstance(service, connection);
@@ -192,7 +209,7 @@ QStringList joinWarnings(const Service &service, const ConnectionString &connect
     QStringList warnings = valueWarnings(instance, nullptr);
     const LayoutDescription *about = descriptionOf(instance.registry);
     if (!about)
-        return warnings;
+        return service.key.isEmpty() ? warnings + derivedUrlWarnings(service, instance) : warnings;
     const QString protocol = service.protocol.isEmpty()
                                  ? Json::text(Json::valueAt(service.document, u"protocol"))
                                  : service.protocol;

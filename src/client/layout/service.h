@@ -14,9 +14,9 @@ namespace EtcdRegistry {
 
 /// A service to be registered. `hostname`, `port` and `protocol` count if they are set, else the
 /// document's fields of these names, else defaults. `host` and `url` are the document's, or else
-/// made of the others. A `hostname` such as "10.0.0.1:80" or "https://web:443" is split. A
-/// malformed address or a port out of range is InvalidArgument, unless the service has a `key` or
-/// `restores`.
+/// made of the others. A `hostname` such as "10.0.0.1:80" or "https://web:443" is split. Parts that
+/// give no usable URL are InvalidArgument, unless a native document has its own `url`, or the
+/// service has a `key` or `restores`.
 struct Service
 {
     QString name;

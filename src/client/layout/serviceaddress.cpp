@@ -4,6 +4,7 @@
 #include "base/address.h"
 #include "base/json.h"
 #include "base/jsonpath.h"
+#include "layout/layouts.h"
 
 #include <QCoreApplication>
 
@@ -13,19 +14,32 @@ namespace EtcdRegistry {
 
 namespace {
 
-class AddressReader
+/// Empty for the values that the npm package takes for a missing field.
+QString addressField(const Service &service, QStringView name)
+{
+    const QByteArrayView value = Json::valueAt(service.document, name);
+    const bool isMissing = value.isNull() || value == "null" || value == "false" || value == "0";
+    return isMissing ? QString() : Json::text(value);
+}
+
+/// Splits an address that is only a protocol, a host and a port.
+class AddressSplitter
 {
     Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::ServiceAddress)
 public:
-    explicit AddressReader(Service &service)
+    explicit AddressSplitter(Service &service)
         : m_service(service)
-        , m_hostname(service.hostname.isEmpty() ? field(u"hostname") : service.hostname)
-        , m_port(service.port == 0 ? field(u"port") : QString::number(service.port))
-        , m_protocol(service.protocol.isEmpty() ? field(u"protocol") : service.protocol)
+        , m_hostname(service.hostname.isEmpty() ? addressField(service, u"hostname")
+                                                : service.hostname)
+        , m_port(service.port == 0 ? addressField(service, u"port") : QString::number(service.port))
+        , m_protocol(service.protocol.isEmpty() ? addressField(service, u"protocol")
+                                                : service.protocol)
     {}
 
-    /// Returns why the address is refused; empty: it is not.
-    QString read()
+    const QString &hostname() const { return m_hostname; }
+
+    /// Returns the part that is not plain, and then leaves the service as it is; empty: none.
+    QString split()
     {
         if (!m_port.isEmpty() && !isValidPort(m_port))
             return invalidPort(m_port);
@@ -35,15 +49,6 @@ public:
     }
 
 private:
-    /// Empty for the values that the npm package takes for a missing field.
-    QString field(QStringView name) const
-    {
-        const QByteArrayView value = Json::valueAt(m_service.document, name);
-        const bool isMissing =
-            value.isNull() || value == "null" || value == "false" || value == "0";
-        return isMissing ? QString() : Json::text(value);
-    }
-
     static QString invalidPort(const QString &port)
     {
         return tr("Invalid port \"%1\": use a number from 1 to 65535.").arg(quotable(port, 40));
@@ -58,8 +63,8 @@ private:
     QString readHostname(const Address &address)
     {
         if (!address.user.isNull() || (!address.path.isNull() && address.path != u'/'))
-            return tr("A host name can't have a user, a password or a path. Give the host and "
-                      "port alone, or put the whole URL in the field url.");
+            return tr("This host name gives no usable URL. Give the host and port alone, or put "
+                      "the whole URL in the field url.");
         const bool lacksBrackets = address.host.contains(u':') && !address.host.startsWith(u'[');
         if (!isValidHost(address.host) || (lacksBrackets && !address.isHostOnly()))
             return tr("Invalid host \"%1\": use a host name, an IPv4 address or an IPv6 address in "
@@ -92,15 +97,40 @@ private:
     const QString m_protocol;
 };
 
+/// Whether clients would read a URL that they can dial, or that the user has written out.
+bool givesUsableUrl(Service service, const Layout &layout)
+{
+    const bool isNative = !descriptionOf(layout.id(Api::V3));
+    if (isNative && !addressField(service, u"url").isEmpty())
+        return true;
+    if (service.name.isEmpty()) // that is reported by itself
+        service.name = u"a"_s;
+    const Result<Layout::Record> record = layout.encode(service);
+    if (!record)
+        return false;
+    const QString url =
+        layout.decode({.key = record->key, .value = record->value}, Api::V3, {}).url;
+    if (url.contains("://"_L1))
+        return isUsableUrl(url);
+    return Address::split(url).path.isNull() && isUsableUrl("tcp://"_L1 + url);
+}
+
 } // namespace
 
-Result<Service> withCheckedAddress(Service service)
+Result<Service> withCheckedAddress(Service service, const Layout &layout)
 {
     if (service.restores || !service.key.isEmpty())
         return service;
-    if (const QString refusal = AddressReader(service).read(); !refusal.isEmpty())
-        return Error{.code = Error::Code::InvalidArgument, .detail = refusal};
-    return service;
+    AddressSplitter splitter(service);
+    const QString fault = splitter.split();
+    if (fault.isEmpty() || givesUsableUrl(service, layout))
+        return service;
+    if (const QString trimmed = splitter.hostname().trimmed();
+        !trimmed.isEmpty() && trimmed != splitter.hostname()) {
+        service.hostname = trimmed;
+        return withCheckedAddress(service, layout);
+    }
+    return Error{.code = Error::Code::InvalidArgument, .detail = fault};
 }
 
 } // namespace EtcdRegistry

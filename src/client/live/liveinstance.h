@@ -100,7 +100,16 @@ struct Change
     bool operator==(const Change &) const = default;
 };
 
-QDebug operator<<(QDebug debug, Change::Kind kind); ///< for qDebug(). Since 1.4.0.
+namespace DebugOutputPrivate {
+QDebug print(QDebug debug, Change::Kind kind);
+} // namespace DebugOutputPrivate
+
+/// For qDebug(). Since 1.4.0.
+template <typename = void>
+QDebug operator<<(QDebug debug, Change::Kind kind)
+{
+    return DebugOutputPrivate::print(std::move(debug), kind);
+}
 
 /// Whether people want to be told of such a change.
 inline bool isNews(Change::Kind kind)

@@ -51,9 +51,22 @@ struct LiveStatus
     bool operator==(const LiveStatus &) const = default;
 };
 
+namespace DebugOutputPrivate {
+QDebug print(QDebug debug, const LiveStatus &status);
+QDebug print(QDebug debug, LiveStatus::Freshness freshness);
+} // namespace DebugOutputPrivate
+
 /// For qDebug(). The text is for people, and may change. Since 1.4.0.
-QDebug operator<<(QDebug debug, const LiveStatus &status);
-QDebug operator<<(QDebug debug, LiveStatus::Freshness freshness);
+template <typename = void>
+QDebug operator<<(QDebug debug, const LiveStatus &status)
+{
+    return DebugOutputPrivate::print(std::move(debug), status);
+}
+template <typename = void>
+QDebug operator<<(QDebug debug, LiveStatus::Freshness freshness)
+{
+    return DebugOutputPrivate::print(std::move(debug), freshness);
+}
 
 /// What happens to a live registry that may change how fresh it is.
 enum class FreshnessEvent {

@@ -225,8 +225,7 @@ void JoinDialog::showInputs()
 void JoinDialog::spreadAddress(QLineEdit *field)
 {
     const Address address = Address::split(field->text().trimmed());
-    const bool hasParts = !address.protocol.isEmpty() || !address.port.isEmpty();
-    if (!hasParts || !address.user.isNull() || !isValidHost(address.host))
+    if (!address.isSplittable())
         return;
     m_ui->hostname->setText(address.host);
     if (!address.port.isEmpty() || field == m_ui->port)

@@ -64,7 +64,8 @@ void Recordings::load(const QString &path, int pace)
     const Result<QByteArray> text = readUserFile(path, FileKind::Scenario);
     if (!text)
         return refuse(text.error().detail);
-    const auto parsed = Scenario::parse(*text, m_session.connection(), DemoPlayer::effects(m_demo));
+    const auto parsed = Scenario::parse(*text, m_session.connection(), DemoPlayer::effects(m_demo),
+                                        Scenario::Purpose::Run);
     if (const auto *fault = std::get_if<Scenario::Fault>(&parsed))
         return refuse(
             tr("%1 can't be played. %2").arg(QDir::toNativeSeparators(path), fault->message()));

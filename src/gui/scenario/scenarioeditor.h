@@ -22,7 +22,7 @@ public:
     QByteArray text() const { return toPlainText().toUtf8(); }
     std::variant<Scenario, Scenario::Fault> parsed() const
     {
-        return Scenario::parse(text(), m_connection);
+        return Scenario::parse(text(), m_connection, {}, Scenario::Purpose::Run);
     }
     /// Checks the text now, and returns its first fault; none: the text is a valid scenario.
     const std::optional<Scenario::Fault> &check();

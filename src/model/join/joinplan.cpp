@@ -87,20 +87,27 @@ public:
     Planner(const JoinForm &form, const ConnectionString &connection)
         : m_form(form)
         , m_connection(connection)
-    {}
+    {
+        // As the dialog does once the user has finished typing.
+        if (const Address address = Address::split(form.hostname.trimmed());
+            address.isSplittable()) {
+            m_form.hostname = address.host;
+            m_form.port = address.port.isEmpty() ? form.port : address.port;
+            m_form.protocol = address.protocol.isEmpty() ? form.protocol : address.protocol;
+        }
+    }
 
     JoinPlan make()
     {
         checkName();
         checkNameSpace();
-        checkHostname();
-        checkProtocol();
+        m_service.hostname = m_form.hostname.trimmed();
+        m_service.protocol = m_form.protocol.trimmed();
         m_service.whenTaken =
             m_form.rejoins ? Service::WhenTaken::Rejoin : Service::WhenTaken::LetGo;
         checkPort();
         checkDocument();
-        if (!hasErrors())
-            checkAddressFields();
+        checkAddress();
         if (!hasErrors()) {
             if (const auto record = layoutOf(m_connection).encode(m_service))
                 m_plan.record = *record;
@@ -184,31 +191,6 @@ private:
                      .arg(looked));
     }
 
-    void checkHostname()
-    {
-        m_service.hostname = m_form.hostname.trimmed();
-        const Address address = Address::split(m_service.hostname);
-        const bool hasColon = address.host.contains(u':') && !address.host.startsWith(u'[');
-        if (address.protocol.isNull() && address.user.isNull() && address.path.isNull()
-            && (hasColon || !address.port.isNull()))
-            refuse(Field::Hostname,
-                   JoinPlanText::tr(
-                       "Enter the port in the Port field. Put an IPv6 address in [brackets]."));
-        else if (!m_service.hostname.isEmpty()
-                 && !(address.isHostOnly() && isValidHost(address.host)))
-            refuse(Field::Hostname,
-                   JoinPlanText::tr(
-                       "Enter a hostname or IP address, without protocol, path or spaces."));
-    }
-
-    void checkProtocol()
-    {
-        m_service.protocol = m_form.protocol.trimmed();
-        if (!m_service.protocol.isEmpty() && !isValidProtocol(m_service.protocol))
-            refuse(Field::Protocol,
-                   JoinPlanText::tr("Enter a protocol name such as http, https or grpc."));
-    }
-
     void checkPort()
     {
         if (const auto port = portOf(m_form.port.trimmed()))
@@ -226,12 +208,20 @@ private:
     }
 
     /// The additional fields may have an address too.
-    void checkAddressFields()
+    void checkAddress()
     {
-        if (const Result<Service> checked = withCheckedAddress(m_service))
+        const Layout &layout = layoutOf(m_connection);
+        const Result<Service> checked = withCheckedAddress(m_service, layout);
+        if (checked) {
             m_service = *checked;
-        else
-            refuse(Field::Document, checked.error().detail);
+            return;
+        }
+        const auto refuses = [&](const Service &part) { return !withCheckedAddress(part, layout); };
+        const Field field = refuses({.protocol = m_service.protocol})   ? Field::Protocol
+                            : refuses({.hostname = m_service.hostname}) ? Field::Hostname
+                                                                        : Field::Document;
+        if (!m_plan.remarks.contains(field))
+            refuse(field, checked.error().detail);
     }
 
     void makeServices()
@@ -312,7 +302,7 @@ private:
                                  .arg(secondsText(std::chrono::ceil<std::chrono::seconds>(ttl))));
     }
 
-    const JoinForm &m_form;
+    JoinForm m_form;
     const ConnectionString &m_connection;
     JoinPlan m_plan;
     Service m_service;
