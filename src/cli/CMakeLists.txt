@@ -28,6 +28,7 @@ etcd_registry_library(cli
         commands/scope.cpp commands/scope.h
         commands/selectingcommand.cpp commands/selectingcommand.h
         commands/statuscommand.cpp commands/statuscommand.h
+        commands/storeddrains.cpp commands/storeddrains.h
         commands/survey.cpp commands/survey.h
         commands/transfer.cpp commands/transfer.h
         commands/transfercommands.cpp commands/transfercommands.h

@@ -29,6 +29,7 @@ private Q_SLOTS:
     void cleanup() { m_cli.reset(); }
     void namesOurChanges_data();
     void namesOurChanges();
+    void listHasOneAnswer();
     void refusesWithoutSpace();
     void refusesWithoutRightsOnTheLease();
     void waitsForTheOwner_data();
@@ -106,6 +107,39 @@ void TestDrains::namesOurChanges()
     for (const char *text : {"(drained by this app)", "(restored by this app)",
                              "web drained by this app", "web restored by this app"})
         QVERIFY2(m_cli->printed.count(text) == 1, m_cli->printed);
+}
+
+void TestDrains::listHasOneAnswer()
+{
+    for (const QByteArray &address : {"127.0.0.1:1"_ba, "127.0.0.1:2"_ba})
+        QVERIFY(m_cli->put("geo/" + address, R"({"Op":0,"Addr":")" + address + "\"}",
+                           RawKeys::grant(m_cli->etcd, 900)));
+    QVERIFY(m_cli->putService("web", 1) && m_cli->putService("web", 2));
+    QVERIFY(
+        m_cli->put("solo/a", R"({"Op":0,"Addr":"127.0.0.1:1"})", RawKeys::grant(m_cli->etcd, 900)));
+    for (const auto &[name, layout, count] :
+         {std::tuple("geo"_ba, "etcd-naming"_ba, 2), std::tuple("web"_ba, "kratos"_ba, 2),
+          std::tuple("solo"_ba, "etcd-naming"_ba, 1)}) {
+        QVERIFY2(m_cli->run("drain " + name + " --url 127.0.0.1:1 --yes") == 0, m_cli->printed);
+        for (const QByteArray &choice :
+             {""_ba, QByteArray(" --layout " + layout), " --layout all"_ba}) {
+            const auto outputOf = [&,
+                                   list = QByteArray("list " + name + choice)](const char *more) {
+                return m_cli->command(list + more)->run().output;
+            };
+            const QByteArray drained = outputOf(" --where state:drained --output table");
+            QVERIFY2(drained.count('\n') == 2 && drained.contains("127.0.0.1:1 "),
+                     choice + drained);
+            QCOMPARE(outputOf(" --where state:drained").trimmed(), name);
+            const QByteArray table = outputOf(" --output table");
+            QVERIFY2(table.count('\n') == 1 + count && table.contains("127.0.0.1:1 ")
+                         && table.toLower().count("drained") == 1,
+                     choice + table);
+            QCOMPARE(outputOf("").count('\n'), count - (layout == "kratos" ? 0 : 1));
+        }
+    }
+    QCOMPARE(m_cli->run("list geo --json"), 0);
+    QVERIFY2(!m_cli->printed.contains("127.0.0.1:1"), m_cli->printed); // its key is deleted
 }
 
 void TestDrains::refusesWithoutSpace()

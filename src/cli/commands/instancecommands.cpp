@@ -10,15 +10,15 @@
 #include "cli/options/selection.h"
 #include "cli/output/output.h"
 #include "cli/output/resulttable.h"
+#include "cluster/connection.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
 #include "layout/servicenames.h"
 #include "model/base/translation.h"
 #include "model/edit/deregistration.h"
+#include "model/health/review.h"
 #include "model/rows/countdown.h"
 #include "model/rows/registrytitles.h"
-#include "model/session/servicefile.h"
-#include "model/session/sessionedits.h"
 #include "process/terminal.h"
 #include "registryaccess.h"
 
@@ -93,10 +93,9 @@ QFuture<Result<Snapshot>> ListCommand::listOwn()
     if (skipsRegistries(m_options))
         m_registrySearch =
             std::make_unique<RegistrySearch>(m_registry, RegistrySearch::Mode::BesideListing);
-    if (m_options.output == Options::Output::Table)
-        return list({}) | then(this, [this](const Result<Snapshot> &all) {
-                   return withDrainedAddresses(all);
-               });
+    if (needsDrains())
+        return list({})
+               | then(this, [this](const Result<Snapshot> &all) { return withDrains(all); });
     if (!m_options.filter.isEmpty())
         return list({});
     // Nothing is printed before the listing is complete: it may fail or start again.
@@ -107,6 +106,16 @@ QFuture<Result<Snapshot>> ListCommand::listOwn()
         pages->add(page);
     };
     return list(take);
+}
+
+bool ListCommand::needsDrains() const
+{
+    return showsStates(m_options) || m_options.filter.dependsOnState();
+}
+
+bool ListCommand::needsSurvey(bool hasKeys) const
+{
+    return needsDrains() && (hasKeys || m_hasDrainsOfName);
 }
 
 bool ListCommand::hasMatch(const Snapshot &own) const
@@ -187,31 +196,28 @@ void ListCommand::finishUnlisted(const QList<Instance> &all)
     finishListing(keysOf(all), NothingFound);
 }
 
-/// Some frameworks are drained by removing the address, which is then only in the stored drain.
-QFuture<Result<Snapshot>> ListCommand::withDrainedAddresses(const Result<Snapshot> &snapshot)
+/// Some frameworks are drained by removing the address or the key, which are then only stored here.
+QFuture<Result<Snapshot>> ListCommand::withDrains(const Result<Snapshot> &snapshot)
 {
-    const auto lacksAddress = [](const Instance &each) {
-        return each.isDrained && each.hostname.isEmpty();
-    };
-    if (!snapshot || std::ranges::none_of(snapshot->instances, lacksAddress))
+    if (!snapshot || !StoredDrains::mayExist())
         return ready(snapshot);
-    return m_registry.members()
-           | then(this, [this, all = *snapshot](const Result<QList<Node>> &members) mutable {
-                 const ClusterIdentity cluster = ClusterIdentity::of(members);
-                 const Result<Edits> edits =
-                     EditLog(SessionEdits::folderIn(ServiceFile::defaultFolder()), cluster.id,
-                             cluster.addressesVia(m_options.connection))
-                         .read();
-                 for (const Edit &edit : edits ? *edits : Edits()) {
-                     if (const auto at =
-                             std::ranges::find(all.instances, edit.instance.id(), &Instance::id);
-                         edit.isOpenDrain() && at != all.instances.end()
-                         && (at->api == Api::V2
-                             || at->createRevision == edit.instance.createRevision))
-                         *at = withAddressOf(*at, edit.instance);
-                 }
-                 return Result<Snapshot>(all);
-             });
+    m_drains = std::make_unique<StoredDrains>(m_registry);
+    return m_drains->read() | then(this, [this, all = *snapshot](RowOverlay overlay) mutable {
+               const Layout &layout = layoutOf(m_registry.connection());
+               const RegistryId own =
+                   layout.id(RegistryAccess::connectionTo(m_registry, {}).cluster().api);
+               const QString prefix =
+                   layout.prefix(m_registry.connection().nameSpace, m_options.name());
+               overlay.drained.removeIf([&](const DrainedInstance &each) {
+                   const Instance &drained = *each.original;
+                   m_hasDrainsOfName |= fitsName(ServiceId::of(drained), m_options);
+                   return drained.registry != own || !drained.key.startsWith(prefix)
+                          || !(m_options.name().isEmpty() || hasName(drained, m_options.name()));
+               });
+               if (!overlay.drained.isEmpty())
+                   all.instances = instancesOf(overlay.over(sortedRows(all.instances), {own}));
+               return Result<Snapshot>(all);
+           });
 }
 
 // ---- lookup

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "cli/commands/selectingcommand.h"
+#include "cli/commands/storeddrains.h"
 #include "cli/output/listtext.h"
 
 #include <QElapsedTimer>
@@ -20,13 +21,16 @@ private:
     QFuture<Result<Snapshot>> listOwn() override;
     bool hasMatch(const Snapshot &own) const override;
     void selected(const Snapshot &snapshot) override;
-    bool showsDrainedAddresses() const override { return true; }
+    bool needsDrains() const override;
+    bool needsSurvey(bool hasKeys) const override;
     void printPages();
     void printInstances(const QList<Instance> &all);
     void printRows(const QList<ServiceId> &services);
     void finishUnlisted(const QList<Instance> &all);
-    QFuture<Result<Snapshot>> withDrainedAddresses(const Result<Snapshot> &snapshot);
+    QFuture<Result<Snapshot>> withDrains(const Result<Snapshot> &snapshot);
 
+    std::unique_ptr<StoredDrains> m_drains;
+    bool m_hasDrainsOfName = false;    ///< in any registry
     std::shared_ptr<ListText> m_pages; ///< null unless the listing is formatted page by page
 };
 

@@ -4,13 +4,11 @@
 #include "base/continuation.h"
 #include "cli/commands/namesearch.h"
 #include "cli/commands/scope.h"
+#include "cli/commands/storeddrains.h"
 #include "cli/output/output.h"
 #include "layout/layouts.h"
-#include "model/session/sessionedits.h"
 #include "process/terminal.h"
 #include "registryaccess.h"
-
-#include <QFile>
 
 using namespace Qt::StringLiterals;
 
@@ -31,12 +29,17 @@ void SelectingCommand::start()
     });
 }
 
+bool SelectingCommand::needsSurvey(bool hasKeys) const
+{
+    return hasKeys && m_options.output == Options::Output::Table;
+}
+
 void SelectingCommand::searchByName(const Result<Snapshot> &own)
 {
     m_options.widen();
     nameSearch().instances() | then(this, [this, own](const Result<QList<Instance>> &found) {
         // A survey reports what it cannot read, and finds the states for a table.
-        if (!found || (!found->isEmpty() && m_options.output == Options::Output::Table))
+        if (!found || needsSurvey(!found->isEmpty()))
             return survey(own);
         if (found->isEmpty())
             return missed(own);
@@ -72,11 +75,9 @@ void SelectingCommand::survey(const Result<Snapshot> &own)
     m_options.widen();
     m_search = new ServiceSearch(m_options, this);
     connect(m_search, &Command::finished, this, &SelectingCommand::finish);
-    // For drained instances; finding the cluster's file costs a round trip.
-    if (const QString folder = ServiceFile::defaultFolder();
-        showsDrainedAddresses() && m_options.coversAll()
-        && QFile::exists(SessionEdits::folderIn(folder)))
-        m_search->session().storeServicesIn(folder, ServiceFile::Access::ReadOnly);
+    if (needsDrains() && StoredDrains::mayExist())
+        m_search->session().storeServicesIn(ServiceFile::defaultFolder(),
+                                            ServiceFile::Access::OnlyDrains);
     m_search->run() | then(this, [this, own](const Result<void> &result) {
         result || !m_options.coversAll() ? surveyed(own) : fail(result.error());
     });

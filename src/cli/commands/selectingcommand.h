@@ -19,7 +19,10 @@ protected:
     virtual QFuture<Result<Snapshot>> listOwn() { return m_registry.list(m_options.name()); }
     virtual bool hasMatch(const Snapshot &own) const { return !own.instances.isEmpty(); }
     virtual bool accepts(const Instance &found) const { return hasUrl(found, m_options); }
-    virtual bool showsDrainedAddresses() const { return false; }
+    /// Whether it prints states or selects by them, and so needs the stored drains.
+    virtual bool needsDrains() const { return false; }
+    /// Whether NAME needs a survey of other registries. `hasKeys`: one of them has keys of it.
+    virtual bool needsSurvey(bool hasKeys) const;
     virtual void selected(const Snapshot &snapshot) = 0; ///< it may be empty
 
     /// Calls `next` with the TTLs added, unless there are more leases; or fails the command.

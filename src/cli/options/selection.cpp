@@ -106,7 +106,7 @@ bool isTypoOf(QStringView word, QStringView name)
                && a.mid(2) == b.mid(2));
 }
 
-static bool fitsName(const ServiceId &id, const Options &options)
+bool fitsName(const ServiceId &id, const Options &options)
 {
     return nameFit(options.name(), id, options.connection.nameSpace) != NameFit::None
            || (!options.hasPath() && mayBeNamed(sampleOf(id), options.name()));

@@ -32,6 +32,7 @@ QStringList suggestions(const QList<ServiceId> &services, const Options &options
 /// Whether NAME, which may be a path such as Kratos/cart, and the namespace select it for reading.
 bool isSelected(const Instance &instance, const Options &options);
 bool isSelected(const ServiceId &service, const Options &options);
+bool fitsName(const ServiceId &id, const Options &options); ///< however weakly, and anywhere
 /// With or without a final slash; or there is no --url.
 bool hasUrl(const Instance &instance, const Options &options);
 /// Those for which hasUrl(), but only exact matches if there are any. For commands that write.

@@ -221,6 +221,10 @@ void ServiceFile::open(const ClusterIdentity &cluster, const ConnectionString &c
     m_clusterId = cluster.id;
     m_addresses = cluster.addressesVia(connection);
     m_loaded = {};
+    if (m_access == Access::OnlyDrains) {
+        Q_EMIT loaded({});
+        return;
+    }
     Q_EMIT loaded(load(true));
     m_pollTimer.start(1s);
 }
@@ -273,7 +277,7 @@ ServiceRecords ServiceFile::load(bool withShortages)
 
 void ServiceFile::store(const ServiceRecords &changes)
 {
-    if (m_access == Access::ReadOnly)
+    if (m_access != Access::ReadWrite)
         return;
     for (const auto &[id, shortage] : changes.shortages)
         m_unsaved.shortages[id] = shortage;

@@ -16,7 +16,11 @@ class ServiceFile : public QObject
 {
     Q_OBJECT
 public:
-    enum class Access { ReadOnly, ReadWrite };
+    enum class Access {
+        OnlyDrains, ///< the file is left alone; its session still reads the edit log
+        ReadOnly,
+        ReadWrite,
+    };
 
     static constexpr int formatVersion = 2;
 

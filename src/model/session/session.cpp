@@ -205,7 +205,7 @@ void Session::storeServicesIn(const QString &folder, ServiceFile::Access access)
         });
     };
     connect(&m_model, &RegistryModel::ended, this, noteExit);
-    if (access != ServiceFile::Access::ReadOnly) // a command notes them itself, before it can exit
+    if (access == ServiceFile::Access::ReadWrite) // a command notes them itself, before it can exit
         connect(&m_edits->editor(), &Editor::moved, this, noteExit);
 }
 

@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "model/edit/editor.h"
+#include "model/edit/editwatch.h"
+
+namespace EtcdRegistry::Cli {
+
+/// The drains that a Session would show, for a command that lists one registry without one. Lives
+/// in the thread of the client, which must outlive it.
+class StoredDrains : public QObject
+{
+public:
+    explicit StoredDrains(Registry &client);
+
+    static bool mayExist();     ///< on this machine; finding the cluster's file costs a round trip
+    QFuture<RowOverlay> read(); ///< empty if they can't be read
+
+private:
+    Registry &m_client;
+    WriteGuard m_guard{true};
+    Editor m_editor{m_client, m_guard};
+    EditWatch m_watch{m_editor};
+};
+
+} // namespace EtcdRegistry::Cli
