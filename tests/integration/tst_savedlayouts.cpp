@@ -279,6 +279,25 @@ private Q_SLOTS:
         QCOMPARE(states(), u"cart healthy 1,pay down 0"_s);
     }
 
+    void aCorrectionIsAsWideAsItsPrefix()
+    {
+        const QString value = uR"({"ip":"127.7.0.#","port":80})"_s;
+        QVERIFY(fill(u"/mesh/west/rest/NAME"_s, value, u"billing cart"_s));
+        QVERIFY2(run(u"detect /mesh/ --service-from 4 --save ours"_s) == 0, m_text);
+        QVERIFY(Json::compact(bytesInFile(layoutPath())).contains(R"("root":"/mesh",)"));
+        const QString key = u"/mesh/east/grpc/NAME"_s;
+        QVERIFY(fill(key, value, u"pay"_s) && remove(filled(key, u"pay"_s, 1)));
+        QCOMPARE(states(), u"billing healthy 1,cart healthy 1,pay down 0"_s);
+    }
+
+    void aPrefixMayHaveAScheme()
+    {
+        QVERIFY(fill(u"mesh:///NAME/n#"_s, uR"({"ip":"127.7.0.#","port":80})"_s, u"cart pay"_s));
+        QVERIFY2(run(u"detect mesh:/// --save ours"_s) == 0, m_text);
+        QCOMPARE(states(), u"cart healthy 1,pay healthy 1"_s);
+        QCOMPARE(run(u"detect http://127.0.0.1:1"_s), 2);
+    }
+
     /// Its pattern alone would match any key with a dot.
     void aReleasedLayoutKeepsItsKeys()
     {

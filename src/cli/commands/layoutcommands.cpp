@@ -156,7 +156,7 @@ Result<void> DetectCommand::correct(LayoutDraft &draft) const
         }
     }
     if (service != Source())
-        draft.setService(service);
+        draft.setService(service, m_options.arguments.value(0));
     const QStringList fields = draft.noiseChoices();
     for (const QString &path : m_layout.noise) {
         const auto isMeant = [&path](const QString &field) {

@@ -319,7 +319,7 @@ QList<CommandInfo> CommandTable::commands()
          QStringList{u"print"_s, u"save"_s, u"writable"_s, u"service-from"_s, u"host-from"_s,
                      u"port-from"_s, u"split-at"_s, u"noise"_s, u"yes"_s}
              + output,
-         DetectCommand::parse, Scopes::cluster},
+         DetectCommand::parse, Scopes::cluster, CommandInfo::TakesPrefix},
         {u"layouts"_s,
          {},
          tr("list the supported registry layouts"),

@@ -36,7 +36,7 @@ struct CommandInfo
     using Print = Message (*)(const Options &); ///< for a command that needs no cluster
 
     /// What has to be known before the command's parser is called.
-    enum Trait : std::uint8_t {
+    enum Trait : std::uint16_t {
         RunsProgram = 0x01,      ///< that follows --
         TakesConnections = 0x02, ///< as arguments
         TakesWeight = 0x04,      ///< which looks like an option if it is negative
@@ -45,6 +45,7 @@ struct CommandInfo
         PrintsMetrics = 0x20,    ///< --output prometheus
         PrintsUrl = 0x40,        ///< --output url
         IgnoresOptions = 0x80,   ///< those of other commands too, as in earlier releases
+        TakesPrefix = 0x100,     ///< of keys, which may look like a URL
     };
 
     QString name;

@@ -137,7 +137,11 @@ private:
         // As of a variable that is not set: nobody means all services, or all URLs, by that.
         if (arguments.contains(QString()))
             return fail(tr("An argument is empty: omit it or give a value."));
-        const auto isUrl = [](const QString &word) { return word.contains("://"_L1); };
+        const auto isUrl = [&row](const QString &word) {
+            static const QRegularExpression cluster(u"^(http|unix)s?://"_s);
+            return row.traits.testFlag(CommandInfo::TakesPrefix) ? word.contains(cluster)
+                                                                 : word.contains("://"_L1);
+        };
         const bool hasUrl = std::ranges::any_of(
             arguments.mid(row.traits.testFlag(CommandInfo::TakesConnections) ? row.most : 0),
             isUrl);

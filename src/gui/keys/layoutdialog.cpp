@@ -57,7 +57,7 @@ LayoutDialog::LayoutDialog(const QList<Keyspace *> &stores, const QString &prefi
     for (QComboBox *box : {m_ui->serviceSource, m_ui->hostSource, m_ui->portSource}) {
         connect(box, &QComboBox::currentIndexChanged, this, [this, box](int index) {
             if (box == m_ui->serviceSource)
-                m_draft.setService(sourceAt(*box, index));
+                m_draft.setService(sourceAt(*box, index), m_ui->prefix->text());
             else
                 (box == m_ui->hostSource ? m_draft.host : m_draft.port) = sourceAt(*box, index);
             showChoices();

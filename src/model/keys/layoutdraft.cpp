@@ -92,23 +92,6 @@ std::optional<Claim> customClaim(const Entry &entry, Api api)
     return claim && claim->about && !claim->about->isBuiltIn ? claim : std::nullopt;
 }
 
-/// Whether a sibling with as many directories has another text in the place of this segment.
-bool variesInSiblings(const LayoutDraft &draft, qsizetype segment)
-{
-    QString start;
-    for (qsizetype i = 0; i <= segment; ++i)
-        start += draft.roles.segments[i].separator + draft.roles.segments[i].text;
-    const qsizetype place = start.count(u'/');
-    const QString own = start.section(u'/', -1) + draft.roles.segments.value(segment + 1).separator;
-    const QString key = rootedKey(draft.sample.key, draft.api);
-    return std::ranges::any_of(draft.siblings, [&](const Entry &each) {
-        const QString other = rootedKey(each.key, draft.api);
-        return other.count(u'/') == key.count(u'/')
-               && each.value.startsWith('{') == draft.sample.value.startsWith('{')
-               && !other.section(u'/', place).startsWith(own);
-    });
-}
-
 } // namespace
 
 bool isReservedLayoutName(const QString &name)
@@ -199,22 +182,27 @@ LayoutDraft::Source LayoutDraft::service() const
     return {};
 }
 
-void LayoutDraft::setService(const Source &source)
+void LayoutDraft::setService(const Source &source, const QString &prefix)
 {
     if (source.kind == SourceKind::Field)
         roles.nameField = source.field.sliced(1);
-    // What the guess took for the service or the root stays fixed only if all keys have it.
+    const qsizetype typedSize = rootedKey(prefix, api).size();
+    qsizetype end = 0;
+    bool hasRoot = false;
     for (qsizetype i = 0; i < roles.segments.size(); ++i) {
-        SegmentRole &role = roles.segments[i].role;
-        const bool mayBeFixed =
+        KeyRoles::Segment &segment = roles.segments[i];
+        SegmentRole &role = segment.role;
+        end += segment.separator.size() + segment.text.size();
+        const bool isAbove =
             i + 1 < roles.segments.size() && (source.segment < 0 || i < source.segment);
+        // Without a root, the whole store would have to be searched.
+        const bool isOfRoot =
+            end <= typedSize || segment.text.isEmpty() || (!hasRoot && role == SegmentRole::Fixed);
         if (i == source.segment)
             role = SegmentRole::Service;
-        else if (role == SegmentRole::Service)
-            role =
-                mayBeFixed && !variesInSiblings(*this, i) ? SegmentRole::Fixed : SegmentRole::Other;
-        else if (role == SegmentRole::Fixed && mayBeFixed && variesInSiblings(*this, i))
-            role = SegmentRole::Other;
+        else if (role == SegmentRole::Service || (role == SegmentRole::Fixed && isAbove))
+            role = isAbove && isOfRoot ? SegmentRole::Fixed : SegmentRole::Other;
+        hasRoot |= !segment.text.isEmpty();
     }
 }
 

@@ -46,7 +46,9 @@ struct LayoutDraft
     QStringList noiseChoices() const; ///< dotted paths; an array counts as a whole
     QString textOf(const Source &source) const;
     Source service() const; ///< automatic: there is none
-    void setService(const Source &source);
+    /// `prefix`: of the keys, as the user typed it. It becomes the root, and the segments between
+    /// it and the service may have any text.
+    void setService(const Source &source, const QString &prefix);
     void setRole(qsizetype segment, KeyRoles::Role role);
     /// Divides the segments below the root further, at each of these characters instead of the
     /// earlier ones.
