@@ -78,6 +78,8 @@ set(long_tst_ownregistrations FIRST actsOnTheRegistrationThatWasClicked offersTh
 set(long_tst_program FIRST takesAPicture endsBySignal)
 set(long_tst_restore FIRST leavesARunningOwner:gateway yieldsToAReturningOwner
     writeOnlyRefreshesItsKeys exportsAPastRevision)
+set(long_tst_rollback FIRST inKeys:0 inKeys:1 inInspect:0 restoreReplacesOnlyWhatItShowed
+    showsChangedLines copiesABinaryValue joinAsksAboutAMask)
 set(long_tst_scopes FIRST says aMissReadsNoWholeRegistry)
 set(long_tst_selection FIRST joinsMovesLeavesAndUndoes deletesNothingWhileItAsks opensTheManual)
 set(long_tst_resolver FIRST followsNpmClients followsWeightsAndDrains agreesWithLookup
@@ -95,7 +97,7 @@ set(long_tst_undo FIRST takesBackTheLastActionOrSaysWhy asksBeforeItRemovesAMini
 set(guard_tests
     tst_windowguards tst_confirmations tst_drains tst_rotation tst_verdict tst_healthinvariants
     tst_deadservices_long tst_scopes_long tst_selection_long tst_ownregistrations_long
-    tst_ownership_long tst_excuses_long)
+    tst_ownership_long tst_excuses_long tst_rollback_long)
 
 # These compute and have no deadlines. They run at a low priority, so as not to delay heartbeats.
 set(computing_tests tst_hostilemodels tst_hostiletexts tst_simulation)

@@ -96,6 +96,7 @@ etcd_registry_library(gui
         keys/newkeydialog.cpp keys/newkeydialog.h
         keys/parts.cpp keys/parts.h
         keys/removaldialog.cpp keys/removaldialog.h
+        keys/restoredialog.cpp keys/restoredialog.h
         keys/valueview.cpp keys/valueview.h
         scenario/scenariodialog.cpp scenario/scenariodialog.h
         scenario/scenarioeditor.cpp scenario/scenarioeditor.h

@@ -94,6 +94,7 @@ etcd_registry_library(model
         history/recorder.cpp history/recorder.h
         history/report.cpp history/report.h
         history/retention.cpp history/retention.h
+        history/retentionloss.cpp history/retentionloss.h
         history/summaries.cpp history/summaries.h
         history/timeline.cpp history/timeline.h
         items/columnmodel.h

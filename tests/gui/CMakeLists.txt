@@ -29,6 +29,7 @@ etcd_registry_tests(gui
         journalpanel
         keyboard
         keysview
+        rollback
         killeddemo
         lifetimes
         mainwindow

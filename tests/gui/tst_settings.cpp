@@ -17,6 +17,7 @@
 
 #include "isolatedtest.h"
 #include "model/base/translation.h"
+#include "model/history/historyfile.h"
 #include "testmain.h"
 #include "waiting.h"
 #include "widgets.h"
@@ -29,6 +30,7 @@
 #include <QHeaderView>
 #include <QLabel>
 #include <QLayout>
+#include <QMessageBox>
 #include <QScreen>
 #include <QSpinBox>
 #include <QTemporaryDir>
@@ -57,6 +59,8 @@ private Q_SLOTS:
     void outlivesWidgetsThatGo();
     void schemeOutlivesWidgetsThatGo();
     void isNarrowedByWords();
+    void ignoresTheWheelWithoutTheFocus();
+    void asksBeforeItDeletesHistory();
     void survivesABrokenFile_data();
     void survivesABrokenFile();
     void staysOnTheScreen();
@@ -150,6 +154,7 @@ void TestSettings::appliesAndKeepsEach()
     QTest::keyClicks(columns, u"zone, weight"_s);
     QTest::keyClick(columns, Qt::Key_Return);
     choose(field<QComboBox>(dialog, u"Delete entries"_s), u"After a month"_s);
+    button(*child<QMessageBox>(*dialog, {}), u"Delete"_s)->click();
     choose(field<QComboBox>(dialog, u"Motion"_s), u"Off"_s);
     QVERIFY(Motion::isOff());
     box(dialog, u"Ask before instances leave"_s)->setChecked(false);
@@ -327,6 +332,76 @@ void TestSettings::isNarrowedByWords()
     QCOMPARE(shown(u"utc"_s), QStringList({u"Times"_s, u"Show times in"_s}));
     QVERIFY(shown(u"journal"_s).contains(u"Maximum size"_s)); // it stands below that title
     QCOMPARE(shown(u"nothing like this"_s), QStringList(u"No matching settings."_s));
+}
+
+void TestSettings::ignoresTheWheelWithoutTheFocus()
+{
+    const SettingsDialog *dialog = openDialog();
+    const auto turnWheel = [](QWidget *input) {
+        const QPointF place = input->rect().center();
+        QWheelEvent event(place, input->mapToGlobal(place), {}, {0, -120}, Qt::NoButton,
+                          Qt::NoModifier, Qt::NoScrollPhase, false);
+        QApplication::sendEvent(input, &event);
+    };
+    auto *age = field<QComboBox>(dialog, u"Delete entries"_s);
+    auto *budget = field<QSpinBox>(dialog, u"Queries per second"_s);
+    const int queries = budget->value();
+    turnWheel(age);
+    turnWheel(budget);
+    QCOMPARE(age->currentIndex(), 0);
+    QCOMPARE(budget->value(), queries);
+    QCOMPARE(age->focusPolicy(), Qt::StrongFocus);
+    budget->setFocus();
+    QTRY_VERIFY(budget->hasFocus());
+    turnWheel(budget);
+    QCOMPARE(budget->value(), queries - 1);
+}
+
+void TestSettings::asksBeforeItDeletesHistory()
+{
+    const QString folder = m_folder->filePath(u"journal"_s);
+    m_settings->journalFolder.set(folder);
+    const QDateTime old = QDateTime::currentDateTime().addDays(-10);
+    const QString unused = findHistoryFile(folder, 1, {u"a:1"_s});
+    const QString used = findHistoryFile(folder, 2, {u"b:1"_s});
+    for (const QString &path : {unused, used}) {
+        const auto history = openHistory(path, Database::Mode::ReadWrite, {path});
+        QVERIFY(history && (*history)->write([&] {
+            (*history)->run("INSERT INTO entries VALUES (1, ?, 0, 0, zeroblob(2000000))",
+                            {old.toMSecsSinceEpoch()});
+        }));
+    }
+    QFile file(unused);
+    QVERIFY(file.open(QFile::ReadWrite) && file.setFileTime(old, QFile::FileModificationTime));
+
+    const SettingsDialog *dialog = openDialog();
+    const auto answer = [dialog](const QString &choice) {
+        const QPointer box = child<QMessageBox>(*dialog, {});
+        QString text = box->text();
+        button(*box, choice)->click();
+        return eventually([&] { return !box; }) ? text : QString();
+    };
+    auto *age = field<QComboBox>(dialog, u"Delete entries"_s);
+    choose(age, u"After a week"_s);
+    QCOMPARE(m_settings->journalDays.value(), 0);
+    const QString question = answer(u"Cancel"_s);
+    QVERIFY2(question.contains(u"entirely: 1, with 2.")
+                 && question.contains(u": 1, with 1 journal"),
+             qPrintable(question));
+    QTRY_COMPARE(age->currentIndex(), 0);
+    QCOMPARE(m_settings->journalDays.value(), 0);
+    choose(age, u"After a week"_s);
+    answer(u"Delete"_s);
+    QCOMPARE(m_settings->journalDays.value(), 7);
+    choose(age, u"After a year"_s);
+    QCOMPARE(m_settings->journalDays.value(), 365);
+
+    auto *size = field<QSpinBox>(dialog, u"Maximum size"_s);
+    size->setValue(50);
+    size->setValue(1);
+    QVERIFY(answer(u"Cancel"_s).contains(u"oldest events: 2, about 2."));
+    QTRY_COMPARE(size->value(), 50);
+    QCOMPARE(m_settings->journalSize.value(), 50);
 }
 
 void TestSettings::survivesABrokenFile_data()

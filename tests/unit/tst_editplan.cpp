@@ -121,13 +121,23 @@ void TestEditPlan::keepsUntouchedBytes()
 void TestEditPlan::editsAnyBytes()
 {
     for (const QByteArray &value :
-         {"a\0b"_ba, "\xff"_ba, "a\r\nb"_ba, "\xef\xbb\xbfx"_ba, QByteArray(50'000, 'x')}) {
+         {"a\0b"_ba, "\xff"_ba, "a\rb"_ba, "x\xef\xbb\xbf"_ba, QByteArray(50'000, 'x')}) {
         const ValueText text(value);
         QCOMPARE(text.format(), ValueText::Format::Hex);
         QCOMPARE(text.valueOf(text.text()), value);
         QVERIFY(!text.valueOf(u"abc"_s) && !text.valueOf(u"zz"_s));
     }
     QCOMPARE(ValueText("10.0.0.1:80\n").text(), u"10.0.0.1:80\n"_s);
+
+    const QByteArray mark = "\xef\xbb\xbf";
+    const ValueText windows(mark + "a: 1\r\nb: 2\r\n");
+    QCOMPARE(windows.text(), u"a: 1\nb: 2\n"_s);
+    QCOMPARE(windows.valueOf(u"a: 1\nb: 3\nc: 4\n"_s),
+             QByteArray(mark + "a: 1\r\nb: 3\r\nc: 4\r\n"));
+    QCOMPARE(ValueText("a\r\nb\nc\r\nd\n").valueOf(u"b\nx\nd\n"_s), "b\nx\r\nd\n"_ba);
+    const ValueText json(mark + "{\r\n \"a\": 1\r\n}");
+    QCOMPARE(json.valueOf(json.text().replace(u'1', u'2')),
+             QByteArray(mark + "{\r\n \"a\": 2\r\n}"));
 }
 
 void TestEditPlan::showsChangedLines()
@@ -140,6 +150,7 @@ void TestEditPlan::showsChangedLines()
     };
     QCOMPARE(marked("a\nb\nc\nd", "a\nx\nc\nd\ne").join(u'|'), u"  a|- b|+ x|  c|  d|+ e"_s);
     QCOMPARE(marked({}, "a"), QStringList{u"+ a"_s});
+    QVERIFY(marked("a\r\nb", "a\nb").constFirst().contains(u"line ends are removed"));
     const QByteArray many = "a\n"_ba.repeated(100'000);
     QCOMPARE(marked(many + "x", many + "y").size(), 9);
     QVERIFY(marked(many, "b\n"_ba.repeated(100'000)).size() < 5000);

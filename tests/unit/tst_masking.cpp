@@ -22,6 +22,7 @@ private Q_SLOTS:
     void masks_data();
     void masks();
     void masksBeforeCutting();
+    void findsACopiedMask();
     void showsThatASecretChanged();
     void exportsSecretsOnRequest();
     void hidesAnyValueOfASecretField();
@@ -76,6 +77,21 @@ void TestMasking::masks()
     for (const QString &secret : {u"hunter2"_s, u"p@ss:1"_s, u"12"_s, u"***"_s})
         QCOMPARE(plainText(QString(text).replace(u'^', secret)),
                  QString(text).replace(u'^', u"***"_s));
+}
+
+void TestMasking::findsACopiedMask()
+{
+    for (const QByteArray &value :
+         {"a: 1\r\nPassword: hunter2\r\n"_ba, R"({"db":{"token":"x1"}})"_ba, "pg://u:pw@h/db"_ba,
+          "a=1&secret=x1"_ba, "\xff\x01 password=x1"_ba, "Authorization: Bearer abc123"_ba}) {
+        const QByteArray masked = maskValue(value);
+        QVERIFY2(gainsMask(value, masked) && gainsMask({}, masked), masked);
+        QVERIFY2(!gainsMask(masked, value) && !gainsMask(masked, masked + "\nb: 2"), masked);
+    }
+    QVERIFY(gainsMask("hunter2", "***", u"password"_s));
+    QVERIFY(gainsMask({}, "***")); // of another key
+    QVERIFY(gainsMask("password: ***\ntoken: b", "password: a\ntoken: ***"));
+    QVERIFY(!gainsMask({}, "/*** header ***/\nsome ***bold*** text\n* * * * *"));
 }
 
 void TestMasking::masksBeforeCutting()

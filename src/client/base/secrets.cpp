@@ -4,6 +4,9 @@
 #include "base/json.h"
 
 #include <QRegularExpression>
+#include <QSet>
+
+#include <algorithm>
 
 using namespace Qt::StringLiterals;
 
@@ -343,6 +346,42 @@ QByteArray maskValue(const QByteArray &value, const QString &path)
     const QString text = isUtf8 ? QString::fromUtf8(value) : QString::fromLatin1(value);
     const QString masked = SecretMasker(text, true).run(isWhole);
     return masked == text ? value : isUtf8 ? masked.toUtf8() : masked.toLatin1();
+}
+
+/// For each mask in a value, the text before it in its line, sorted.
+static QStringList placesOfMasks(const QByteArray &value, const QString &path)
+{
+    constexpr qsizetype maxContext = 24;
+    const QStringList parts = QString::fromLatin1(value).split(secretMask);
+    if (parts.size() == 1)
+        return {};
+    // A word in a mask's place is hidden if a secret belongs there.
+    QString probe = parts.first();
+    for (qsizetype i = 1; i < parts.size(); ++i)
+        probe += u"xMaSk%1x"_s.arg(i) + parts[i];
+    static const QRegularExpression word(uR"(xMaSk(\d+)x)"_s);
+    QSet<qsizetype> shown;
+    const QString masked = QString::fromLatin1(maskValue(probe.toLatin1(), path));
+    for (const QRegularExpressionMatch &match : word.globalMatch(masked))
+        shown.insert(match.captured(1).toLongLong());
+    QStringList places;
+    for (qsizetype i = 1; i < parts.size(); ++i) {
+        const QString context = parts[i - 1].right(maxContext).section(u'\n', -1);
+        static const QRegularExpression opening(uR"((["'=]|: *)\z)"_s);
+        const bool begins = (i == 1 && parts.first().isEmpty()) || context.contains(opening);
+        const bool ends =
+            parts[i].isEmpty() ? i + 1 == parts.size() : u"\"'&;\r\n"_s.contains(parts[i].front());
+        if (!shown.contains(i) || (begins && ends))
+            places += context;
+    }
+    places.sort();
+    return places;
+}
+
+bool gainsMask(const QByteArray &before, const QByteArray &after, const QString &path)
+{
+    return after.contains("***")
+           && !std::ranges::includes(placesOfMasks(before, path), placesOfMasks(after, path));
 }
 
 QString withoutLogin(const QString &address)

@@ -17,6 +17,10 @@ QString maskField(const QString &path, const QString &text);
 /// The same for any bytes, and also for `name: value` lines. `path` is their field or key, if any.
 QByteArray maskValue(const QByteArray &value, const QString &path = {});
 
+/// Whether `after` has *** where a secret belongs, or as a whole value, and `before` had none
+/// there. It was then probably copied from a masked text. `path`: as for maskValue().
+bool gainsMask(const QByteArray &before, const QByteArray &after, const QString &path = {});
+
 /// A URL or `user:password@host` without the user and password.
 QString withoutLogin(const QString &address);
 

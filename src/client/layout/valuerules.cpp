@@ -2,6 +2,7 @@
 #include "layout/valuerules.h"
 
 #include "base/jsonpath.h"
+#include "base/secrets.h"
 #include "layout/entryreader.h"
 #include "layout/fieldtype.h"
 #include "layout/layouts.h"
@@ -126,6 +127,9 @@ QStringList valueWarnings(const Instance &written, const Instance *before)
             ValueRulesText::tr("%1 is an address to listen on: no client can connect to it. "
                                "Register an address of this machine instead.")
                 .arg(written.hostname);
+    if (gainsMask(before ? before->document : QByteArray(), written.document))
+        warnings += ValueRulesText::tr("The document has *** in place of a secret, and would be "
+                                       "stored like that. Write the real value.");
     const LayoutDescription *about = descriptionOf(written.registry);
     if (!about)
         return warnings;

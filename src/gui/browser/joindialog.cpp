@@ -445,6 +445,12 @@ void JoinDialog::join(bool takeOver)
             return;
         }
     }
+    if (const QByteArray value = m_plan.record ? m_plan.record->value : QByteArray();
+        value != m_allowedMask && gainsMask({}, value))
+        return confirmMask(this, [this, value, takeOver] {
+            m_allowedMask = value;
+            join(takeOver);
+        });
     m_asked = missing();
     m_done = 0;
     m_ui->outcome->clear();

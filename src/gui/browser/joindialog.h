@@ -98,6 +98,7 @@ private:
     JoinForm m_given; ///< the form before anything was typed
     Rows m_registered;
     JoinPlan m_plan;
+    QByteArray m_allowedMask; ///< the value with *** that the user has confirmed
     JoinInputs m_inputs;
     bool m_nameDue = false;  ///< an untouched form does not complain that the name is missing
     QList<Service> m_asked;  ///< the services of the last request

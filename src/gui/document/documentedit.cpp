@@ -292,6 +292,14 @@ QMimeData *DocumentEdit::createMimeDataFromSelection() const
     return data;
 }
 
+void DocumentEdit::insertFromMimeData(const QMimeData *source)
+{
+    const bool isWhole = selection() == TextRange{0, int(m_text.text().size())};
+    QPlainTextEdit::insertFromMimeData(source);
+    if (isWhole && !isReadOnly() && source->hasFormat(valueMimeType))
+        Q_EMIT valuePasted(source->data(valueMimeType));
+}
+
 bool DocumentEdit::event(QEvent *event)
 {
     if (event->type() == QEvent::ShortcutOverride && isFoldKey(*static_cast<QKeyEvent *>(event))) {

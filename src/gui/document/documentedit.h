@@ -22,6 +22,9 @@ class DocumentEdit : public QPlainTextEdit
 public:
     enum class Marks : quint8 { None, ChangedLines };
 
+    /// On the clipboard, beside the text: the exact bytes of a whole value.
+    static constexpr QLatin1StringView valueMimeType{"application/x-etcd-value"};
+
     explicit DocumentEdit(QWidget *parent = nullptr);
 
     const DocumentText &text() const { return m_text; } ///< including what was typed
@@ -47,7 +50,8 @@ public:
 
 Q_SIGNALS:
     void contentChanged();
-    void edited(); ///< by the user; it follows contentChanged()
+    void edited();                             ///< by the user; it follows contentChanged()
+    void valuePasted(const QByteArray &value); ///< its text has replaced all; see valueMimeType
 
 protected:
     bool event(QEvent *event) override;
@@ -57,6 +61,7 @@ protected:
     void keyPressEvent(QKeyEvent *event) override;
     void mousePressEvent(QMouseEvent *event) override;
     QMimeData *createMimeDataFromSelection() const override;
+    void insertFromMimeData(const QMimeData *source) override;
 
 private:
     // documentedit.cpp

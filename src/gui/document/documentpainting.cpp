@@ -23,7 +23,7 @@ static int foldColumnWidth()
 
 bool DocumentEdit::hasLineNumbers() const
 {
-    return m_showsLineNumbers && m_text.kind() != DocumentText::Kind::Changes
+    return m_showsLineNumbers && m_text.maxLineNumber() > 0
            && (!isReadOnly()
                || (!m_text.text().isEmpty() && m_text.kind() != DocumentText::Kind::Hex));
 }
@@ -36,7 +36,7 @@ void DocumentEdit::setShowsLineNumbers(bool showsNumbers)
 
 void DocumentEdit::placeGutter()
 {
-    const int digits = std::max(int(QString::number(m_text.lineCount()).size()), 2);
+    const int digits = std::max(int(QString::number(m_text.maxLineNumber()).size()), 2);
     int width = m_text.kind() == DocumentText::Kind::Json ? foldColumnWidth() : 0;
     if (hasLineNumbers())
         width += digits * fontMetrics().horizontalAdvance(u'9') + Measures::smallGap();
@@ -170,9 +170,10 @@ void DocumentEdit::paintGutter()
         const int start = rangeOf(block).start;
         const bool continuesLine = start > 0 && m_text.text().at(start - 1) != u'\n';
         painter.setPen(QPen(dim, Measures::unit() * 1.2, Qt::SolidLine, Qt::RoundCap));
-        if (hasLineNumbers() && !continuesLine)
+        const int number = m_text.lineNumber(block.blockNumber() - (block.position() - start));
+        if (hasLineNumbers() && !continuesLine && number > 0)
             painter.drawText(cell.adjusted(0, 0, -Measures::hairGap(), 0), Qt::AlignRight,
-                             QString::number(block.blockNumber() + 1 - (block.position() - start)));
+                             QString::number(number));
         if (!foldOf(block))
             return;
         const double size = 3 * Measures::unit();

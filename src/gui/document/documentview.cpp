@@ -14,6 +14,7 @@
 #include <QClipboard>
 #include <QGuiApplication>
 #include <QMenu>
+#include <QMimeData>
 #include <QPushButton>
 #include <QToolTip>
 
@@ -231,13 +232,32 @@ bool DocumentView::hidesSecrets() const
     return m_edit->isReadOnly() && !m_reveal->isChecked() && m_source.secrets == Secrets::Masked;
 }
 
+static void confirmCopy(QWidget &button, bool isMasked)
+{
+    QToolTip::showText(button.mapToGlobal(QPoint()),
+                       isMasked ? DocumentView::tr("Copied, with *** in place of secrets")
+                                : DocumentView::tr("Copied"),
+                       &button);
+}
+
 void DocumentView::copy(QWidget &button, const QString &exact, const QString &masked) const
 {
     const bool isMasked = hidesSecrets() && masked != exact;
     QGuiApplication::clipboard()->setText(isMasked ? masked : exact);
-    QToolTip::showText(button.mapToGlobal(QPoint()),
-                       isMasked ? tr("Copied, with *** in place of secrets") : tr("Copied"),
-                       &button);
+    confirmCopy(button, isMasked);
+}
+
+void DocumentView::copyValue(QWidget &button, const QByteArray &exact,
+                             const QByteArray &masked) const
+{
+    const bool isMasked = hidesSecrets() && masked != exact;
+    const QByteArray &value = isMasked ? masked : exact;
+    auto *data = new QMimeData;
+    data->setText(QString::fromUtf8(bestFormat(value) == DocumentSource::Format::Hex ? value.toHex()
+                                                                                     : value));
+    data->setData(DocumentEdit::valueMimeType, value);
+    QGuiApplication::clipboard()->setMimeData(data);
+    confirmCopy(button, isMasked);
 }
 
 const JsonOutline::Node *DocumentView::currentField() const

@@ -44,6 +44,8 @@ public:
     bool hidesSecrets() const;
     /// Copies `exact`, or while secrets are hidden `masked`, and says so at the button.
     void copy(QWidget &button, const QString &exact, const QString &masked) const;
+    /// The same for a whole value. A binary one is hexadecimal digits, except for our own editor.
+    void copyValue(QWidget &button, const QByteArray &exact, const QByteArray &masked) const;
 
 Q_SIGNALS:
     void rendered(int hexParts);

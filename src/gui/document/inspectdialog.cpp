@@ -63,6 +63,7 @@ InspectDialog::InspectDialog(Session &session, QWidget *parent)
     m_details->listenForSearch(this);
     m_ui->fault->setBuddy(&document().edit());
     m_ui->conflict->fitToDocument();
+    m_ui->lineChanges->fitToDocument();
     m_ui->undoHint->setForegroundRole(QPalette::PlaceholderText);
     for (const auto &[button, role] : {std::pair(m_ui->editButton, QDialogButtonBox::ActionRole),
                                        {m_ui->saveValue, QDialogButtonBox::AcceptRole},
@@ -81,6 +82,7 @@ InspectDialog::InspectDialog(Session &session, QWidget *parent)
         m_checkTimer.start();
         showButtons();
     });
+    connect(&document().edit(), &DocumentEdit::valuePasted, this, &InspectDialog::takePasted);
     connect(m_ui->buttons, &QDialogButtonBox::accepted, this, &InspectDialog::save);
     connect(m_ui->buttons, &QDialogButtonBox::rejected, this, &InspectDialog::reject);
     connect(m_details, &DetailsPanel::subjectChanged, this, &InspectDialog::showTitle);
@@ -159,13 +161,25 @@ void InspectDialog::startEditing(const QByteArray &value, EditRules rules)
     m_rules = std::move(rules);
     m_seen = value;
     m_details->setEditing(true);
-    load(value, value);
+    const QByteArray draft = m_rules.draft.value_or(value);
+    load(draft, draft);
     m_ui->outcome->clear();
     m_ui->conflictPart->hide();
     m_ui->undoHint->setText(m_rules.isUndoable ? undoHintFor(parentWidget()) : QString());
     showTitle();
     check();
     document().setFocus();
+}
+
+/// The pasted text lacks what only the bytes have, such as line ends, or that they are binary.
+void InspectDialog::takePasted(const QByteArray &value)
+{
+    if (!m_text || m_text->valueOf(document().toPlainText()) == value)
+        return;
+    const QString untouched = m_untouched;
+    load(value, value);
+    m_untouched = untouched;
+    check();
 }
 
 void InspectDialog::stopEditing()
@@ -244,7 +258,17 @@ void InspectDialog::showChanges(const std::optional<QByteArray> &value, const Ed
 {
     QList<Fact> changes;
     const bool isHex = m_text && m_text->format() == ValueText::Format::Hex;
-    if (value && value != m_seen && (isHex || m_rules.isNew)) {
+    const auto isLines = [](const QByteArray &text) {
+        return text.contains('\n') && Json::fault(text);
+    };
+    const bool showsLines =
+        value && value != m_seen && !isHex && !m_rules.isNew
+        && (isLines(m_seen) || isLines(*value) || ValueText::hasByteOrderMark(m_seen)
+            || ValueText::hasByteOrderMark(*value));
+    if (showsLines) {
+        m_ui->lineChanges->setDocument(
+            {.value = *value, .secrets = Secrets::Shown, .before = m_seen, .context = 1});
+    } else if (value && value != m_seen && (isHex || m_rules.isNew)) {
         changes += {tr("Value"), tr("%L1 bytes → %L2 bytes").arg(m_seen.size()).arg(value->size())};
     } else if (value && value != m_seen) {
         const Difference difference = editedFields(m_seen, *value);
@@ -259,7 +283,8 @@ void InspectDialog::showChanges(const std::optional<QByteArray> &value, const Ed
     }
     m_ui->changes->setFacts(changes);
     m_ui->changes->setVisible(!changes.isEmpty());
-    m_ui->changesCaption->setVisible(!changes.isEmpty());
+    m_ui->lineChanges->setVisible(showsLines);
+    m_ui->changesCaption->setVisible(showsLines || !changes.isEmpty());
     QStringList warnings = m_isChanged || m_rules.isNew ? preview.warnings : QStringList();
     if (!preview.movesTo.isEmpty())
         warnings.prepend(tr("The instance moves to %1, under a new key.").arg(preview.movesTo));
@@ -272,11 +297,19 @@ void InspectDialog::save()
     document().setFocus();
     if (!value || (!m_isChanged && !m_rules.isNew))
         return;
+    if (gainsMask(m_seen, *value, m_rules.secretName))
+        confirmMask(this, [this, value] { send(*value); });
+    else
+        send(*value);
+}
+
+void InspectDialog::send(const QByteArray &value)
+{
     m_ui->outcome->clear();
     m_isSaving = true;
     document().edit().setEnabled(false); // what is typed now would be lost
     showButtons();
-    Q_EMIT saveRequested(*value);
+    Q_EMIT saveRequested(value);
 }
 
 void InspectDialog::saved()

@@ -36,6 +36,8 @@ public:
         QString note{};         ///< about any saved change, such as what the owner will do
         bool isNew = false;     ///< the key does not exist yet, so even an empty value is a change
         bool isUndoable = true; ///< by the window's Undo
+        std::optional<QByteArray> draft{}; ///< to start from, instead of the present value
+        QString secretName{};              ///< see DocumentSource::name
     };
 
     InspectDialog(Session &session, const Rows &rows, QWidget *parent = nullptr); ///< one or more
@@ -77,7 +79,9 @@ private:
     std::optional<QByteArray> check(bool isSaving = false);
     void showFault(ValueFault fault, bool isError, bool isSaving);
     void showChanges(const std::optional<QByteArray> &value, const EditPreview &preview);
+    void takePasted(const QByteArray &value);
     void save();
+    void send(const QByteArray &value);
     void stopEditing();
 
     Session &m_session;

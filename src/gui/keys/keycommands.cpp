@@ -4,6 +4,8 @@
 #include "gui/document/inspectdialog.h"
 #include "gui/keys/newkeydialog.h"
 #include "gui/keys/removaldialog.h"
+#include "gui/keys/restoredialog.h"
+#include "model/document/documentsource.h"
 #include "model/keys/keytext.h"
 #include "model/session/session.h"
 
@@ -22,7 +24,7 @@ void KeyCommands::create(Api api, const QString &prefix)
     dialog->open();
 }
 
-void KeyCommands::edit(Api api, const Entry &seen)
+void KeyCommands::edit(Api api, const Entry &seen, const Entry *earlier)
 {
     const auto current = std::make_shared<Entry>(seen); // follows each conflict
     const bool isNew = seen.modRevision == 0;
@@ -42,7 +44,14 @@ void KeyCommands::edit(Api api, const Entry &seen)
     else if (seen.hasTtl)
         note = api == Api::V2 ? tr("The key keeps its remaining TTL.")
                               : tr("The key stays on its lease.");
-    dialog->startEditing(seen.value, {preview, note, isNew, instance && !isNew});
+    if (earlier)
+        note.prepend(tr("You started from revision %1. Saving replaces revision %2.")
+                         .arg(earlier->modRevision)
+                         .arg(seen.modRevision)
+                     + u' ');
+    dialog->startEditing(seen.value, {preview, note.trimmed(), isNew, instance && !isNew,
+                                      earlier ? std::optional(earlier->value) : std::nullopt,
+                                      secretNameOf(seen.key)});
 
     const auto answer = [this, dialog, current](const Result<Swapped> &result) {
         if (!result)
@@ -68,6 +77,16 @@ void KeyCommands::edit(Api api, const Entry &seen)
                      m_keys.preview(api, *current, value)},
                     dialog, write);
             });
+    dialog->open();
+}
+
+void KeyCommands::restore(Api api, const Entry &seen, const Entry &earlier)
+{
+    auto *dialog = new RestoreDialog(m_keys, api, seen, earlier, &m_page);
+    connect(dialog, &QDialog::accepted, this, [this, earlier] {
+        Q_EMIT done(tr("Restored revision %1 of %2.")
+                        .arg(QString::number(earlier.modRevision), keyLine(earlier.key)));
+    });
     dialog->open();
 }
 

@@ -15,7 +15,9 @@ public:
     KeyCommands(ClusterKeys &keys, QWidget &page);
 
     void create(Api api, const QString &prefix);
-    void edit(Api api, const Entry &seen); ///< with a modRevision of 0: a new key
+    /// With a modRevision of 0: a new key. `earlier`: the revision to start from; null: `seen`.
+    void edit(Api api, const Entry &seen, const Entry *earlier = nullptr);
+    void restore(Api api, const Entry &seen, const Entry &earlier);
     void remove(const Removal::Target &target);
 
 Q_SIGNALS:

@@ -5,8 +5,10 @@
 #include "gui/keys/valueview.h"
 #include "gui/style/measures.h"
 #include "gui/widgets/factsview.h"
+#include "gui/widgets/writeguards.h"
 #include "model/keys/keyhistory.h"
 #include "model/keys/keytext.h"
+#include "model/session/session.h"
 
 #include <QBoxLayout>
 #include <QPushButton>
@@ -23,13 +25,14 @@ KeyDetails::KeyDetails(ClusterKeys &keys, KeyHistory &history, QWidget *parent)
     , m_showInstance(makeSmallButton(u"showInstanceButton"_s, tr("Show instance")))
     , m_showLease(makeSmallButton(u"showLeaseButton"_s, tr("Show lease")))
     , m_copy(makeSmallButton(u"copyValueButton"_s, tr("Copy whole value")))
+    , m_restore(makeSmallButton(u"restoreButton"_s, tr("Restore...")))
 {
     m_facts->setObjectName(u"keyFacts"_s);
     m_copy->setToolTip(tr("A binary value is copied as hexadecimal digits"));
     QBoxLayout *facts = makeControlRow();
     facts->addWidget(m_facts);
     QBoxLayout *links = makeControlRow();
-    for (QPushButton *button : {m_showInstance, m_showLease, m_copy})
+    for (QPushButton *button : {m_showInstance, m_showLease, m_copy, m_restore})
         links->addWidget(button);
     links->addStretch();
     auto *layout = new QVBoxLayout(this);
@@ -43,6 +46,8 @@ KeyDetails::KeyDetails(ClusterKeys &keys, KeyHistory &history, QWidget *parent)
     setFocusProxy(m_facts);
 
     connect(&history, &KeyHistory::changed, this, &KeyDetails::follow);
+    connect(&keys.session(), &Session::guardsChanged, this, &KeyDetails::follow);
+    connect(m_restore, &QPushButton::clicked, this, &KeyDetails::restoreRequested);
     connect(m_showInstance, &QPushButton::clicked, this,
             [this] { Q_EMIT instanceRequested(m_instance); });
     connect(m_showLease, &QPushButton::clicked, this,
@@ -64,6 +69,8 @@ void KeyDetails::follow()
     m_showInstance->setVisible(instance.has_value());
     m_showLease->setVisible(current && current->lease != 0);
     m_copy->setVisible(current != nullptr);
+    m_restore->setVisible(m_history.shown() != current);
+    showRefusal(m_restore, m_keys.refusal(m_history.owner()));
 }
 
 } // namespace EtcdRegistry

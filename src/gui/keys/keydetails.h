@@ -22,6 +22,7 @@ public:
     KeyDetails(ClusterKeys &keys, KeyHistory &history, QWidget *parent = nullptr);
 
 Q_SIGNALS:
+    void restoreRequested(); ///< of the earlier revision that is shown
     void instanceRequested(const EtcdRegistry::InstanceId &id);
     void leaseRequested(qint64 id);
 
@@ -34,6 +35,7 @@ private:
     QPushButton *m_showInstance;
     QPushButton *m_showLease;
     QPushButton *m_copy;
+    QPushButton *m_restore;
     InstanceId m_instance;
 };
 

@@ -101,6 +101,8 @@ void KeysView::setUpLayout()
     auto *details = new KeyDetails(m_keys, m_history);
     connect(details, &KeyDetails::instanceRequested, this, &KeysView::instanceRequested);
     connect(details, &KeyDetails::leaseRequested, this, &KeysView::leaseRequested);
+    connect(details, &KeyDetails::restoreRequested, this,
+            [this] { m_commands.restore(api(), *m_history.current(), *m_history.shown()); });
     setParts({.controls = {m_stores, m_prefix, m_query, m_inValues, m_progress, m_cancel},
               .lists = {m_tree, m_matches},
               .details = details});
@@ -269,6 +271,8 @@ void KeysView::edit()
     const Entry *entry = m_history.current();
     if (!entry)
         return;
+    if (m_history.shown() != entry)
+        return m_commands.edit(api(), *entry, m_history.shown());
     // An instance is edited as in the table, so that it can move, and survives its heartbeats.
     const std::optional<Instance> instance = m_keys.shownInstance(api(), entry->key);
     if (instance && m_history.owner().isInstance && editRefusal(instance->registry).isEmpty())

@@ -76,12 +76,6 @@ void ValueView::follow()
     showValue();
 }
 
-/// A key such as config/db/password is a secret as a whole.
-static QString secretNameOf(const Entry &entry)
-{
-    return entry.key.section(u'/', -1);
-}
-
 void ValueView::showValue()
 {
     const Entry *shown = m_history.shown();
@@ -89,7 +83,7 @@ void ValueView::showValue()
         return;
     const int mode = m_modes->current();
     const Entry *previous = m_history.previous();
-    DocumentSource source{.value = shown->value, .name = secretNameOf(*shown)};
+    DocumentSource source{.value = shown->value, .name = secretNameOf(shown->key)};
     if (mode != changesMode) {
         source.format = DocumentSource::Format(mode);
         source.hexPart = m_part->value() - 1;
@@ -122,13 +116,9 @@ void ValueView::showParts(int count)
 
 void ValueView::copyValue(QWidget &button) const
 {
-    const auto textOf = [](const QByteArray &value) {
-        return QString::fromUtf8(bestFormat(value) == DocumentSource::Format::Hex ? value.toHex()
-                                                                                  : value);
-    };
     if (const Entry *shown = m_history.shown())
-        m_document->copy(button, textOf(shown->value),
-                         textOf(maskValue(shown->value, secretNameOf(*shown))));
+        m_document->copyValue(button, shown->value,
+                              maskValue(shown->value, secretNameOf(shown->key)));
 }
 
 } // namespace EtcdRegistry

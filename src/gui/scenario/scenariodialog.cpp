@@ -5,6 +5,7 @@
 #include "base/userfile.h"
 #include "gui/scenario/scenariofile.h"
 #include "gui/style/measures.h"
+#include "gui/widgets/writeguards.h"
 #include "model/base/savefile.h"
 #include "model/facts/connectionfacts.h"
 #include "ui_scenariodialog.h"
@@ -59,7 +60,9 @@ void ScenarioDialog::run()
         m_ui->editor->goToFault();
         return;
     }
-    Q_EMIT runRequested(std::get<Scenario>(m_ui->editor->parsed()));
+    const auto scenario = std::get<Scenario>(m_ui->editor->parsed());
+    const auto start = [this, scenario] { Q_EMIT runRequested(scenario); };
+    gainsMask({}, scenario.toText()) ? confirmMask(this, start) : start();
 }
 
 void ScenarioDialog::showState(State state, const QString &text)

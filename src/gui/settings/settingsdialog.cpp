@@ -9,7 +9,9 @@
 #include "gui/style/measures.h"
 #include "gui/widgets/fieldmessage.h"
 #include "gui/widgets/mnemonic.h"
+#include "gui/widgets/writeguards.h"
 #include "model/base/translation.h"
+#include "model/history/retentionloss.h"
 #include "model/session/settings.h"
 
 #include <QAction>
@@ -59,6 +61,7 @@ SettingsDialog::SettingsDialog(const Actions &actions, Settings &settings, Insta
     addTimes();
     addLeases();
     addJournal();
+    addJournalLimits();
     addQuestions();
     addKeyboard(actions);
 
@@ -190,7 +193,6 @@ void SettingsDialog::addLeases()
     budget->setRange(1, Settings::maxLeaseBudget);
     budget->setValue(m_settings.leaseBudget.value());
     budget->setKeyboardTracking(false);
-    budget->setFocusPolicy(Qt::StrongFocus);
     connect(budget, &QSpinBox::valueChanged, this,
             [this](int queries) { m_settings.leaseBudget.set(queries); });
     addRow(tr("&Queries per second"), budget,
@@ -215,22 +217,59 @@ void SettingsDialog::addJournal()
     row->addWidget(change);
     both->setFocusProxy(m_folder);
     addRow(tr("&Folder"), both, tr("Existing files are not moved."));
+}
+
+void SettingsDialog::addJournalLimits()
+{
     auto *size = new QSpinBox;
     size->setRange(1, 10'000);
     size->setSuffix(tr(" MiB"));
     size->setValue(m_settings.journalSize.value());
     size->setKeyboardTracking(false); // else the journal would be cut at each digit that is typed
-    size->setFocusPolicy(Qt::StrongFocus);
-    connect(size, &QSpinBox::valueChanged, this,
-            [this](int megabytes) { m_settings.journalSize.set(megabytes); });
+    connect(size, &QSpinBox::valueChanged, this, [this, size](int megabytes) {
+        const bool isLower = megabytes < m_settings.journalSize.value();
+        setLimit(m_settings.journalSize, megabytes,
+                 isLower ? lossBySize(m_settings.journalFolder.value(), qint64(megabytes) << 20)
+                         : QStringList(),
+                 [this, size] { size->setValue(m_settings.journalSize.value()); });
+    });
     addRow(tr("M&aximum size"), size, tr("Per cluster. The oldest entries are deleted first."));
-    addRow(tr("&Delete entries"), choice(m_settings.journalDays,
-                                         {{tr("When the size limit is reached"), 0},
-                                          {tr("After a week"), 7},
-                                          {tr("After a month"), 30},
-                                          {tr("After three months"), 90},
-                                          {tr("After a year"), 365}},
-                                         [] {}));
+
+    auto *age = new QComboBox;
+    for (const auto &[text, days] :
+         {std::pair(tr("When the size limit is reached"), 0), std::pair(tr("After a week"), 7),
+          std::pair(tr("After a month"), 30), std::pair(tr("After three months"), 90),
+          std::pair(tr("After a year"), 365)})
+        age->addItem(text, days);
+    const auto showAge = [this, age] {
+        age->setCurrentIndex(age->findData(m_settings.journalDays.value()));
+    };
+    showAge();
+    connect(age, &QComboBox::activated, this, [this, age, showAge] {
+        const int days = age->currentData().toInt();
+        const int before = m_settings.journalDays.value();
+        QStringList loss;
+        if (days > 0 && (before <= 0 || days < before)) {
+            loss = lossByAge(m_settings.journalFolder.value(), days);
+            if (loss.isEmpty())
+                loss += tr("No entry is that old yet.");
+        }
+        setLimit(m_settings.journalDays, days, loss, showAge);
+    });
+    addRow(tr("&Delete entries"), age);
+}
+
+void SettingsDialog::setLimit(Setting<int> &setting, int value, const QStringList &loss,
+                              const std::function<void()> &show)
+{
+    if (loss.isEmpty())
+        return setting.set(value);
+    const QString text = tr("Delete the history beyond this limit, for all clusters?\n\n%1\n\nThis "
+                            "can't be undone.")
+                             .arg(loss.join(u'\n'));
+    const QDialog *question = confirmLoss(this, {text, tr("&Delete"), tr("&Cancel")},
+                                          [&setting, value] { setting.set(value); });
+    connect(question, &QDialog::finished, this, show, Qt::QueuedConnection); // after the answer
 }
 
 void SettingsDialog::addQuestions()

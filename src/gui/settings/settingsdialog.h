@@ -48,6 +48,10 @@ private:
     void addTimes();
     void addLeases();
     void addJournal();
+    void addJournalLimits();
+    /// Sets a limit if `loss` is empty, or the user agrees to it. Then calls `show` either way.
+    void setLimit(Setting<int> &setting, int value, const QStringList &loss,
+                  const std::function<void()> &show);
     void addQuestions();
     void addKeyboard(const Actions &actions);
     void addSection(const QString &title);

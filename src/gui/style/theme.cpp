@@ -7,7 +7,9 @@
 #include "gui/style/style.h"
 #include "gui/style/stylesheet.h"
 
+#include <QAbstractSpinBox>
 #include <QApplication>
+#include <QComboBox>
 #include <QDialog>
 #include <QDialogButtonBox>
 #include <QEvent>
@@ -81,8 +83,31 @@ public:
     }
 };
 
+/// Scrolling past an input must not change it, so the wheel neither gives the focus nor acts
+/// without it.
+class WheelNeedsFocus : public QObject
+{
+public:
+    using QObject::QObject;
+
+    bool eventFilter(QObject *watched, QEvent *event) override
+    {
+        if ((event->type() != QEvent::Wheel && event->type() != QEvent::Polish)
+            || (!qobject_cast<QComboBox *>(watched) && !qobject_cast<QAbstractSpinBox *>(watched)))
+            return false;
+        auto *input = qobject_cast<QWidget *>(watched);
+        if (input->focusPolicy() == Qt::WheelFocus)
+            input->setFocusPolicy(Qt::StrongFocus);
+        if (event->type() != QEvent::Wheel || input->hasFocus())
+            return false;
+        event->ignore(); // so that it scrolls the parent
+        return true;
+    }
+};
+
 void installWidgetFilters()
 {
+    qApp->installEventFilter(new WheelNeedsFocus(qApp));
     qApp->installEventFilter(new PlainLabels(qApp));
     qApp->installEventFilter(new ReachableButtons(qApp));
     qApp->installEventFilter(new DefaultButtons(qApp));

@@ -34,19 +34,37 @@ QString undoHintFor(const QWidget *widget)
                      .arg(undo->shortcut().toString(QKeySequence::NativeText));
 }
 
-void confirmDiscard(QWidget *dialog, const std::function<void()> &discard)
+QDialog *confirmLoss(QWidget *dialog, const LossQuestion &question,
+                     const std::function<void()> &proceed)
 {
-    auto *box =
-        new QMessageBox(QMessageBox::NoIcon, dialog->windowTitle(),
-                        WriteGuardsText::tr("Discard your input?"), QMessageBox::NoButton, dialog);
+    auto *box = new QMessageBox(QMessageBox::NoIcon, dialog->windowTitle(), question.text,
+                                QMessageBox::NoButton, dialog);
     box->setAttribute(Qt::WA_DeleteOnClose);
     box->setTextFormat(Qt::PlainText);
-    const QPushButton *confirm =
-        box->addButton(WriteGuardsText::tr("&Discard"), QMessageBox::DestructiveRole);
-    box->setDefaultButton(
-        box->addButton(WriteGuardsText::tr("&Keep editing"), QMessageBox::RejectRole));
-    QObject::connect(confirm, &QPushButton::clicked, dialog, discard);
+    const QPushButton *confirm = box->addButton(question.confirm, QMessageBox::DestructiveRole);
+    box->setDefaultButton(box->addButton(question.cancel, QMessageBox::RejectRole));
+    QObject::connect(confirm, &QPushButton::clicked, dialog, proceed);
     box->open();
+    return box;
+}
+
+void confirmDiscard(QWidget *dialog, const std::function<void()> &discard)
+{
+    confirmLoss(dialog,
+                {WriteGuardsText::tr("Discard your input?"), WriteGuardsText::tr("&Discard"),
+                 WriteGuardsText::tr("&Keep editing")},
+                discard);
+}
+
+void confirmMask(QWidget *dialog, const std::function<void()> &store)
+{
+    confirmLoss(dialog,
+                {WriteGuardsText::tr(
+                     "Store *** in place of a secret?\n\nThe text seems to have been copied while "
+                     "its secrets were hidden. etcd would get the asterisks, not the secret. To "
+                     "copy the real value, press Show secrets first."),
+                 WriteGuardsText::tr("Store the &asterisks"), WriteGuardsText::tr("&Keep editing")},
+                store);
 }
 
 } // namespace EtcdRegistry

@@ -6,6 +6,7 @@
 #include <functional>
 
 class QAction;
+class QDialog;
 class QWidget;
 
 namespace EtcdRegistry {
@@ -24,5 +25,17 @@ QString undoHintFor(const QWidget *widget);         ///< "You can undo this with
 /// Asks before a dialog with typed input closes. Returns at once; calls `discard` if the user
 /// agrees.
 void confirmDiscard(QWidget *dialog, const std::function<void()> &discard);
+/// Likewise, before *** is stored in place of a secret; see gainsMask().
+void confirmMask(QWidget *dialog, const std::function<void()> &store);
+
+/// The question of those two, in plain texts. Enter and Escape choose `cancel`.
+struct LossQuestion
+{
+    QString text;
+    QString confirm;
+    QString cancel;
+};
+QDialog *confirmLoss(QWidget *dialog, const LossQuestion &question,
+                     const std::function<void()> &proceed);
 
 } // namespace EtcdRegistry

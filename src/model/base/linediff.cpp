@@ -34,15 +34,32 @@ QList<DiffLine> allLines(const QStringList &before, const QStringList &after)
         const int match = matches[size_t(i)];
         addUpTo(match);
         next += match >= 0;
-        lines.append({match < 0 ? DiffLine::Kind::Removed : DiffLine::Kind::Same, before[i]});
+        lines.append(
+            {match < 0 ? DiffLine::Kind::Removed : DiffLine::Kind::Same, before[i], match + 1});
     }
     addUpTo(after.size());
     return lines;
 }
 
-QList<DiffLine> shortened(const QList<DiffLine> &all)
+/// The differences that the lines of a ValueText do not show.
+QList<DiffLine> hiddenChanges(const QByteArray &before, const QByteArray &after)
 {
-    constexpr qsizetype context = 6, maxLines = 4000;
+    QList<DiffLine> notes;
+    const auto compare = [&](bool (*has)(const QByteArray &), const QString &gained,
+                             const QString &lost) {
+        if (has(before) != has(after))
+            notes.append({DiffLine::Kind::Skipped, has(after) ? gained : lost});
+    };
+    compare(ValueText::hasByteOrderMark, LineDiffText::tr("(a byte order mark is added)"),
+            LineDiffText::tr("(the byte order mark is removed)"));
+    compare(ValueText::hasWindowsLineEnds, LineDiffText::tr("(Windows line ends are added)"),
+            LineDiffText::tr("(the Windows line ends are removed)"));
+    return notes;
+}
+
+QList<DiffLine> shortened(const QList<DiffLine> &all, qsizetype context)
+{
+    constexpr qsizetype maxLines = 4000;
     const auto isChange = [](const DiffLine &line) { return line.kind != DiffLine::Kind::Same; };
     QList<DiffLine> lines;
     int skipped = 0;
@@ -74,13 +91,14 @@ QString DiffLine::marked() const
     return (kind == Kind::Removed ? "- "_L1 : kind == Kind::Added ? "+ "_L1 : "  "_L1) + text;
 }
 
-QList<DiffLine> lineDiff(const QByteArray &before, const QByteArray &after, Secrets secrets)
+QList<DiffLine> lineDiff(const QByteArray &before, const QByteArray &after, Secrets secrets,
+                         int context)
 {
     using Format = ValueText::Format;
     const Format first = ValueText::formatOf(before), second = ValueText::formatOf(after);
     const bool isHex = first == Format::Hex || second == Format::Hex;
     if (isHex && secrets == Secrets::Masked)
-        return lineDiff(maskValue(before), maskValue(after), Secrets::Shown);
+        return lineDiff(maskValue(before), maskValue(after), Secrets::Shown, context);
     const auto linesOf = [isHex](const QByteArray &value, Format format) {
         return value.isEmpty()
                    ? QStringList()
@@ -101,7 +119,7 @@ QList<DiffLine> lineDiff(const QByteArray &before, const QByteArray &after, Secr
                 line.text = maskedCurrent.value(j++);
         }
     }
-    return shortened(lines);
+    return (isHex ? QList<DiffLine>() : hiddenChanges(before, after)) + shortened(lines, context);
 }
 
 } // namespace EtcdRegistry

@@ -8,8 +8,9 @@
 
 namespace EtcdRegistry {
 
-/// Converts between a value in etcd, which is any bytes, and a text that can be edited. A value;
-/// any thread.
+/// Converts between a value in etcd, which is any bytes, and a text that can be edited. That has
+/// neither a byte order mark nor Windows line ends, but the edited value keeps them. A value; any
+/// thread.
 class ValueText
 {
 public:
@@ -29,6 +30,8 @@ public:
 
     static Format formatOf(const QByteArray &value);
     static QString textOf(const QByteArray &value, Format format);
+    static bool hasByteOrderMark(const QByteArray &value);
+    static bool hasWindowsLineEnds(const QByteArray &value);
 
 private:
     QByteArray m_original;

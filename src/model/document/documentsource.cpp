@@ -7,6 +7,7 @@
 
 #include <QCoreApplication>
 #include <QLocale>
+#include <QSet>
 
 #include <algorithm>
 
@@ -76,6 +77,27 @@ DocumentText readableText(const QByteArray &value, bool indents)
     return {text, isJson ? DocumentText::Kind::Json : DocumentText::Kind::Text};
 }
 
+/// A changed secret makes a removed and an added line that look the same.
+DocumentText changesText(const QList<DiffLine> &lines, bool masks)
+{
+    QSet<QString> added;
+    for (const DiffLine &line : lines) {
+        if (masks && line.kind == DiffLine::Kind::Added && line.text.contains("***"_L1))
+            added.insert(line.text);
+    }
+    QStringList texts;
+    QList<int> numbers;
+    for (const DiffLine &line : lines) {
+        texts += line.marked();
+        numbers += line.number;
+        if (line.kind == DiffLine::Kind::Removed && added.contains(line.text))
+            texts.last() += u"    "_s + DocumentSourceText::tr("(changes)");
+    }
+    DocumentText text(texts.join(u'\n'), DocumentText::Kind::Changes);
+    text.setLineNumbers(numbers);
+    return text;
+}
+
 RenderedDocument renderChanges(const QByteArray &before, const DocumentSource &source, bool masks)
 {
     const QByteArray &after = source.value;
@@ -90,11 +112,8 @@ RenderedDocument renderChanges(const QByteArray &before, const DocumentSource &s
     const QList<DiffLine> lines =
         masks && (isSecretByName(before) || isSecretByName(after))
             ? lineDiff("*** #1", "*** #2")
-            : lineDiff(before, after, masks ? Secrets::Masked : Secrets::Shown);
-    QStringList texts;
-    for (const DiffLine &line : lines)
-        texts += line.marked();
-    return {{texts.join(u'\n'), DocumentText::Kind::Changes},
+            : lineDiff(before, after, masks ? Secrets::Masked : Secrets::Shown, source.context);
+    return {changesText(lines, masks),
             source.secrets == Secrets::Masked && (isSecret(before) || isSecret(after))};
 }
 

@@ -23,6 +23,7 @@ struct DocumentSource
     QString name{};                     ///< of its key, which can make the whole value a secret
     Format format = Format::Json;
     int hexPart = 0;
+    int context = 6; ///< with `before`: unchanged lines around each change
 
     bool operator==(const DocumentSource &) const = default;
 };
@@ -37,6 +38,12 @@ struct RenderedDocument
 /// Plain text without control characters, which is cut beyond two million characters and says so.
 /// `reveals`: the user has asked for the secrets. Pure; any thread.
 RenderedDocument renderDocument(const DocumentSource &source, bool reveals);
+
+/// For DocumentSource::name. A key such as config/db/password is a secret as a whole.
+inline QString secretNameOf(const QString &key)
+{
+    return key.section(u'/', -1);
+}
 
 DocumentSource::Format bestFormat(const QByteArray &value);
 

@@ -27,6 +27,11 @@ DocumentText::DocumentText(QString text, Kind kind, LongLines longLines)
         m_outline = std::make_shared<const JsonOutline>(m_text);
 }
 
+int DocumentText::maxLineNumber() const
+{
+    return m_numbers.isEmpty() ? lineNumber(m_lineCount - 1) : std::ranges::max(m_numbers);
+}
+
 QString DocumentText::display(TextRange range) const
 {
     QString result;

@@ -31,6 +31,13 @@ public:
     Kind kind() const { return m_kind; }
     const JsonOutline &outline() const { return *m_outline; } ///< empty unless it is JSON
     int lineCount() const { return m_lineCount; }
+    void setLineNumbers(const QList<int> &numbers) { m_numbers = numbers; } ///< of Changes
+    /// The number to show beside a line, whose index counts from 0. 0: none.
+    int lineNumber(int line) const
+    {
+        return m_kind == Kind::Changes ? m_numbers.value(line) : line + 1;
+    }
+    int maxLineNumber() const;
 
     QString display(TextRange range) const; ///< that part, with its breaks
     int toDisplay(int position) const;
@@ -40,6 +47,7 @@ private:
     QString m_text;
     Kind m_kind = Kind::Text;
     int m_lineCount = 1;
+    QList<int> m_numbers;
     QList<int> m_breaks; ///< the positions at which a further row of a line begins
     std::shared_ptr<const JsonOutline> m_outline = std::make_shared<const JsonOutline>();
 };

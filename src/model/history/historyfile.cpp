@@ -242,20 +242,30 @@ Result<std::shared_ptr<Database>> openHistory(const QString &path, Database::Mod
     return database;
 }
 
+QFileInfoList historyFilesIn(const QString &folder)
+{
+    QFileInfoList files = QDir(folder).entryInfoList(QDir::Files);
+    files.removeIf([](const QFileInfo &file) { return !isHistoryFile(file); });
+    return files;
+}
+
+QFileInfoList oldHistories(const QString &folder, const QDateTime &oldest)
+{
+    QFileInfoList files = QDir(folder).entryInfoList(QDir::Files);
+    files.removeIf([&oldest](const QFileInfo &file) {
+        // That of an open history is written every few seconds.
+        const QFileInfo log(file.filePath() + "-wal"_L1);
+        return file.lastModified() >= oldest || (log.exists() && log.lastModified() >= oldest)
+               || !(isJournalFile(file) || isHistoryFile(file));
+    });
+    return files;
+}
+
 void removeOldHistories(const QString &folder, const QDateTime &oldest)
 {
-    const QFileInfoList files = QDir(folder).entryInfoList(QDir::Files);
-    for (const QFileInfo &file : files) {
-        if (file.lastModified() >= oldest)
-            continue;
-        const QFileInfo log(file.filePath()
-                            + "-wal"_L1); // of an open one, it is written every few seconds
-        if (isJournalFile(file)) {
-            QFile::remove(file.filePath());
-        } else if ((!log.exists() || log.lastModified() < oldest) && isHistoryFile(file)) {
-            for (const auto suffix : {""_L1, "-wal"_L1, "-shm"_L1})
-                QFile::remove(file.filePath() + suffix);
-        }
+    for (const QFileInfoList files = oldHistories(folder, oldest); const QFileInfo &file : files) {
+        for (const auto suffix : {""_L1, "-wal"_L1, "-shm"_L1})
+            QFile::remove(file.filePath() + suffix);
     }
 }
 

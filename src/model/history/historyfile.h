@@ -4,6 +4,7 @@
 #include "model/history/database.h"
 
 #include <QDateTime>
+#include <QFileInfo>
 #include <QSet>
 
 #include <memory>
@@ -30,8 +31,10 @@ Result<std::shared_ptr<Database>> openHistory(const QString &path, Database::Mod
 /// is shared memory, which programs on different hosts cannot share. openHistory() calls it.
 Result<void> setJournalMode(Database &database, bool isOnNetwork);
 
-/// Deletes the histories and former journals in the folder that were last written before `oldest`
-/// and are not open. Other programs' files stay.
+QFileInfoList historyFilesIn(const QString &folder);
+/// The histories and former journals in the folder that were last written before `oldest` and are
+/// not open. Other programs' files are not among them.
+QFileInfoList oldHistories(const QString &folder, const QDateTime &oldest);
 void removeOldHistories(const QString &folder, const QDateTime &oldest);
 
 } // namespace EtcdRegistry

@@ -88,10 +88,15 @@ std::optional<ValueFault> ClusterKeys::checkValue(Api api, const Entry &seen,
                            m_session.model().ourInstances().contains(instance->id()));
 }
 
-EditPlan ClusterKeys::preview(Api api, const Entry &seen, const QByteArray &value) const
+EditPlan ClusterKeys::previewValue(Api api, const Entry &seen, const QByteArray &value) const
 {
     const auto instance = KeyOwners::instanceOf(seen, owners(api).of(entryWith(seen, value)));
-    EditPlan plan = instance ? previewEdit(*instance, value, m_session.rows()) : EditPlan();
+    return instance ? previewEdit(*instance, value, m_session.rows()) : EditPlan();
+}
+
+EditPlan ClusterKeys::preview(Api api, const Entry &seen, const QByteArray &value) const
+{
+    EditPlan plan = previewValue(api, seen, value);
     if (seen.modRevision != 0 && !KeyOwners::instanceOf(seen, owners(api).of(seen))) {
         plan.warnings += tr("This can't be undone.");
         plan.harm = Harm::Irreversible;
