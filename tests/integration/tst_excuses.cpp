@@ -286,7 +286,7 @@ private Q_SLOTS:
     {
         QVERIFY(put(u"payment"_s));
         QCOMPARE(run(u"wait paymnet --gone --for 0"_s), 0);
-        QVERIFY2(m_output.contains(u"Did you mean payment?"), qPrintable(m_output));
+        QVERIFY2(m_output.contains(u"Did you mean native/payment?"), qPrintable(m_output));
     }
 };
 

@@ -132,8 +132,8 @@ void TestAddressChange::followsInNativeDocuments_data()
     row("nested protocol", doc("1", "a", "a:1", "jdbc:pg://a:1"), "hostname=b",
         doc("1", "b", "b:1", "jdbc:pg://b:1"));
     row("socket", plain, "url=unix:///run/a", doc("1", "a", "a:1", "unix:///run/a"));
-    row("not the host", doc("1", "Agent #7", "a:1", "http://a:1"), "hostname=Agent#8",
-        doc("1", "Agent#8", "a:1", "http://a:1"), false);
+    row("not the host", doc("1", "Agent <7>", "a:1", "http://a:1"), "hostname=Agent<8>",
+        doc("1", "Agent<8>", "a:1", "http://a:1"), false);
     row("both parts", plain, "hostname=b port=2", moved);
     row("agreeing", plain, "url=http://b:2 port=2", moved);
     row("path alone", plain, "url=http://a:1/x", doc("1", "a", "a:1", "http://a:1/x"));

@@ -77,14 +77,20 @@ QRegularExpressionMatch nameAndSuffix(const QString &text, bool isLast)
     return text.contains(bare) ? QRegularExpressionMatch() : (isLast ? id : version).match(text);
 }
 
-/// Whether the key ends like n1/orders or 10.0.0.1/orders, directly below its root.
-bool hasInstanceFirst(const KeySegments &segments, qsizetype last)
+/// Such as i-1 or pod7.
+bool isNumberedNode(const QString &text)
 {
     static const QRegularExpression node =
         fullMatch(uR"((?:n|i|id|node|host|instance|server|pod)[-_]?\d+)"_s);
+    return text.contains(node);
+}
+
+/// Whether the key ends like n1/orders or 10.0.0.1/orders, directly below its root.
+bool hasInstanceFirst(const KeySegments &segments, qsizetype last)
+{
     static const QRegularExpression word = fullMatch(u"[a-z][a-z_.-]{2,}"_s);
     const QString before = segments.value(last - 1).text;
-    return (before.contains(node) || isGeneratedId(before)) && segments[last].text.contains(word)
+    return (isNumberedNode(before) || isGeneratedId(before)) && segments[last].text.contains(word)
            && segmentKind(segments[last].text) == SegmentKind::Name
            && hasRegistryWord(segments.value(last - 2).text)
            && !hasRegistryWord(segments.value(last - 3).text);
@@ -123,6 +129,7 @@ qsizetype serviceSegment(const KeySegments &segments, qsizetype last, const QStr
                                || segments[last].text.size() > name.size() + minIdLength;
     const bool parentMayBeRoot = parent < 0 || (parent == first && before != Group);
     if (segmentKind(name) == Name && (parent < 0 || name != nameAt(parent))
+        && !(isExplicit && name != declared && isNumberedNode(segments[last].text))
         && (before == Registry || (isLikeService && (parentMayBeRoot || name == declared))))
         return last;
     if (!declared.isEmpty() && (before == Registry || (parentMayBeRoot && !hasDigit(declared))))

@@ -407,7 +407,8 @@ private:
                 each.isJobRun || isTransient || each.isDismissed
                 || (each.exit == Exit::Expired && isShortLife(each, HealthRules::maxJobDuration));
             m_trace.isStanding |= each.isRequired;
-            m_trace.isStanding |= !each.isOurs && each.exit != Exit::Running
+            // A process that we ended has still shown how long its service runs.
+            m_trace.isStanding |= !(each.isOurs && each.wasRegistered) && each.exit != Exit::Running
                                   && (wasLong || (each.ended.isExact() && !mayBeJob));
         }
         for (Process &each : m_all)
