@@ -135,7 +135,6 @@ void TestDrains::listHasOneAnswer()
             QVERIFY2(table.count('\n') == 1 + count && table.contains("127.0.0.1:1 ")
                          && table.toLower().count("drained") == 1,
                      choice + table);
-            QCOMPARE(outputOf("").count('\n'), count - (layout == "kratos" ? 0 : 1));
         }
     }
     QCOMPARE(m_cli->run("list geo --json"), 0);

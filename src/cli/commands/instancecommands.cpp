@@ -110,7 +110,7 @@ QFuture<Result<Snapshot>> ListCommand::listOwn()
 
 bool ListCommand::needsDrains() const
 {
-    return showsStates(m_options) || m_options.filter.dependsOnState();
+    return showsStates(m_options) || m_options.filter.dependsOnState() || m_options.coversAll();
 }
 
 bool ListCommand::needsSurvey(bool hasKeys) const
