@@ -1004,6 +1004,30 @@
         <source>For a new service, write its full name, such as %1.</source>
         <translation>如果是新服务，请写出完整名称，例如 %1。</translation>
     </message>
+    <message>
+        <source>Nothing was changed: the pattern %2 makes %1 optional. Give the service a minimum with --min N, or remove the pattern with: expect %3 --clear</source>
+        <translation>未作更改：通配模式 %2 使 %1 成为可选服务。请用 --min N 为该服务设置最少实例数，或用以下命令移除该模式：expect %3 --clear</translation>
+    </message>
+    <message>
+        <source>%1 has no minimum, so the pattern %2 makes it optional.</source>
+        <translation>%1 没有最少实例数，因此通配模式 %2 使其成为可选服务。</translation>
+    </message>
+    <message>
+        <source>%1 stays optional because of the pattern %2.</source>
+        <translation>由于通配模式 %2，%1 仍是可选服务。</translation>
+    </message>
+    <message>
+        <source>This covers %1. If such a service dies, nothing raises an alarm. To exempt one, use expect NAME --min N.</source>
+        <translation>该模式涵盖 %1。这类服务终止时不会触发告警。要排除某个服务，请使用 expect NAME --min N。</translation>
+    </message>
+    <message>
+        <source>Nothing was changed, because %1 is not a stored pattern.</source>
+        <translation>未作更改，因为 %1 不是已保存的模式。</translation>
+    </message>
+    <message>
+        <source>Dismissed the losses of %1, and removed its minimum of %2. dismiss --undo restores it.</source>
+        <translation>已忽略 %1 的丢失，并移除了其最少实例数（%2）。dismiss --undo 可将其恢复。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Cli::ExportAtCommand</name>
@@ -2081,6 +2105,14 @@
     <message>
         <source>Did you mean --%1?</source>
         <translation>是否指 --%1？</translation>
+    </message>
+    <message>
+        <source>%1 can&apos;t be run. %2</source>
+        <translation>无法运行 %1。%2</translation>
+    </message>
+    <message>
+        <source>Registered: %1</source>
+        <translation>已注册：%1</translation>
     </message>
 </context>
 <context>
@@ -4588,6 +4620,10 @@ With PREFIX, you can correct the guess. A SOURCE is the number of a key segment,
         <source>The value is unchanged.</source>
         <translation>值没有变化。</translation>
     </message>
+    <message>
+        <source>(changes)</source>
+        <translation>（有变化）</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::DocumentView</name>
@@ -5132,6 +5168,10 @@ With PREFIX, you can correct the guess. A SOURCE is the number of a key segment,
     <message>
         <source>The change stays until the owner writes its document again, at the latest when it restarts.</source>
         <translation>更改会保留到所有者再次写入其文档为止，最迟到它重启时。</translation>
+    </message>
+    <message>
+        <source>The document has *** in place of a secret, and would be stored like that. Write the real value.</source>
+        <translation>文档中的敏感信息被 *** 代替，并将按原样存储。请填写真实的值。</translation>
     </message>
 </context>
 <context>
@@ -7317,18 +7357,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>不在 %1 之内，因此该实例不会显示在此标签页中。</translation>
     </message>
     <message>
-        <source>Enter a hostname or IP address, without protocol, path or spaces.</source>
-        <translation>请输入主机名或 IP 地址，不含协议、路径或空格。</translation>
-    </message>
-    <message>
-        <source>Enter the port in the Port field. Put an IPv6 address in [brackets].</source>
-        <translation>请在“端口”框中输入端口。IPv6 地址请放在 [方括号] 中。</translation>
-    </message>
-    <message>
-        <source>Enter a protocol name such as http, https or grpc.</source>
-        <translation>请输入协议名称，如 http、https 或 grpc。</translation>
-    </message>
-    <message>
         <source>Enter a port number from 1 to %1.</source>
         <translation>请输入 1 到 %1 之间的端口号。</translation>
     </message>
@@ -8033,6 +8061,14 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Save %1 on %2?</source>
         <translation>要在 %2 上保存 %1 吗？</translation>
     </message>
+    <message>
+        <source>You started from revision %1. Saving replaces revision %2.</source>
+        <translation>你是从修订版本 %1 开始编辑的。保存将替换修订版本 %2。</translation>
+    </message>
+    <message>
+        <source>Restored revision %1 of %2.</source>
+        <translation>已恢复 %2 的修订版本 %1。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::KeyDetails</name>
@@ -8063,6 +8099,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Copy whole value</source>
         <translation>复制整个值</translation>
+    </message>
+    <message>
+        <source>Restore...</source>
+        <translation>恢复...</translation>
     </message>
 </context>
 <context>
@@ -9188,6 +9228,22 @@ field:/regex/   对某个字段使用正则表达式</translation>
             <numerusform>（%Ln 行未显示）</numerusform>
         </translation>
     </message>
+    <message>
+        <source>(a byte order mark is added)</source>
+        <translation>（添加了字节顺序标记）</translation>
+    </message>
+    <message>
+        <source>(the byte order mark is removed)</source>
+        <translation>（移除了字节顺序标记）</translation>
+    </message>
+    <message>
+        <source>(Windows line ends are added)</source>
+        <translation>（添加了 Windows 换行符）</translation>
+    </message>
+    <message>
+        <source>(the Windows line ends are removed)</source>
+        <translation>（移除了 Windows 换行符）</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::LiveSync</name>
@@ -10252,6 +10308,14 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Fewer are in traffic now, so this raises an alarm.</source>
         <translation>当前接收流量的实例少于此数，因此会触发告警。</translation>
+    </message>
+    <message>
+        <source>The pattern %2 then makes %1 optional: if all instances crash, nothing will raise an alarm.</source>
+        <translation>之后通配模式 %2 会使 %1 成为可选服务：即使所有实例崩溃，也不会触发告警。</translation>
+    </message>
+    <message>
+        <source>The pattern %2 makes %1 optional. Set a minimum, or remove the pattern with: etcd-registry expect %3 --clear</source>
+        <translation>通配模式 %2 使 %1 成为可选服务。请设置最少实例数，或用以下命令移除该模式：etcd-registry expect %3 --clear</translation>
     </message>
 </context>
 <context>
@@ -12546,6 +12610,76 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
 </context>
 <context>
+    <name>EtcdRegistry::RestoreDialog</name>
+    <message>
+        <source>Changes</source>
+        <translation>更改</translation>
+    </message>
+    <message>
+        <source>Restore revision %1 of %2?</source>
+        <translation>恢复 %2 的修订版本 %1？</translation>
+    </message>
+    <message>
+        <source>&amp;Restore</source>
+        <translation>恢复(&amp;R)</translation>
+    </message>
+    <message>
+        <source>The key has gone.</source>
+        <translation>该键已不存在。</translation>
+    </message>
+    <message>
+        <source>It replaces revision %1.</source>
+        <translation>它将替换修订版本 %1。</translation>
+    </message>
+    <message>
+        <source>Secrets keep their exact values.</source>
+        <translation>敏感信息保持其原值。</translation>
+    </message>
+    <message>
+        <source>The key stays on its lease.</source>
+        <translation>该键仍绑定原租约。</translation>
+    </message>
+    <message>
+        <source>That revision has *** in place of a secret.</source>
+        <translation>该修订版本中的敏感信息已被 *** 代替。</translation>
+    </message>
+    <message>
+        <source>Restoring...</source>
+        <translation>正在恢复...</translation>
+    </message>
+    <message>
+        <source>The key has this value already.</source>
+        <translation>该键已经是这个值。</translation>
+    </message>
+    <message>
+        <source>Nothing was restored, because another client wrote this key meanwhile. The comparison is now with its version.</source>
+        <translation>未恢复，因为另一个客户端在此期间写入了该键。现在比较的是它的版本。</translation>
+    </message>
+    <message>
+        <source>Nothing was restored, because the key has expired or was deleted. It is not created again.</source>
+        <translation>未恢复，因为该键已过期或已被删除。不会重新创建它。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::RetentionLoss</name>
+    <message>
+        <source>Histories that are deleted entirely: %L1, with %2.</source>
+        <translation>将被完全删除的历史记录：%L1 份，共 %2。</translation>
+    </message>
+    <message>
+        <source>%1 could not be read, and may lose entries too.</source>
+        <translation>无法读取 %1，它也可能丢失条目。</translation>
+    </message>
+    <message>
+        <source>Histories that lose their events from %1 to %2: %L3, with %L4 journal entries.</source>
+        <translation>将丢失 %1 至 %2 事件的历史记录：%L3 份，含 %L4 条日志。</translation>
+    </message>
+    <message>
+        <source>Histories that lose their oldest events: %L1, about %2 in all.</source>
+        <translation>将丢失最早事件的历史记录：%L1 份，共约 %2。</translation>
+    </message>
+</context>
+<context>
     <name>EtcdRegistry::SaveFile</name>
     <message>
         <source>%1 can&apos;t be written: %2. Nothing was overwritten. Check the folder, its permissions and the free space.</source>
@@ -13099,6 +13233,14 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>The field %1 is not stored: a value of %2 is only an address.</source>
         <translation>字段 %1 不会被存储：%2 的值只是一个地址。</translation>
     </message>
+    <message>
+        <source>Clients can&apos;t use the URL %1. Check the field host.</source>
+        <translation>客户端无法使用 URL %1。请检查字段 host。</translation>
+    </message>
+    <message>
+        <source>The URL is %1, without the port %2. Put the whole URL in the field url, or the host alone in hostname.</source>
+        <translation>URL 为 %1，不含端口 %2。请把完整的 URL 写入字段 url，或只把主机写入 hostname。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::ServiceAddress</name>
@@ -13111,10 +13253,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>协议“%1”无效：请使用 http、https 或 grpc 等名称。</translation>
     </message>
     <message>
-        <source>A host name can&apos;t have a user, a password or a path. Give the host and port alone, or put the whole URL in the field url.</source>
-        <translation>主机名不能包含用户、密码或路径。请只提供主机和端口，或将完整的 URL 写入 url 字段。</translation>
-    </message>
-    <message>
         <source>Invalid host &quot;%1&quot;: use a host name, an IPv4 address or an IPv6 address in brackets.</source>
         <translation>主机“%1”无效：请使用主机名、IPv4 地址或带方括号的 IPv6 地址。</translation>
     </message>
@@ -13125,6 +13263,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>The host name has the protocol %1, but the protocol is %2. Give only one of them.</source>
         <translation>主机名中的协议为 %1，但指定的协议为 %2。请只提供其中一个。</translation>
+    </message>
+    <message>
+        <source>This host name gives no usable URL. Give the host and port alone, or put the whole URL in the field url.</source>
+        <translation>该主机名无法构成可用的 URL。请只提供主机和端口，或把完整的 URL 写入字段 url。</translation>
     </message>
 </context>
 <context>
@@ -13478,6 +13620,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Registries that have no keys now may be missing. %1</source>
         <translation>当前没有键的注册中心可能未被发现。%1</translation>
     </message>
+    <message>
+        <source>The minimum of %1 can&apos;t be checked, because the layout %2 is missing or faulty. Restore its file, or remove the minimum with: %3</source>
+        <translation>无法检查 %1 的最少实例数，因为布局 %2 缺失或有误。请恢复其文件，或用以下命令移除最少实例数：%3</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::SessionPage</name>
@@ -13740,6 +13886,30 @@ Production clusters always require confirmation.</source>
     <message>
         <source>Ask &amp;before instances leave</source>
         <translation>注销实例前询问(&amp;B)</translation>
+    </message>
+    <message>
+        <source>No entry is that old yet.</source>
+        <translation>目前还没有这么旧的条目。</translation>
+    </message>
+    <message>
+        <source>Delete the history beyond this limit, for all clusters?
+
+%1
+
+This can&apos;t be undone.</source>
+        <translation>删除所有集群中超出此限制的历史记录？
+
+%1
+
+此操作无法撤销。</translation>
+    </message>
+    <message>
+        <source>&amp;Delete</source>
+        <translation>删除(&amp;D)</translation>
+    </message>
+    <message>
+        <source>&amp;Cancel</source>
+        <translation>取消(&amp;C)</translation>
     </message>
 </context>
 <context>
@@ -15264,6 +15434,18 @@ Production clusters always require confirmation.</source>
     <message>
         <source>You can undo this with %1.</source>
         <translation>可按 %1 撤销。</translation>
+    </message>
+    <message>
+        <source>Store *** in place of a secret?
+
+The text seems to have been copied while its secrets were hidden. etcd would get the asterisks, not the secret. To copy the real value, press Show secrets first.</source>
+        <translation>用 *** 代替敏感信息进行存储？
+
+这段文本似乎是在敏感信息被隐藏时复制的。etcd 将收到星号，而不是敏感信息。要复制真实的值，请先点击“显示敏感信息”。</translation>
+    </message>
+    <message>
+        <source>Store the &amp;asterisks</source>
+        <translation>存储星号(&amp;A)</translation>
     </message>
 </context>
 <context>

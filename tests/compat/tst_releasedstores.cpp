@@ -562,6 +562,7 @@ void TestReleasedStores::keepsTheScenarioAndTable()
         QStringList lines = QString::fromUtf8(csv).remove(u'\r').trimmed().split(u'\n');
         for (qsizetype i = 1; i < lines.size(); ++i)
             lines[i] = lines[i].section(u',', 0, 5) + u',' + lines[i].section(u',', 9);
+        lines.sort();
         return lines;
     };
     QStringList table = timeless(bytesInFile(sample("table.csv", release)));
@@ -617,7 +618,8 @@ void TestReleasedStores::opensTheHistoryAndLayoutsOfRelease140()
     QCOMPARE(JournalTable().last(database, 1000).size(), 24);
     QCOMPARE(eventCounts(etcd, {"joined", "expired", "left", "changed"}),
              (QList<qsizetype>{27, 19, 4, 2, 2, 16}));
-    QCOMPARE(run(etcd, u"list --layout all --at rev:15"_s).count('\n'), 14);
+    QCOMPARE(run(etcd, u"list --layout all --at rev:15 --output jsonl"_s).count("\"document\""),
+             14);
     run(etcd, u"join x -h 127.9.6.9 -p 81 --layout fleet --write-only"_s);
     const QByteArray exported = run(etcd, u"export x --layout fleet"_s);
     QVERIFY2(

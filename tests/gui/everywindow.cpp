@@ -19,6 +19,7 @@
 #include "gui/history/timelineview.h"
 #include "gui/keys/keytree.h"
 #include "gui/keys/removaldialog.h"
+#include "gui/keys/restoredialog.h"
 #include "gui/overview/summaryview.h"
 #include "gui/page/closedialog.h"
 #include "gui/page/secretdialog.h"
@@ -199,6 +200,19 @@ void showKeyTree(MainWindow &window)
     tree->setCurrentIndex(tree->model()->index(0, 0));
 }
 
+/// The dialog reads nothing by itself, so the key need not exist.
+void restoreAKey(MainWindow &window)
+{
+    const Entry earlier{
+        .key = u"/config/gateway"_s, .value = "level: info\npassword: a\n", .modRevision = 812};
+    const Entry current{
+        .key = earlier.key, .value = "level: debug\npassword: b\n", .modRevision = 840};
+    auto *keys = new ClusterKeys(*window.session());
+    auto *dialog = new RestoreDialog(*keys, Api::V3, current, earlier, &window);
+    keys->setParent(dialog);
+    dialog->open();
+}
+
 void compareNameSpace(MainWindow &window)
 {
     child<QAction>(window, u"compareAction"_s)->trigger();
@@ -355,6 +369,7 @@ const QList<Step> &laterSteps()
         action("key-new", "newKeyAction"),
         {"keys-delete",
          [](MainWindow &window) { triggerWhenEnabled(window, u"deleteKeysAction"_s); }},
+        {"key-restore", restoreAKey},
         {"keys-search",
          [](MainWindow &window) {
              child(window, u"keySearch"_s)->setText(u"orders"_s);

@@ -385,8 +385,7 @@ void TestSettings::asksBeforeItDeletesHistory()
     choose(age, u"After a week"_s);
     QCOMPARE(m_settings->journalDays.value(), 0);
     const QString question = answer(u"Cancel"_s);
-    QVERIFY2(question.contains(u"entirely: 1, with 2.")
-                 && question.contains(u": 1, with 1 journal"),
+    QVERIFY2(question.contains(u"entirely: 1, with 2") && question.contains(u": 1, with 1 journal"),
              qPrintable(question));
     QTRY_COMPARE(age->currentIndex(), 0);
     QCOMPARE(m_settings->journalDays.value(), 0);
@@ -399,7 +398,7 @@ void TestSettings::asksBeforeItDeletesHistory()
     auto *size = field<QSpinBox>(dialog, u"Maximum size"_s);
     size->setValue(50);
     size->setValue(1);
-    QVERIFY(answer(u"Cancel"_s).contains(u"oldest events: 2, about 2."));
+    QVERIFY(answer(u"Cancel"_s).contains(u"oldest events: 2, about 2"));
     QTRY_COMPARE(size->value(), 50);
     QCOMPARE(m_settings->journalSize.value(), 50);
 }

@@ -54,7 +54,7 @@ private Q_SLOTS:
         // Unusual parts that give a usable URL
         for (const char *field : {R"("protocol":"HTTP/1.1")", R"("port":{"http":80,"grpc":9000})",
                                   R"("port":"8080/tcp")", R"("hostname":"Build agent 7")"})
-            row("", 0, "http://b:1", (R"({"url":"http://b:1",)"_ba + field + '}').constData());
+            row("", 0, "http://b:1", ("{\"url\":\"http://b:1\","_ba + field + '}').constData());
         row("Build agent 7", 0, "http://b:1", R"({"host":"b:1"})");
         row("a", 5432, "jdbc:postgresql://a:5432", R"({"protocol":"jdbc:postgresql"})");
         row("/run/x.sock", 0, "unix:///run/x.sock", R"({"protocol":"unix"})");
@@ -106,7 +106,7 @@ private Q_SLOTS:
         QVERIFY(withCheckedAddress(service, goZero)); // it stores no protocol
         QVERIFY(!withCheckedAddress(service, layoutOf(RegistryId(Api::V3, u"kratos"_s))));
         QVERIFY(!withCheckedAddress(
-            {.name = u"web"_s, .document = R"({"url":"http://b:1"})", .hostname = u"a b"_s},
+            {.name = u"web"_s, .document = "{\"url\":\"http://b:1\"}", .hostname = u"a b"_s},
             goZero));
     }
 
@@ -124,7 +124,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("reason");
         QTest::newRow("two ports")
             << R"("hostname":"127.9.2.1:8080","port":80)"_ba << u"port 8080"_s;
-        QTest::newRow("path") << R"("hostname":"http://127.9.2.1/api","port":80)"_ba
+        QTest::newRow("path") << "\"hostname\":\"http://127.9.2.1/api\",\"port\":80"_ba
                               << u"no usable"_s;
         QTest::newRow("count") << R"("hostname":"a:65535","count":2)"_ba << u"exceed port"_s;
     }

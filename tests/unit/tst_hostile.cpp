@@ -180,7 +180,7 @@ void TestHostile::dripsForEver()
         },
         node.url(), 100ms, [&](Result<HttpReply> reply) { result = std::move(reply); }, this);
     attempt->beLarge(QDeadlineTimer(500), QDeadlineTimer(QDeadlineTimer::Forever),
-                     Attempt::longestTime, [](const auto &tell) { tell(true); });
+                     [](const auto &tell) { tell(true); });
     QTRY_VERIFY(result);
     QCOMPARE(result->error().code, Error::Code::Timeout);
     QVERIFY2(timer.elapsed() >= 500, qPrintable(QString::number(timer.elapsed())));
