@@ -44,6 +44,8 @@
 #   compare-20k    two sets of 20,000 instances that all differ, without etcd, against 300 ms
 #   hold-10k-v3, hold-5k-v2    so many registrations held for half a minute: what that takes of one
 #                  core, against 1 %, and against the npm client
+#   join-10k       the CPU time of `join --count 10000` up to its first heartbeat, against
+#                  BASELINE_COMMAND, or else 2.5 s
 #   failover-list  v2 and v3: lists of 100 instances, one after another, while the node of three that
 #                  answers is hung, then killed, then back: their p99 against 300 ms; `p50_ratio` is
 #                  to those without trouble
@@ -91,7 +93,7 @@ names=("$@")
     select-100k palette-100k hold-10k-v3 hold-5k-v2 failover-list failover-write leases-10k
     status-follower first-verdict compacted-verdict distant-verdict no-quorum doctor-hung
     ten-clusters overview-5k idle-guest keys-1m history-1m history-start history-backfill list-1m
-    shared-store history-growth large-document changing-document highlight-10k
+    shared-store history-growth large-document changing-document highlight-10k join-10k
 )
 
 build() { cmake --build --preset ci --target "$@" >/dev/null; }
@@ -121,8 +123,8 @@ for name in "${names[@]}"; do
         build bench_scale
         build/ci/bin/bench_scale
         ;;
-    hold-10k-v3 | hold-5k-v2)
-        build bench_hold
+    hold-10k-v3 | hold-5k-v2 | join-10k)
+        build bench_hold etcd-registry
         build/ci/bin/bench_hold "$name"
         ;;
     failover-list | failover-write)

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "base/continuation.h"
+#include "cli.h"
 #include "etcdcluster.h"
 #include "measure.h"
 #include "paths.h"
@@ -10,6 +11,7 @@
 #include <QElapsedTimer>
 #include <QJsonDocument>
 #include <QProcess>
+#include <QTemporaryDir>
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
@@ -147,6 +149,44 @@ int hold(const QString &bench, const QString &api, int instances)
     return 0;
 }
 
+/// In ms, until just after its first heartbeat; negative: it failed.
+double cpuOfJoin(const QString &program, const EtcdCluster &etcd, int instances)
+{
+    const QTemporaryDir home;
+    qputenv("XDG_DATA_HOME", home.path().toUtf8());
+    Cli join({u"-e"_s, etcd.connectionString(u"?api=v3"_s), u"join"_s, u"held"_s, u"-h10.0.0.1"_s,
+              u"-p1"_s, u"--count"_s, QString::number(instances)});
+    join.setProgram(program);
+    if (!join.startAndRead(instances))
+        return -1;
+    EtcdRegistry::run(6s);
+    const std::chrono::duration<double, std::milli> cpu = cpuTimeOf(join.processId());
+    join.terminate();
+    return join.end().status() == 0 ? cpu.count() : -1;
+}
+
+int joinMany(const QString &bench)
+{
+    constexpr int instances = 10'000, runs = 3;
+    EtcdCluster etcd;
+    if (!etcd.start())
+        return fail(etcd.error());
+    const QString baseline = qEnvironmentVariable("BASELINE_COMMAND");
+    std::vector<double> ours, theirs;
+    for (int i = 0; i < runs; ++i) {
+        ours.push_back(cpuOfJoin(programPath("etcd-registry"), etcd, instances));
+        theirs.push_back(baseline.isEmpty() ? 2500 : cpuOfJoin(baseline, etcd, instances));
+        if (ours.back() < 0 || theirs.back() < 0)
+            return fail(u"they could not be joined"_s);
+    }
+    Line(bench)
+        .value(median(ours), "ms of CPU", baseline.isEmpty() ? u"target"_s : u"the baseline"_s,
+               median(theirs))
+        .add("instances", instances, 0)
+        .print();
+    return 0;
+}
+
 } // namespace
 
 int main(int argc, char *argv[])
@@ -159,5 +199,7 @@ int main(int argc, char *argv[])
         return hold(arguments[1], u"v3"_s, 10000);
     if (arguments.value(1) == u"hold-5k-v2")
         return hold(arguments[1], u"v2"_s, 5000);
-    return fail(u"usage: bench_hold hold-10k-v3|hold-5k-v2"_s);
+    if (arguments.value(1) == u"join-10k")
+        return joinMany(arguments[1]);
+    return fail(u"usage: bench_hold hold-10k-v3|hold-5k-v2|join-10k"_s);
 }

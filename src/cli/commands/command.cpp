@@ -236,7 +236,9 @@ QFuture<void> Command::warnAbout(const Registrations &registrations)
     QStringList warnings;
     QHash<RegistryId, QList<Instance>> planned;
     for (const Service &service : registrations.services) {
-        warnings += joinWarnings(service, m_options.connection);
+        // The instances of one name differ only in their ports.
+        if (!registrations.isNamed || &service == &registrations.services.constFirst())
+            warnings += joinWarnings(service, m_options.connection);
         if (m_options.dryRun
             || !hasNeighbourRules(descriptionOf(connectionFor(service, m_options.connection))))
             continue;

@@ -102,11 +102,10 @@ void RegistrationReporter::tell(const Registration &registration)
 {
     using State = Registration::State;
     Told &told = m_told[registration.id];
-    const auto name = nameOf(registration, m_registry.connection());
-    const auto cause = causeText(registration);
     if (registration.contested && !std::exchange(told.contested, true)) {
         complain(tr("Write conflict on %1. Another client keeps writing a different document: %2")
-                     .arg(name, documentOf(*registration.found)));
+                     .arg(nameOf(registration, m_registry.connection()),
+                          documentOf(*registration.found)));
     }
     if (registration.state == State::Joining)
         m_skipped.remove(registration.key);
@@ -117,6 +116,10 @@ void RegistrationReporter::tell(const Registration &registration)
         return;
     const bool wasLeaving = told.states.contains(State::Leaving);
     told.states.insert(registration.state);
+    if (registration.state == State::Joining || registration.state == State::Leaving)
+        return; // naming thousands of instances takes longer than their heartbeats
+    const auto name = nameOf(registration, m_registry.connection());
+    const auto cause = causeText(registration);
     switch (registration.state) {
     case State::Late:
         return complain(tr("%1 missed a heartbeat. %2").arg(name, cause));
