@@ -35,10 +35,9 @@ public:
 
     /// Why the value can't be written to the key. `seen` has a modRevision of 0 for a new key.
     std::optional<ValueFault> checkValue(Api api, const Entry &seen, const QByteArray &value) const;
-    EditPlan preview(Api api, const Entry &seen, const QByteArray &value) const;
+    EditPlan preview(Api api, const Entry &seen, const QByteArray &value) const; ///< of write()
     /// The same without what it says about Undo.
-    EditPlan previewValue(Api api, const Entry &seen,
-                          const QByteArray &value) const; ///< of write()
+    EditPlan previewValue(Api api, const Entry &seen, const QByteArray &value) const;
     /// Creates the key, without a TTL, or replaces its value as Store::swap() does.
     QFuture<Result<Swapped>> write(Api api, const Entry &seen, const QByteArray &value,
                                    Consent consent);
