@@ -10,12 +10,9 @@ find_program(CCACHE ccache)
 if(CCACHE)
     # Without the sloppiness and the option, ccache skips all that uses a precompiled header.
     set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env
-        CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_NOHASHDIR=1
+        CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_NOHASHDIR=1 CCACHE_PCH_EXTSUM=1
         CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime ${CCACHE})
-    if(CMAKE_CXX_COMPILER_ID MATCHES Clang)
-        # clang's precompiled headers name files in the clone that built them, which may be gone
-        set(CMAKE_DISABLE_PRECOMPILE_HEADERS ON)
-    else()
+    if(NOT CMAKE_CXX_COMPILER_ID MATCHES Clang)
         add_compile_options(-fpch-preprocess)
     endif()
 endif()
@@ -45,4 +42,11 @@ function(etcd_registry_precompile name)
     set_target_properties(pch-${name} PROPERTIES AUTOMOC OFF UNITY_BUILD OFF)
     target_link_libraries(pch-${name} PRIVATE EtcdRegistry::Options ${ARG_LIBRARIES})
     target_precompile_headers(pch-${name} PRIVATE ${ARG_HEADERS})
+    if(CMAKE_CXX_COMPILER_ID MATCHES Clang)
+        # clang's precompiled header names files in the clone that built it, so it is not cached.
+        # For its users, ccache hashes the .sum file in its place, and the headers themselves.
+        set_target_properties(pch-${name} PROPERTIES CXX_COMPILER_LAUNCHER "")
+        file(CONFIGURE OUTPUT CMakeFiles/pch-${name}.dir/cmake_pch.hxx.pch.sum
+            CONTENT "${ARG_HEADERS} ${Qt6_VERSION}")
+    endif()
 endfunction()
