@@ -121,24 +121,26 @@ set(test_seconds
     tst_cliconnection=40 tst_clidiff=70 tst_cliedit=60 tst_cliedit_long=60 tst_clifailures=70
     tst_clifindings=80 tst_cliinput=70 tst_clilanguage=40 tst_clilanguage_long=40 tst_cliscripts=100
     tst_cliscripts_long=40 tst_clistatus_long=80 tst_comparewindow_long=40 tst_confirmations=110
-    tst_connections=70 tst_demobuttons=180 tst_demoeffects=110 tst_demonodes=90 tst_demooutages=70
-    tst_demopanel_long=50 tst_doctor=100 tst_doctor_long=40 tst_drains=90 tst_editwindow=40
-    tst_editwindow_long=80 tst_everywindow=320 tst_failover=70 tst_failover_long=40 tst_gate_long=50
-    tst_goodguest=120 tst_healthinvariants=70 tst_heartbeatwindow=130 tst_history_long=60 tst_holding=50
+    tst_connections=70 tst_crowded=120 tst_crowdedactions=150 tst_demobuttons=180
+    tst_demoeffects=110 tst_demonodes=90 tst_demooutages=70 tst_demopanel_long=50 tst_doctor=100
+    tst_doctor_long=40 tst_drains=90 tst_editwindow=40 tst_editwindow_long=80 tst_everywindow=320
+    tst_excuses_long=70 tst_failover=70 tst_failover_long=40 tst_gate_long=50 tst_goodguest=120
+    tst_healthinvariants=200 tst_heartbeatwindow=130 tst_history_long=60 tst_holding=50
     tst_holdingfaults=90 tst_homemade=40 tst_homemade_long=70 tst_hostile=80 tst_hostilemodels=300
     tst_hostileshells=40 tst_hostileshells_long=70 tst_hostiletexts=50 tst_hostiletexts_long=140
     tst_hostilewindow=80 tst_incident=110 tst_inference=40 tst_inference_long=80 tst_installed=110
     tst_interop=70 tst_invariants=50 tst_keyreads=50 tst_keyreads_long=30 tst_keysview=70
     tst_keywrites=60 tst_killeddemo=40 tst_leasechecks_long=80 tst_live=50 tst_live_long=100
     tst_livecluster=40 tst_liveproof=100 tst_liveregistry=40 tst_livesoak=70 tst_loading=30
-    tst_longlisting=50 tst_mainwindow=60 tst_mainwindow_long=130 tst_names=120 tst_network=170
-    tst_nodechanges=70 tst_npmlife=70 tst_npmreadme=80 tst_overview_long=50 tst_ownregistrations=40
-    tst_ownership=40 tst_ownership_long=170
-    tst_ownregistrations_long=80 tst_paging=70 tst_problems=40 tst_problems_long=40
-    tst_program_long=30 tst_quiet=100 tst_reach=40 tst_referencecli=50 tst_referencewindow=70
-    tst_registries=80 tst_registry=40 tst_releasedcommands=100 tst_releasedstores=70 tst_replace_long=170 tst_replay=120
-    tst_restore=50 tst_restore_long=160 tst_run=80 tst_scopes=50 tst_scopes_long=90 tst_secure=90
-    tst_selection_long=50 tst_sharedstore=150 tst_siblings=40 tst_simulation=210
-    tst_spares=50 tst_spares_long=270 tst_sparewindow_long=90 tst_stress=50
-    tst_tabs=60 tst_tabs_long=120 tst_tour=60 tst_tour_long=70 tst_undo_long=40 tst_valuerules=40
-    tst_verdict=390 tst_wait=40 tst_windowguards=50 tst_wires=40 tst_wrongnodes=90)
+    tst_longlisting=50 tst_mainwindow=60 tst_mainwindow_long=130 tst_manyrows=40 tst_names=120
+    tst_network=170 tst_nodechanges=70 tst_npmlife=70 tst_npmreadme=80 tst_overview_long=50
+    tst_ownership=40 tst_ownership_long=170 tst_ownregistrations=40 tst_ownregistrations_long=80
+    tst_paging=70 tst_problems=40 tst_problems_long=40 tst_program_long=30 tst_quiet=100
+    tst_reach=40 tst_referencecli=50 tst_referencewindow=70 tst_registries=80 tst_registry=40
+    tst_releasedcommands=100 tst_releasedstores=100 tst_replace_long=170 tst_replay=120
+    tst_restore=50 tst_restore_long=160 tst_rollback=40 tst_rollback_long=60 tst_run=80
+    tst_savedlayouts=130 tst_scopes=50 tst_scopes_long=90 tst_secure=90 tst_selection_long=50
+    tst_sharedstore=150 tst_siblings=40 tst_simulation=210 tst_spares=50 tst_spares_long=270
+    tst_sparewindow_long=90 tst_stress=50 tst_tabs=60 tst_tabs_long=120 tst_tour=60 tst_tour_long=70
+    tst_undo_long=40 tst_valuerules=40 tst_verdict=390 tst_wait=40 tst_windowguards=50 tst_wires=40
+    tst_wrongnodes=90)
