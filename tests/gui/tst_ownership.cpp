@@ -308,6 +308,23 @@ private Q_SLOTS:
         outlivesUs();
     }
 
+    void joinAgainLeavesAPermanentEntryAlone()
+    {
+        const Instance key = ownersKey();
+        QVERIFY(join(orders()));
+        QTRY_VERIFY(
+            !QDir(m_settings->servicesFolder() + "/registrations"_L1, u"*.json"_s).isEmpty());
+        m_window.reset();
+        QVERIFY(m_etcd->put(m_api, key.key, key.document));
+        QVERIFY(open());
+        QTRY_VERIFY(previous().isOffering() && model().row(key));
+        previous().restore(Consent::Ordinary);
+        QTRY_VERIFY2(previous().text().contains("orders was skipped"_L1),
+                     qPrintable(previous().text()));
+        QVERIFY(quit());
+        QCOMPARE(m_etcd->get(m_api, key.key), key.document);
+    }
+
     /// Only a check from cron sees the owner, between a killed window and its own death.
     void aRecordedOwnerIsNoTest()
     {

@@ -171,7 +171,11 @@ struct KeyClaim
 
     /// Whether a key with these is still the one that we wrote.
     bool covers(qint64 keyLease, qint64 keyCreateRevision) const;
-    bool covers(const PackedInstance &key) const { return covers(key.lease, key.createRevision); }
+    /// In v2 a key keeps its index when another client makes it permanent.
+    bool covers(const PackedInstance &key) const
+    {
+        return key.hasTtl && covers(key.lease, key.createRevision);
+    }
     bool operator==(const KeyClaim &) const = default;
 };
 using KeyClaims = QMultiHash<QString, KeyClaim>; ///< by the key
