@@ -130,6 +130,8 @@ void TestDrains::listHasOneAnswer()
             const QByteArray drained = outputOf(" --where state:drained --output table");
             QVERIFY2(drained.count('\n') == 2 && drained.contains("127.0.0.1:1 "),
                      choice + drained);
+            QVERIFY2(name == "web" || !drained.contains(" min"),
+                     choice + drained); // no key expires
             QCOMPARE(outputOf(" --where state:drained").trimmed(), name);
             const QByteArray table = outputOf(" --output table");
             QVERIFY2(table.count('\n') == 1 + count && table.contains("127.0.0.1:1 ")

@@ -126,7 +126,13 @@ bool ListCommand::hasMatch(const Snapshot &own) const
 void ListCommand::selected(const Snapshot &snapshot)
 {
     constexpr qsizetype maxLeases = 1000; // the user waits, and each is a request to the leader
-    const auto printAll = [this](const Snapshot &timed) { printInstances(timed.instances); };
+    const auto printAll = [this](Snapshot timed) {
+        for (Instance &each : timed.instances) {
+            if (m_deletedKeys.contains(each.key)) // only its former lease has a time left
+                each.expires.reset();
+        }
+        printInstances(timed.instances);
+    };
     if (m_search && showsStates(m_options))
         m_search->checkLeases(
             [this, services = servicesOf(snapshot.instances)] { printRows(services); });
@@ -214,6 +220,12 @@ QFuture<Result<Snapshot>> ListCommand::withDrains(const Result<Snapshot> &snapsh
                    return drained.registry != own || !drained.key.startsWith(prefix)
                           || !(m_options.name().isEmpty() || hasName(drained, m_options.name()));
                });
+               for (const DrainedInstance &each : std::as_const(overlay.drained)) {
+                   if (each.isDeleted)
+                       m_deletedKeys.insert(each.original->key);
+               }
+               for (const Instance &each : std::as_const(all.instances))
+                   m_deletedKeys.remove(each.key);
                if (!overlay.drained.isEmpty())
                    all.instances = instancesOf(overlay.over(sortedRows(all.instances), {own}));
                return Result<Snapshot>(all);

@@ -30,6 +30,7 @@ private:
     QFuture<Result<Snapshot>> withDrains(const Result<Snapshot> &snapshot);
 
     std::unique_ptr<StoredDrains> m_drains;
+    QSet<QString> m_deletedKeys;       ///< by those drains
     bool m_hasDrainsOfName = false;    ///< in any registry
     std::shared_ptr<ListText> m_pages; ///< null unless the listing is formatted page by page
 };
