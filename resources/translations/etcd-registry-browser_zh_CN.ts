@@ -5170,8 +5170,8 @@ With PREFIX, you can correct the guess. A SOURCE is the number of a key segment,
         <translation>更改会保留到所有者再次写入其文档为止，最迟到它重启时。</translation>
     </message>
     <message>
-        <source>The document has *** in place of a secret, and would be stored like that. Write the real value.</source>
-        <translation>文档中的敏感信息被 *** 代替，并将按原样存储。请填写真实的值。</translation>
+        <source>The document has *** in place of a secret. Clients will read these asterisks, so write the real value.</source>
+        <translation>文档中的敏感信息被 *** 代替。客户端读到的将是这些星号，请写入真实的值。</translation>
     </message>
 </context>
 <context>
@@ -13241,6 +13241,14 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>The URL is %1, without the port %2. Put the whole URL in the field url, or the host alone in hostname.</source>
         <translation>URL 为 %1，不含端口 %2。请把完整的 URL 写入字段 url，或只把主机写入 hostname。</translation>
     </message>
+    <message>
+        <source>Clients may be unable to use the URL &quot;%1&quot;.</source>
+        <translation>客户端可能无法使用 URL“%1”。</translation>
+    </message>
+    <message>
+        <source>The port has become part of the path in %1. Give the host without a path.</source>
+        <translation>在 %1 中，端口成了路径的一部分。请提供不带路径的主机。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::ServiceAddress</name>
@@ -13267,6 +13275,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>This host name gives no usable URL. Give the host and port alone, or put the whole URL in the field url.</source>
         <translation>该主机名无法构成可用的 URL。请只提供主机和端口，或把完整的 URL 写入字段 url。</translation>
+    </message>
+    <message>
+        <source>This host name gives no usable URL. Give the host and port alone.</source>
+        <translation>该主机名无法构成可用的 URL。请只提供主机和端口。</translation>
     </message>
 </context>
 <context>
@@ -13888,10 +13900,6 @@ Production clusters always require confirmation.</source>
         <translation>注销实例前询问(&amp;B)</translation>
     </message>
     <message>
-        <source>No entry is that old yet.</source>
-        <translation>目前还没有这么旧的条目。</translation>
-    </message>
-    <message>
         <source>Delete the history beyond this limit, for all clusters?
 
 %1
@@ -13910,6 +13918,10 @@ This can&apos;t be undone.</source>
     <message>
         <source>&amp;Cancel</source>
         <translation>取消(&amp;C)</translation>
+    </message>
+    <message>
+        <source>No entry is that old yet. Each is deleted when it reaches that age.</source>
+        <translation>目前还没有这么旧的条目。条目达到该期限时会被删除。</translation>
     </message>
 </context>
 <context>

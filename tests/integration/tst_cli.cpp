@@ -518,7 +518,8 @@ void TestCli::leave()
     QVERIFY2(isOneLine(other.error), other.error);
     Cli otherUrl(leave({u"a.b"_s, u"--url"_s, u"http://4"_s}));
     QCOMPARE(otherUrl.run().status(), 1);
-    QCOMPARE(otherUrl.error, "No instance of a.b in this namespace has the URL http://4.\n");
+    QCOMPARE(otherUrl.error, "No instance of a.b in this namespace has the URL http://4.\n"
+                             "Registered: http://1, http://2, http://3\n");
     Cli noUrl(leave({u"--url"_s, u"http://9"_s}));
     QCOMPARE(noUrl.run().status(), 1);
     QCOMPARE(noUrl.error, "No instance in this namespace has the URL http://9.\n");

@@ -118,6 +118,17 @@ private Q_SLOTS:
                  QStringList());
     }
 
+    void warnsOfAnOddUrl()
+    {
+        const Service withPath{.name = u"x"_s, .hostname = u"a/v1"_s, .port = 80};
+        QVERIFY(joinWarnings(withPath, {}).join(u' ').contains(u"path in http://a/v1:80."));
+        QVERIFY(joinWarnings({.name = u"x"_s, .document = R"({"url":"not a url"})"}, {})
+                    .join(u' ')
+                    .contains(u"unable to use"));
+        QCOMPARE(joinWarnings({.name = u"x"_s, .document = R"({"url":"a:80"})"}, {}),
+                 QStringList());
+    }
+
     void ofScenarios_data()
     {
         QTest::addColumn<QByteArray>("fields");

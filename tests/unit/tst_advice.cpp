@@ -74,6 +74,7 @@ private Q_SLOTS:
             u"doctor"_s,                           // a search word that finds Problems
             u"The document or name is too long"_s, // the window has no action for this
             u"Clients of etcd-registry use"_s,     // only the command checks namespaces
+            u"The pattern %2 makes"_s,             // only the command sets and removes patterns
         };
         const auto isException = [&](const QString &text) {
             return std::ranges::any_of(exceptions,

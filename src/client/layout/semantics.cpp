@@ -184,12 +184,15 @@ std::optional<Instance> plannedInstance(const Service &service, const Connection
                                 own.api.value_or(Api::V3), {});
 }
 
-/// About a native URL that is made of the other fields. Empty: it is as the user would expect.
-static QStringList derivedUrlWarnings(const Service &service, const Instance &instance)
+/// Empty: the URL is as the user would expect.
+static QStringList nativeUrlWarnings(const Service &service, const Instance &instance)
 {
-    if (!Json::valueAt(service.document, u"url").isNull())
-        return {};
     const QString url = quotable(maskSecrets(instance.url));
+    if (!Json::valueAt(service.document, u"url").isNull()) {
+        if (isUsableUrl(instance.url) || isUsableUrl("tcp://"_L1 + instance.url))
+            return {};
+        return {SemanticsText::tr("Clients may be unable to use the URL \"%1\".").arg(url)};
+    }
     if (!isUsableUrl(instance.url))
         return {SemanticsText::tr("Clients can't use the URL %1. Check the field host.").arg(url)};
     if (isValidPort(instance.port) && Address::split(instance.url).port.isNull()
@@ -208,8 +211,12 @@ QStringList joinWarnings(const Service &service, const ConnectionString &connect
     const Instance &instance = *planned;
     QStringList warnings = valueWarnings(instance, nullptr);
     const LayoutDescription *about = descriptionOf(instance.registry);
+    if (Address::split(instance.url).path.endsWith(u":%1"_s.arg(service.port)))
+        return warnings << SemanticsText::tr("The port has become part of the path in %1. Give the "
+                                             "host without a path.")
+                               .arg(quotable(maskSecrets(instance.url)));
     if (!about)
-        return service.key.isEmpty() ? warnings + derivedUrlWarnings(service, instance) : warnings;
+        return service.key.isEmpty() ? warnings + nativeUrlWarnings(service, instance) : warnings;
     const QString protocol = service.protocol.isEmpty()
                                  ? Json::text(Json::valueAt(service.document, u"protocol"))
                                  : service.protocol;

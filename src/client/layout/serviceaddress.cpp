@@ -27,8 +27,9 @@ class AddressSplitter
 {
     Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::ServiceAddress)
 public:
-    explicit AddressSplitter(Service &service)
+    AddressSplitter(Service &service, bool isNative)
         : m_service(service)
+        , m_isNative(isNative)
         , m_hostname(service.hostname.isEmpty() ? addressField(service, u"hostname")
                                                 : service.hostname)
         , m_port(service.port == 0 ? addressField(service, u"port") : QString::number(service.port))
@@ -63,8 +64,10 @@ private:
     QString readHostname(const Address &address)
     {
         if (!address.user.isNull() || (!address.path.isNull() && address.path != u'/'))
-            return tr("This host name gives no usable URL. Give the host and port alone, or put "
-                      "the whole URL in the field url.");
+            return m_isNative ? tr("This host name gives no usable URL. Give the host and port "
+                                   "alone, or put the whole URL in the field url.")
+                              : tr("This host name gives no usable URL. Give the host and port "
+                                   "alone.");
         const bool lacksBrackets = address.host.contains(u':') && !address.host.startsWith(u'[');
         if (!isValidHost(address.host) || (lacksBrackets && !address.isHostOnly()))
             return tr("Invalid host \"%1\": use a host name, an IPv4 address or an IPv6 address in "
@@ -92,16 +95,21 @@ private:
     }
 
     Service &m_service;
+    bool m_isNative;
     const QString m_hostname;
     const QString m_port;
     const QString m_protocol;
 };
 
+bool isNative(const Layout &layout)
+{
+    return !descriptionOf(layout.id(Api::V3));
+}
+
 /// Whether clients would read a URL that they can dial, or that the user has written out.
 bool givesUsableUrl(Service service, const Layout &layout)
 {
-    const bool isNative = !descriptionOf(layout.id(Api::V3));
-    if (isNative && !addressField(service, u"url").isEmpty())
+    if (isNative(layout) && !addressField(service, u"url").isEmpty())
         return true;
     if (service.name.isEmpty()) // that is reported by itself
         service.name = u"a"_s;
@@ -121,7 +129,7 @@ Result<Service> withCheckedAddress(Service service, const Layout &layout)
 {
     if (service.restores || !service.key.isEmpty())
         return service;
-    AddressSplitter splitter(service);
+    AddressSplitter splitter(service, isNative(layout));
     const QString fault = splitter.split();
     if (fault.isEmpty() || givesUsableUrl(service, layout))
         return service;

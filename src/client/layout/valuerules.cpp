@@ -128,8 +128,8 @@ QStringList valueWarnings(const Instance &written, const Instance *before)
                                "Register an address of this machine instead.")
                 .arg(written.hostname);
     if (gainsMask(before ? before->document : QByteArray(), written.document))
-        warnings += ValueRulesText::tr("The document has *** in place of a secret, and would be "
-                                       "stored like that. Write the real value.");
+        warnings += ValueRulesText::tr("The document has *** in place of a secret. Clients will "
+                                       "read these asterisks, so write the real value.");
     const LayoutDescription *about = descriptionOf(written.registry);
     if (!about)
         return warnings;

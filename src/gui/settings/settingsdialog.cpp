@@ -252,7 +252,7 @@ void SettingsDialog::addJournalLimits()
         if (days > 0 && (before <= 0 || days < before)) {
             loss = lossByAge(m_settings.journalFolder.value(), days);
             if (loss.isEmpty())
-                loss += tr("No entry is that old yet.");
+                loss += tr("No entry is that old yet. Each is deleted when it reaches that age.");
         }
         setLimit(m_settings.journalDays, days, loss, showAge);
     });
