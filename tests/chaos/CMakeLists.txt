@@ -26,8 +26,7 @@ add_dependencies(soak soakpeer)
 
 etcd_registry_tests(chaos PRECOMPILED tests CLASSES chaostools deployment network
     LIBRARIES chaostools DEPENDS etcd-registry)
-# No registration may be lost. tests/chaos.sh also limits the time for recovery.
-add_test(NAME tst_chaos COMMAND chaos --seed 8 --back 0)
+add_test(NAME tst_chaos COMMAND chaos --seed 8)
 set_tests_properties(tst_chaos PROPERTIES LABELS "chaos;long" TIMEOUT 400 RUN_SERIAL ON)
 
 add_test(NAME tst_networkchaos COMMAND chaos --network --seed 1 --seconds 90)

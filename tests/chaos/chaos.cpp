@@ -18,6 +18,12 @@ namespace {
 /// Longer without a look, and an absence may have been missed.
 constexpr auto tooBlind = 5s;
 
+/// From the first possible write after a lost majority until all registrations are back. Without a
+/// leader v2 does not refuse a heartbeat, but leaves it unanswered. One that was sent just before
+/// the election therefore costs the client's timeout of 1 s, and a pause of up to 0.6 s. Then each
+/// key needs two requests, which for 1,000 keys takes up to 3 s in an unoptimised build.
+constexpr auto recoveryLimit = 5s;
+
 double seconds(std::chrono::milliseconds time)
 {
     return double(time.count()) / 1000;
@@ -33,9 +39,9 @@ void preferMemoryToDisk()
         qputenv("TMPDIR", "/dev/shm");
 }
 
-bool isGood(const ChaosResult &result, std::chrono::milliseconds back)
+bool isGood(const ChaosResult &result)
 {
-    return result.lost == 0 && (back == 0ms || result.backAfter <= back) && result.leftBehind == 0
+    return result.lost == 0 && result.backAfter <= recoveryLimit && result.leftBehind == 0
            && result.strayed == 0 && result.longestBlind < tooBlind;
 }
 
@@ -76,8 +82,6 @@ int main(int argc, char *argv[])
         {u"network"_s, u"combined network faults on the reference cluster instead"_s},
         {u"seconds"_s, u"how long things go wrong"_s, u"seconds"_s, u"90"_s},
         {u"registrations"_s, u"how many are held"_s, u"number"_s, u"1000"_s},
-        {u"back"_s, u"time limit for recovery after quorum returns; 0: none"_s, u"seconds"_s,
-         u"1"_s},
         {u"seed"_s, u"of the schedule"_s, u"seed"_s, u"1"_s},
     });
     parser.process(application);
@@ -86,7 +90,6 @@ int main(int argc, char *argv[])
     };
 
     preferMemoryToDisk();
-    const std::chrono::milliseconds back(qint64(parser.value(u"back"_s).toDouble() * 1000));
     ChaosOptions options{
         .registrations = parser.value(u"registrations"_s).toInt(),
         .duration = std::chrono::seconds(parser.value(u"seconds"_s).toInt()),
@@ -123,7 +126,7 @@ int main(int argc, char *argv[])
                     qPrintable(client.name()), result.looks, result.failedLooks,
                     seconds(result.longestBlind), result.absences, result.leftBehind,
                     result.strayed);
-        good = good && (client.npm || isGood(result, back));
+        good = good && (client.npm || isGood(result));
         rows += toRow(client, options.registrations, result);
     }
     std::printf("\n      registrations   lost  longest s    total s  back after s\n%s",

@@ -356,7 +356,7 @@ ChaosResult ChaosRun::judge(const Side &side, const Observer::Findings &findings
                 // Made again between two looks: the majority may have been lost between them, too
                 const bool betweenLooks = absence.from == absence.seen;
                 return (betweenLooks ? absence.to : absence.from) >= recovery.lost
-                       && absence.seen <= recovery.firstWrite + recoveryLimit;
+                       && absence.seen <= recovery.firstWrite + expiryWindow;
             });
         const milliseconds length = between(absence.from, absence.to);
         if (recovery != side.recoveries.end()) {

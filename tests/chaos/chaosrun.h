@@ -33,8 +33,9 @@ struct ChaosOptions
     quint32 seed = 1;
 };
 
-/// After a lost majority, since the first possible write: then all have to be back.
-constexpr std::chrono::milliseconds recoveryLimit{1000};
+/// After a lost majority, since the first possible write: a key that is found absent within this
+/// time has expired during the fault.
+constexpr std::chrono::milliseconds expiryWindow{1000};
 
 /// What became of a client's registrations.
 struct ChaosResult
