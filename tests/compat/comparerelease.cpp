@@ -177,7 +177,7 @@ QStringList differences(const QJsonObject &before, const QJsonObject &now, Outpu
     for (auto part = before.begin(); part != before.end(); ++part) {
         QJsonValue released = part.value();
         if (output == Output::MoreJson && part.key() == "output"_L1)
-            released = QJsonArray{released[0].toArray() << u"<more>"_s};
+            released = QJsonArray() << (released[0].toArray() << u"<more>"_s);
         const QString lost = Released::loss(released, now[part.key()], part.key());
         if (!lost.isEmpty() && part.key() == "status"_L1)
             found += u"status %1 became %2"_s.arg(released.toInt()).arg(now[part.key()].toInt());
