@@ -146,14 +146,15 @@ QFuture<bool> Editor::isLoggedEdit(const Entry &found)
     return reload() | then(this, [this, found](const Result<void> &) {
                bool isLogged = false;
                // Earlier edits of the key are over. Later ones may not have been sent yet.
-               for (auto edit = m_edits.crbegin(); edit != m_edits.crend(); ++edit) {
-                   if (edit->key != found.key || edit->instance.api != Api::V2
-                       || edit->instance.createRevision != found.createRevision
-                       || m_recognised.contains(edit->id))
+               for (qsizetype i = m_edits.size() - 1; i >= 0; --i) {
+                   const Edit &edit = m_edits.at(i);
+                   if (edit.key != found.key || edit.instance.api != Api::V2
+                       || edit.instance.createRevision != found.createRevision
+                       || m_recognised.contains(edit.id))
                        continue;
-                   isLogged |= edit->after == found.value;
+                   isLogged |= edit.after == found.value;
                    if (isLogged)
-                       m_recognised.insert(edit->id);
+                       m_recognised.insert(edit.id);
                }
                return isLogged;
            });
