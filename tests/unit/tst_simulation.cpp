@@ -301,7 +301,7 @@ private Q_SLOTS:
                 << kept << isReturn << limited << percent;
         };
         for (const bool isReturn : {false, true}) {
-            row("all", 40 * SimulatedFleet::day, isReturn, 1);
+            row("all", 40 * SimulatedFleet::day, isReturn, isReturn ? 2 : 1);
             row("week", 7 * SimulatedFleet::day, isReturn, 10);
             row("hour", SimulatedFleet::hour, isReturn, isReturn ? 78 : 30);
             // A day is too short to recognise jobs and previews, so every visit asks about them.
