@@ -522,7 +522,9 @@ void TestCli::leave()
                              "Registered: http://1, http://2, http://3\n");
     Cli noUrl(leave({u"--url"_s, u"http://9"_s}));
     QCOMPARE(noUrl.run().status(), 1);
-    QCOMPARE(noUrl.error, "No instance in this namespace has the URL http://9.\n");
+    QVERIFY2(noUrl.error.startsWith("No instance in this namespace has the URL http://9.\n"
+                                    "Registered: http://4, http://1, "),
+             noUrl.error);
 
     Cli one(leave({u"a.b"_s, u"--url"_s, u"http://2"_s}));
     QCOMPARE(one.run().status(), 0);
