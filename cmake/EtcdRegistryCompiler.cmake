@@ -1,4 +1,4 @@
-# Chooses clang for the dev preset. Unoptimised, it needs half of gcc's time and memory.
+# Chooses clang for the dev preset. Unoptimised, it needs much less time and memory than gcc.
 # Include this before project(). CXX, CMAKE_CXX_COMPILER and a toolchain file take precedence.
 option(ETCD_REGISTRY_PREFER_CLANG "Use clang if it works and no compiler is named" OFF)
 if(NOT ETCD_REGISTRY_PREFER_CLANG OR NOT CMAKE_HOST_SYSTEM_NAME STREQUAL Linux OR CMAKE_CXX_COMPILER
@@ -18,5 +18,5 @@ endif()
 if(clang AND clang_status EQUAL 0)
     set(CMAKE_CXX_COMPILER ${clang} CACHE FILEPATH "CXX compiler")
 else()
-    message(STATUS "No working clang 14 or later was found. The build will take about twice as long.")
+    message(STATUS "No working clang 14 or later was found. The build will take longer.")
 endif()
