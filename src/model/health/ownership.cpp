@@ -22,7 +22,11 @@ static const KeyClaim *latestClaim(const Lifetime &life, const QString &key, con
             each->lease != 0
             || (each->time >= life.began.earliest - maxDelay
                 && (life.exit == Exit::Running || each->time <= life.ended.latest + delay));
-        if (isInTime && each->covers(*life.instance) && (!latest || each->time > latest->time))
+        // v2 does not say whether a key that has gone had a TTL.
+        const bool covers = life.exit == Exit::Running
+                                ? each->covers(*life.instance)
+                                : each->covers(life.instance->lease, life.instance->createRevision);
+        if (isInTime && covers && (!latest || each->time > latest->time))
             latest = &*each;
     }
     return latest;

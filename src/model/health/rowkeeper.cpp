@@ -247,7 +247,8 @@ const RowKeeper::Own *RowKeeper::ownOf(const PackedInstance &instance) const
                                                : m_registrations.constFind(instance.id());
     return own != m_registrations.cend()
                    && (instance.observed >= own->writingSince
-                       || (own->key.kind != KeyClaim::Kind::Released && own->key.covers(instance)))
+                       || (own->key.kind != KeyClaim::Kind::Released
+                           && own->key.covers(instance.lease, instance.createRevision)))
                ? &*own
                : nullptr;
 }
