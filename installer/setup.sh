@@ -133,7 +133,7 @@ stop_with_advice() {
             "$other_way"
     fi
     stop "The build needs a C++20 compiler, Qt 6.4 or later and etcd 3.4 or later, which set-up cannot get from this system's packages." \
-        "To use conda-forge's (2.5 GB), $conda_advice, and try again." \
+        "To use conda-forge's (3 GB), $conda_advice, and try again." \
         "To use your own, see docs/start/installation.md."
 }
 

@@ -26,7 +26,7 @@ install_conda_packages() {
         echo "This needs micromamba, mamba or conda in PATH. See $micromamba_url" >&2
         exit 1
     }
-    echo "Installing conda-forge's compiler, Qt and etcd into $linux_cache (about 2.5 GB)."
+    echo "Installing conda-forge's compiler, Qt and etcd into $linux_cache (about 3 GB)."
     rm -rf "$conda" "$keychain"
     mkdir -p "$linux_cache/packages"
     # The package cache is private, because the archive takes the licences from it.
