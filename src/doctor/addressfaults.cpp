@@ -47,6 +47,13 @@ bool isNoUrl(const Instance &instance)
     return !url.isValid() || url.scheme().isEmpty() || url.host().isEmpty();
 }
 
+/// Usable, although QUrl finds no host and port in it: a socket's, or one such as jdbc:mysql://db.
+bool isSpecialUrl(const QString &url)
+{
+    const Address address = Address::split(url);
+    return (address.host.isEmpty() || address.protocol.contains(u':')) && isUsableUrl(url);
+}
+
 QString hostOf(const Instance &instance)
 {
     const QString host = QUrl(instance.url).host();
@@ -72,7 +79,7 @@ AddressFaults AddressFaults::of(const Instance &instance, bool needsUrl)
     else if (lacksBrackets(instance))
         faults.form = Form::NoBrackets;
     else if (isNoUrl(instance))
-        faults.form = Form::InvalidUrl;
+        faults.form = isSpecialUrl(instance.url) ? Form::Valid : Form::InvalidUrl;
     else if (contradictsItself(instance))
         faults.form = Form::Contradictory;
     else if (instance.port.isEmpty() && QUrl(instance.url).port() < 0)

@@ -26,6 +26,7 @@ private Q_SLOTS:
     void init();
     void reportsAddresses_data();
     void reportsAddresses();
+    void acceptsTheUrlsThatJoinAccepts();
     void reportsMisshapenKeysAndKeylessLeases();
     void reportsAnAdvertisedUrl();
     void tellsDivergenceFromLag();
@@ -111,6 +112,23 @@ void TestCliFindings::reportsAddresses()
         QVERIFY(put(u"user.rpc/%1"_s.arg(++id), address.toUtf8()));
     const QByteArray output = run(u"doctor"_s);
     QVERIFY2(output.contains(expected.toUtf8()), output);
+}
+
+void TestCliFindings::acceptsTheUrlsThatJoinAccepts()
+{
+    const auto join = [this](const QString &words) {
+        return run(u"join %1 --no-ttl"_s.arg(words));
+    };
+    join(u"db -h 127.0.0.1 -p 5432 --field protocol=jdbc:postgresql"_s);
+    join(u"agent -h /run/x.sock --field protocol=unix"_s);
+    QCOMPARE(run(u"lookup db --output url"_s), "jdbc:postgresql://127.0.0.1:5432\n");
+    QCOMPARE(run(u"lookup agent --output url"_s), "unix:///run/x.sock\n");
+    QByteArray output = run(u"doctor"_s);
+    QVERIFY2(!output.contains("The URL is invalid"), output);
+
+    join(u"web -h 127.0.0.1 --field url=http:///orders"_s);
+    output = run(u"doctor"_s);
+    QVERIFY2(output.contains("The URL is invalid"), output);
 }
 
 void TestCliFindings::reportsMisshapenKeysAndKeylessLeases()
