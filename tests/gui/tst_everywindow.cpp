@@ -142,7 +142,7 @@ QString withoutData(QString text)
                           u"Shop"_s,      u"Dubbo"_s, u"English"_s};
         for (const LayoutDescription &layout : describedLayouts())
             names += {layout.title, u'/' + layout.name + u'/'};
-        names += commandToInstallEtcd();
+        names += {u"/config/gateway"_s, commandToInstallEtcd()};
         for (const QString &file : {u":/demo/cast.json"_s, u":/demo/frameworks.json"_s}) {
             QFile demo(file); // names in the registry
             [[maybe_unused]] const bool isOpen = demo.open(QFile::ReadOnly);

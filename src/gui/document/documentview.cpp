@@ -52,6 +52,7 @@ DocumentView::DocumentView(QWidget *parent)
     layout->addWidget(m_edit, 1);
     layout->addWidget(m_pathLine);
     setFocusProxy(m_edit);
+    setTabOrder(m_edit, m_reveal); // Tab enters at the proxy, and would skip what precedes it
 
     connect(m_reveal, &QPushButton::toggled, this, [this](bool isShown) {
         m_reveal->setText(isShown ? tr("Hide secrets") : tr("Show secrets"));
