@@ -4,6 +4,7 @@
 #include "gui/window/mainwindow.h"
 
 #include "await.h"
+#include "cli.h"
 #include "conditions.h"
 #include "etcdcluster.h"
 #include "fill.h"
@@ -1165,8 +1166,14 @@ void TestMainWindow::tellsOfTwoOwners()
     m_window->session()->model().join({ours});
     QTRY_COMPARE(m_cluster.get(Api::V3, record.key), record.value);
     auto *notice = the<NoticeBar>(u"trouble"_s);
+    // The window would yield to a permanent key, or to a client that renews its key.
+    const auto overwrite = [this] {
+        Cli rival({u"-e"_s, m_cluster.connectionString(u"/fought?api=v3"_s), u"join"_s, u"web"_s,
+                   u"-h10.9.8.7"_s, u"-p80"_s, u"--field=owner=prod"_s, u"--write-only"_s});
+        return rival.runAside().status();
+    };
     for (int turn = 0; turn < 5 && !notice->isVisible(); ++turn) {
-        QVERIFY(m_cluster.put(Api::V3, record.key, R"({"owner":"prod"})"));
+        QCOMPARE(overwrite(), 0);
         QTRY_COMPARE(m_cluster.get(Api::V3, record.key), record.value);
     }
     QTRY_VERIFY(notice->isVisible());
@@ -1176,7 +1183,7 @@ void TestMainWindow::tellsOfTwoOwners()
     QVERIFY(!notice->isVisible());
 
     for (int turn = 0; turn < 2; ++turn) { // it goes on, and is told already
-        QVERIFY(m_cluster.put(Api::V3, record.key, R"({"owner":"prod"})"));
+        QCOMPARE(overwrite(), 0);
         QTRY_COMPARE(m_cluster.get(Api::V3, record.key), record.value);
     }
     QVERIFY(!notice->isVisible());
