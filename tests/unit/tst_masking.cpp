@@ -22,6 +22,7 @@ private Q_SLOTS:
     void masks_data();
     void masks();
     void masksBeforeCutting();
+    void keepsAByteOrderMark();
     void findsACopiedMask();
     void showsThatASecretChanged();
     void exportsSecretsOnRequest();
@@ -77,6 +78,12 @@ void TestMasking::masks()
     for (const QString &secret : {u"hunter2"_s, u"p@ss:1"_s, u"12"_s, u"***"_s})
         QCOMPARE(plainText(QString(text).replace(u'^', secret)),
                  QString(text).replace(u'^', u"***"_s));
+}
+
+void TestMasking::keepsAByteOrderMark()
+{
+    const QByteArray mark = "\xef\xbb\xbf";
+    QCOMPARE(maskValue(mark + "password: caf\xc3\xa9\r\n"), QByteArray(mark + "password: ***\r\n"));
 }
 
 void TestMasking::findsACopiedMask()

@@ -345,7 +345,12 @@ QByteArray maskValue(const QByteArray &value, const QString &path)
     const bool isUtf8 = QByteArrayView(value).isValidUtf8();
     const QString text = isUtf8 ? QString::fromUtf8(value) : QString::fromLatin1(value);
     const QString masked = SecretMasker(text, true).run(isWhole);
-    return masked == text ? value : isUtf8 ? masked.toUtf8() : masked.toLatin1();
+    if (masked == text)
+        return value;
+    if (!isUtf8)
+        return masked.toLatin1();
+    const QByteArray byteOrderMark = "\xef\xbb\xbf"; // decoding drops it
+    return (value.startsWith(byteOrderMark) ? byteOrderMark : QByteArray()) + masked.toUtf8();
 }
 
 /// For each mask in a value, the text before it in its line, sorted.
