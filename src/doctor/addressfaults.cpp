@@ -56,7 +56,9 @@ bool isSpecialUrl(const QString &url)
 
 QString hostOf(const Instance &instance)
 {
-    const QString host = QUrl(instance.url).host();
+    QString host = QUrl(instance.url).host();
+    if (host.isEmpty() && isSpecialUrl(instance.url))
+        host = withoutBrackets(Address::split(instance.url).host);
     return host.isEmpty() ? QString(instance.hostname).remove(u'[').remove(u']') : host;
 }
 
@@ -79,7 +81,7 @@ AddressFaults AddressFaults::of(const Instance &instance, bool needsUrl)
     else if (lacksBrackets(instance))
         faults.form = Form::NoBrackets;
     else if (isNoUrl(instance))
-        faults.form = isSpecialUrl(instance.url) ? Form::Valid : Form::InvalidUrl;
+        faults.form = isSpecialUrl(instance.url) ? faults.form : Form::InvalidUrl;
     else if (contradictsItself(instance))
         faults.form = Form::Contradictory;
     else if (instance.port.isEmpty() && QUrl(instance.url).port() < 0)

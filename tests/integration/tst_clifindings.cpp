@@ -126,6 +126,10 @@ void TestCliFindings::acceptsTheUrlsThatJoinAccepts()
     QByteArray output = run(u"doctor"_s);
     QVERIFY2(!output.contains("The URL is invalid"), output);
 
+    join(u"db2 -h 127.0.0.1 --field url=jdbc:postgresql://0.0.0.0:5432"_s);
+    output = run(u"doctor"_s);
+    QVERIFY2(output.contains("wildcard address"), output);
+
     join(u"web -h 127.0.0.1 --field url=http:///orders"_s);
     output = run(u"doctor"_s);
     QVERIFY2(output.contains("The URL is invalid"), output);
