@@ -47,6 +47,8 @@ target_sources(testsupport PRIVATE
     clusterprogram.cpp clusterprogram.h
     conditions.cpp conditions.h
     crowdedcluster.cpp crowdedcluster.h
+    crowdedpast.cpp crowdedpast.h
+    npmfleet.cpp npmfleet.h
     demoshow.cpp demoshow.h
     etcdcluster.cpp etcdcluster.h
     fill.cpp fill.h

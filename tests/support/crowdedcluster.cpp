@@ -130,7 +130,8 @@ QList<Member> crowdedInstances()
 
 bool changesEverySecond(const Member &instance)
 {
-    return instance.path == "platform/scheduler"_L1 || instance.path == "platform/feature-flags"_L1;
+    return instance.path == "platform/scheduler"_L1 || instance.path == "platform/feature-flags"_L1
+           || instance.registry == "patroni"_L1;
 }
 
 QJsonObject nativeDocument(const Member &instance, const QString &name, const QString &address)
@@ -180,6 +181,15 @@ void encodeCrowded(Member &instance)
                     {u"version"_s, instance.version},
                     {u"metadata"_s, QJsonObject()},
                     {u"endpoints"_s, QJsonArray{QString("http://"_L1 + address), grpc}}};
+    } else if (instance.registry == "patroni"_L1) {
+        const bool isPrimary = instance.host.endsWith(u'1');
+        instance.key = u"/service/%1/members/pg-%2"_s.arg(name, instance.host.right(1));
+        document = {{u"conn_url"_s, u"postgres://%1/postgres"_s.arg(address)},
+                    {u"api_url"_s, u"http://%1:8008/patroni"_s.arg(instance.host)},
+                    {u"state"_s, isPrimary ? u"running"_s : u"streaming"_s},
+                    {u"role"_s, isPrimary ? u"primary"_s : u"replica"_s},
+                    {u"version"_s, instance.version},
+                    {u"xlog_location"_s, QDateTime::currentSecsSinceEpoch() * 4096}};
     } else if (instance.registry == "acme"_L1) {
         instance.key = u"/acme/discovery/%1/%2"_s.arg(instance.path, address);
         document = {{u"name"_s, name}, {u"host"_s, instance.host}, {u"port"_s, instance.port}};
@@ -201,8 +211,9 @@ QJsonObject putRequest(const Member &instance)
 
 } // namespace
 
-CrowdedCluster::CrowdedCluster()
-    : m_instances(crowdedInstances())
+CrowdedCluster::CrowdedCluster(const EtcdClusterOptions &options)
+    : m_etcd(options)
+    , m_instances(crowdedInstances())
 {
     m_network.setProxy(QNetworkProxy::NoProxy);
     m_network.setAutoDeleteReplies(true);
@@ -237,7 +248,8 @@ bool CrowdedCluster::registerInstance(Instance &instance)
         encodeCrowded(instance);
         return m_etcd.put(Api::V2, instance.key, instance.value, v2TtlSeconds);
     }
-    const auto ttl = instance.path == crashingService || instance.host == doomedHost ? 5s : 30s;
+    const bool isDoomed = instance.path == crashingService || instance.host == doomedHost;
+    const std::chrono::seconds ttl = instance.ttl > 0s ? instance.ttl : isDoomed ? 5s : 30s;
     const EtcdCluster::Reply grant =
         m_etcd.post(u"/v3/lease/grant"_s, {{u"TTL"_s, qint64(ttl.count())}});
     instance.lease = grant.json().value("ID"_L1).toString().toLongLong();
@@ -269,39 +281,57 @@ void CrowdedCluster::sendHeartbeats()
     }
 }
 
-void CrowdedCluster::crashService()
+bool CrowdedCluster::add(const Instance &instance)
+{
+    return registerInstance(m_instances.emplaceBack(instance));
+}
+
+void CrowdedCluster::crash(const InstanceTest &isMeant)
 {
     for (Instance &instance : m_instances) {
-        if (instance.path == crashingService) {
+        if (isMeant(instance)) {
             m_keeper->drop(instance.lease);
             instance.isRunning = false;
         }
     }
+}
+
+bool CrowdedCluster::restart(const InstanceTest &isMeant)
+{
+    return std::ranges::all_of(m_instances, [&](Instance &instance) {
+        return !isMeant(instance) || std::exchange(instance.isRunning, true)
+               || registerInstance(instance);
+    });
+}
+
+bool CrowdedCluster::stop(const InstanceTest &isMeant)
+{
+    return std::ranges::all_of(m_instances, [&](Instance &instance) {
+        if (!instance.isRunning || !isMeant(instance))
+            return true;
+        m_keeper->drop(instance.lease);
+        instance.isRunning = false;
+        return m_etcd.post(u"/v3/lease/revoke"_s, {{u"ID"_s, QString::number(instance.lease)}})
+                   .status
+               == 200;
+    });
+}
+
+void CrowdedCluster::crashService()
+{
+    crash([](const Instance &each) { return each.path == crashingService; });
 }
 
 void CrowdedCluster::killHost()
 {
-    for (Instance &instance : m_instances) {
-        if (instance.host == doomedHost) {
-            m_keeper->drop(instance.lease);
-            instance.isRunning = false;
-        }
-    }
+    crash([](const Instance &each) { return each.host == doomedHost; });
 }
 
 bool CrowdedCluster::stop(const QString &registry, const QString &path, int count)
 {
-    for (Instance &instance : m_instances) {
-        if (instance.registry != registry || instance.path != path || !instance.isRunning
-            || count-- <= 0)
-            continue;
-        m_keeper->drop(instance.lease);
-        instance.isRunning = false;
-        if (m_etcd.post(u"/v3/lease/revoke"_s, {{u"ID"_s, QString::number(instance.lease)}}).status
-            != 200)
-            return false;
-    }
-    return true;
+    return stop([&](const Instance &each) {
+        return each.registry == registry && each.path == path && count-- > 0;
+    });
 }
 
 bool CrowdedCluster::causeQuestion()

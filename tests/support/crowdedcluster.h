@@ -30,7 +30,7 @@ public:
 
     struct Instance
     {
-        QString registry; ///< "v2", "v3", "kratos", "go-zero" or "acme"
+        QString registry; ///< "v2", "v3", "kratos", "go-zero", "acme" or "patroni"
         QString path;     ///< "shop/eu/orders"
         QString host;
         int port = 0;
@@ -39,9 +39,11 @@ public:
         QByteArray value{};
         qint64 lease = 0;
         bool isRunning = true;
+        std::chrono::seconds ttl{}; ///< of its lease; 0: the default
     };
+    using InstanceTest = std::function<bool(const Instance &)>;
 
-    CrowdedCluster();
+    explicit CrowdedCluster(const EtcdClusterOptions &options = {});
     ~CrowdedCluster();
     Q_DISABLE_COPY_MOVE(CrowdedCluster)
 
@@ -51,6 +53,12 @@ public:
     EtcdCluster &etcd() { return m_etcd; }
     QString connectionString() const { return m_etcd.connectionString(); }
     const QList<Instance> &instances() const { return m_instances; }
+
+    // For CrowdedPast, and only for instances with a lease.
+    bool add(const Instance &instance);
+    void crash(const InstanceTest &isMeant);
+    bool restart(const InstanceTest &isMeant); ///< those that are not running
+    bool stop(const InstanceTest &isMeant);    ///< cleanly
 
     // Alarms. The keys expire within five seconds, which a window must see.
     void crashService(); ///< both instances of shop/eu/orders
