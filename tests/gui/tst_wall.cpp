@@ -2,7 +2,9 @@
 #include "etcdcluster.h"
 #include "fill.h"
 #include "gui/style/theme.h"
+#include "gui/wall/captions.h"
 #include "gui/wall/wall.h"
+#include "gui/wall/wallline.h"
 #include "gui/wall/wallpage.h"
 #include "gui/wall/walltexts.h"
 #include "gui/wall/walltile.h"
@@ -66,6 +68,7 @@ class TestWall : public IsolatedTest
     Q_OBJECT
 
 private Q_SLOTS:
+    void captionsAreNeverHeartbeats();
     void initTestCase();
     void init();
     void cleanup() { m_session.reset(); }
@@ -359,6 +362,42 @@ void TestWall::comesAndGoesByItsKeys()
         QTest::keyClick(wall, leaves);
         QTRY_VERIFY(!wall);
     }
+}
+
+void TestWall::captionsAreNeverHeartbeats()
+{
+    const auto change = [](const QString &key, const QString &field, const QByteArray &value) {
+        return JournalEntry{
+            .kind = JournalEntry::Kind::Changed,
+            .service = u"web"_s,
+            .key = key,
+            .difference = {.fields = {{.name = field, .before = "0", .after = value}}}};
+    };
+    const JournalEntry expiry{
+        .kind = JournalEntry::Kind::Expired, .service = u"pay"_s, .key = u"p"_s};
+    const auto shownAfter = [](const QList<JournalEntry> &entries) {
+        Captions captions(nullptr);
+        captions.add(entries, {});
+        QStringList texts;
+        for (const QList<WallLine *> lines = captions.findChildren<WallLine *>();
+             const WallLine *line : lines)
+            texts += line->text();
+        texts.removeAll(QString());
+        return texts;
+    };
+    QList<JournalEntry> stamps{expiry};
+    QList<JournalEntry> counters{expiry};
+    QList<JournalEntry> edits{expiry};
+    for (int i = 0; i < 100; ++i) {
+        stamps += change(QString::number(i), u"seen"_s,
+                         i % 2 == 0 ? "1800000000123" : R"("2027-01-02T03:04:05Z")");
+        counters += change(u"k"_s, u"load"_s, QByteArray::number(i));
+        edits += change(QString::number(i), u"weight"_s, "5");
+    }
+    QCOMPARE(shownAfter(stamps), shownAfter({expiry}));
+    QCOMPARE(shownAfter(counters), shownAfter(counters.first(2)));
+    QCOMPARE(shownAfter(edits).size(), 3);
+    QCOMPARE(shownAfter(edits).constFirst(), shownAfter({expiry}).constFirst());
 }
 
 QTEST_MAIN(TestWall)

@@ -5,6 +5,7 @@
 #include "gui/wall/wallline.h"
 #include "gui/wall/walltexts.h"
 
+#include <QRegularExpression>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -14,6 +15,19 @@ namespace EtcdRegistry {
 static constexpr qint64 shownFor = 20'000;   // ms
 static constexpr qint64 fadesFor = 1500;     // ms, at the end of that
 static constexpr qint64 leastBetween = 1000; // ms: faster changes can't be read
+
+/// Drops the oldest items, but changes by other programs first.
+template <typename Item, typename EntryOf>
+static void keepNotable(QList<Item> &items, qsizetype count, EntryOf entryOf)
+{
+    const auto isChange = [](const JournalEntry &entry) {
+        return entry.kind == JournalEntry::Kind::Changed && entry.ownChange == OwnChange::None;
+    };
+    while (items.size() > count) {
+        const auto change = std::ranges::find_if(std::as_const(items), isChange, entryOf);
+        items.erase(change == items.cend() ? items.cbegin() : change);
+    }
+}
 
 Captions::Captions(QWidget *parent)
     : QWidget(parent)
@@ -28,9 +42,29 @@ Captions::Captions(QWidget *parent)
 void Captions::add(const QList<JournalEntry> &entries, const RegistryTitles &titles)
 {
     m_titles = titles;
-    m_waiting += entries;
-    m_waiting = m_waiting.last(std::min(m_waiting.size(), qsizetype(m_lines.size())));
+    for (const JournalEntry &entry : entries) {
+        if (!isHeartbeat(entry))
+            m_waiting += entry;
+        keepNotable(m_waiting, std::ssize(m_lines), std::identity());
+    }
     show();
+}
+
+/// A change of time stamps alone, or of the same fields as the last time.
+bool Captions::isHeartbeat(const JournalEntry &entry)
+{
+    if (entry.kind != JournalEntry::Kind::Changed || entry.ownChange != OwnChange::None) {
+        m_changedFields.remove(entry.key);
+        return false;
+    }
+    static const QRegularExpression time(
+        QStringLiteral(R"re(^"?(\d{10,}(\.\d+)?|\d{4}-\d\d-\d\d[T ]\d\d:.*)"?$)re"));
+    QStringList names;
+    for (const FieldChange &field : entry.difference.fields) {
+        if (!time.match(QString::fromUtf8(field.after)).hasMatch())
+            names += field.name;
+    }
+    return names.isEmpty() || std::exchange(m_changedFields[entry.key], names) == names;
 }
 
 void Captions::note(const QString &action)
@@ -53,7 +87,7 @@ void Captions::show()
         for (const JournalEntry &entry : std::as_const(m_waiting))
             m_captions.append({entry, m_changed});
         m_waiting.clear();
-        m_captions = m_captions.last(std::min(m_captions.size(), qsizetype(m_lines.size())));
+        keepNotable(m_captions, std::ssize(m_lines), &Caption::entry);
     }
     m_captions.removeIf([](const Caption &each) { return each.since.elapsed() >= shownFor; });
 

@@ -22,7 +22,8 @@ class Captions : public QWidget
 public:
     explicit Captions(QWidget *parent);
 
-    /// Where much happens, only the last ones are shown.
+    /// Where much happens, only the last ones are shown. Heartbeats never are, and a changed
+    /// document displaces no other caption.
     void add(const QList<JournalEntry> &entries, const RegistryTitles &titles);
     void note(const QString &action); ///< acknowledges what the presenter has started
     void setMasked(bool isMasked);
@@ -36,13 +37,15 @@ private:
         QString note{}; ///< instead of the entry
     };
 
+    bool isHeartbeat(const JournalEntry &entry);
     void show();
 
     std::array<WallLine *, 3> m_lines;
-    QList<Caption> m_captions;     ///< the oldest first
-    QList<JournalEntry> m_waiting; ///< to be shown as soon as the lines may change
-    QElapsedTimer m_changed;       ///< since the lines have changed
-    QTimer m_timer;                ///< runs while there are captions
+    QList<Caption> m_captions;                   ///< the oldest first
+    QList<JournalEntry> m_waiting;               ///< to be shown as soon as the lines may change
+    QElapsedTimer m_changed;                     ///< since the lines have changed
+    QTimer m_timer;                              ///< runs while there are captions
+    QHash<QString, QStringList> m_changedFields; ///< by the key, in its last change
     RegistryTitles m_titles;
     bool m_isMasked = false;
     bool m_isMoving = true;
