@@ -17,6 +17,8 @@ set(long_tst_network WHOLE)
 set(long_tst_apply MOVED isSeenAsDescribed isStoppedWhileItJoins)
 set(long_tst_holding
     MOVED beatsWhileThousandsAreLeft leavesThousandsAtTheEnd doesNotStormAClusterInTrouble)
+set(long_tst_historynoise SCALED outageStaysFirst)
+set(long_tst_incidents SCALED agreesWithTheBanner isTheSameForEveryPeriodAndFilter)
 set(long_tst_hostileshells MOVED copies KEPT "copies:curl-v2 in sh" "copies:curl-v3 in bash"
     "copies:etcdctl in zsh" "copies:etcd-registry in bash")
 set(long_tst_hostiletexts SCALED becomesPlain prints keepsItsMeaning exports isToldOfInErrors)
@@ -29,6 +31,7 @@ set(long_tst_rewrites SCALED succeedsInProduction commandsOutrunAnOwner racesWit
 
 # Further faults and set-ups of features that other classes test in the first tier
 foreach(class authchanges authenticatednodes clifailures clifindings cliinput confirmations
+        crowdedpast elections
         demobuttons demoeffects demonodes demooutages drains everywindow goodguest healthinvariants
         holdingfaults hostile hostilemodels hostilewindow incident invariants livecluster liveproof
         loading names nodechanges npmlife npmreadme paging quiet referencewindow replay rotation
@@ -100,7 +103,8 @@ set(guard_tests
     tst_ownership_long tst_excuses_long tst_rollback_long)
 
 # These compute and have no deadlines. They run at a low priority, so as not to delay heartbeats.
-set(computing_tests tst_hostilemodels tst_hostiletexts tst_simulation)
+set(computing_tests tst_historynoise tst_incidents
+    tst_hostilemodels tst_hostiletexts tst_simulation)
 
 # The dev preset has ten job slots, because most tests mainly wait. A test that needs more CPU takes
 # more of them, or heartbeats and elections would miss their deadlines.
@@ -143,4 +147,5 @@ set(test_seconds
     tst_sharedstore=150 tst_siblings=40 tst_simulation=210 tst_spares=50 tst_spares_long=270
     tst_sparewindow_long=90 tst_stress=50 tst_tabs=60 tst_tabs_long=120 tst_tour=60 tst_tour_long=70
     tst_undo_long=40 tst_valuerules=40 tst_verdict=390 tst_wait=40 tst_windowguards=50 tst_wires=40
-    tst_wrongnodes=90)
+    tst_wrongnodes=90 tst_crowdedpast=100 tst_elections=110 tst_historynoise_long=200
+    tst_incidents_long=90)

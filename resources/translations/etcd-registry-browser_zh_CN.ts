@@ -608,6 +608,14 @@
         <source>%1 dropped out %2 times</source>
         <translation>%1 掉线 %2 次</translation>
     </message>
+    <message>
+        <source>After etcd elected a new leader, 1 instance</source>
+        <translation>etcd 选出新 Leader 之后，1 个实例</translation>
+    </message>
+    <message>
+        <source>After etcd elected a new leader, %1 instances</source>
+        <translation>etcd 选出新 Leader 之后，%1 个实例</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Chip</name>
@@ -1104,6 +1112,10 @@
     <message>
         <source>Cluster, %1: %2</source>
         <translation>集群，%1：%2</translation>
+    </message>
+    <message>
+        <source>%1 earlier changes of documents are not printed. Select fewer with NAME or --since.</source>
+        <translation>未输出 %1 项更早的文档变更。可用 NAME 或 --since 缩小范围。</translation>
     </message>
 </context>
 <context>
@@ -1667,6 +1679,29 @@
     <message>
         <source>You overwrote the key %1. Previous values are stored only for instances.</source>
         <translation>你覆盖了键 %1。只有实例的旧值会被保存。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::ClusterNotes</name>
+    <message>
+        <source>etcd had no leader</source>
+        <translation>etcd 没有 Leader</translation>
+    </message>
+    <message>
+        <source>etcd was unreachable from this machine</source>
+        <translation>本机无法访问 etcd</translation>
+    </message>
+    <message>
+        <source>No client could register</source>
+        <translation>客户端均无法注册</translation>
+    </message>
+    <message>
+        <source>Services could not be observed</source>
+        <translation>无法观察服务</translation>
+    </message>
+    <message>
+        <source>etcd node %1</source>
+        <translation>etcd 节点 %1</translation>
     </message>
 </context>
 <context>
@@ -2494,12 +2529,6 @@ JSON 字段：layout、namespace、name、differences、a、b、fields 和 insta
         <translation>忽略此点分路径所指的字段；可重复使用。</translation>
     </message>
     <message>
-        <source>First adds to the history what happened since the last recording, as far as etcd can replay it without a long delay to writes. Then prints one line per event, the oldest first, from all detected registries. Gaps are reported on stderr. The exit status is 1 if there is no event.
-JSON fields: those of watch, and revision. etcd stores no times, so time is null for an event that was not observed; earliest and latest then give its bounds, if known. Inside a gap, the revision of a departure is null too.</source>
-        <translation>先在不长时间延迟 etcd 写入的限度内，把自上次记录以来的事件补入历史记录，然后按从旧到新的顺序，为所有检测到的注册中心的每个事件输出一行。缺口在 stderr 上报告。没有事件时退出状态为 1。
-JSON 字段：watch 的各字段，以及 revision。etcd 不存储时间，因此未被观察到的事件的 time 为 null；若已知其范围，则由 earliest 和 latest 给出。在缺口之内，实例消失事件的 revision 也为 null。</translation>
-    </message>
-    <message>
         <source>Reads FILE (- for stdin) and runs until SIGINT or SIGTERM, then deregisters the instances. Permanent keys stay permanent. A key on another client&apos;s lease is skipped, and is not deleted on exit.
 FILE is the output of export, list --json, watch --json or etcdctl get -w json, and may be indented.
 Each instance keeps its layout, unless --layout converts it to another.
@@ -2742,6 +2771,12 @@ With PREFIX, you can correct the guess. A SOURCE is the number of a key segment,
     <message>
         <source>Ignore changes of this field, such as a time stamp; may be repeated.</source>
         <translation>忽略此字段（如时间戳）的变化；可重复指定。</translation>
+    </message>
+    <message>
+        <source>First adds to the history what happened since the last recording, as far as etcd can replay it without a long delay to writes. Then prints one line per event, the oldest first, from all detected registries. Incidents, deploys and gaps are reported on stderr. The exit status is 1 if there is no event.
+JSON fields: those of watch, and revision. etcd stores no times, so time is null for an event that was not observed; earliest and latest then give its bounds, if known. Inside a gap, the revision of a departure is null too.</source>
+        <translation>先在不长时间延迟 etcd 写入的限度内，把自上次记录以来的事件补入历史记录，然后按从旧到新的顺序，为所有检测到的注册中心的每个事件输出一行。故障、部署和缺口在 stderr 上报告。没有事件时退出状态为 1。
+JSON 字段：watch 的各字段，以及 revision。etcd 不存储时间，因此未被观察到的事件的 time 为 null；若已知其范围，则由 earliest 和 latest 给出。在缺口之内，实例消失事件的 revision 也为 null。</translation>
     </message>
 </context>
 <context>
@@ -5423,16 +5458,16 @@ With PREFIX, you can correct the guess. A SOURCE is the number of a key segment,
         <translation>修订版本</translation>
     </message>
     <message>
-        <source>Summary</source>
-        <translation>摘要</translation>
-    </message>
-    <message>
         <source>Events</source>
         <translation>事件</translation>
     </message>
     <message>
         <source>Document at that time</source>
         <translation>当时的文档</translation>
+    </message>
+    <message>
+        <source>Only the latest events are listed. Select an incident, or drag in the timeline, to see earlier ones.</source>
+        <translation>只列出了最近的事件。选择一起故障或在时间线上拖动，可查看更早的事件。</translation>
     </message>
 </context>
 <context>
@@ -6008,6 +6043,74 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>etcd did not confirm that it delivered all of them</source>
         <translation>etcd 未确认已全部送达</translation>
     </message>
+    <message>
+        <source>%1 registries</source>
+        <translation>%1 个注册中心</translation>
+    </message>
+    <message>
+        <source>%1 (v2)</source>
+        <translation>%1（v2）</translation>
+    </message>
+    <message>
+        <source>Changes of documents are missing in %1</source>
+        <translation>%1 缺少文档变更</translation>
+    </message>
+    <message>
+        <source>Events may be missing in %1</source>
+        <translation>%1 可能缺少事件</translation>
+    </message>
+    <message>
+        <source>%1: the size limit in the settings deleted changes of documents up to revision %2, but no join or departure.</source>
+        <translation>%1：设置中的大小上限删除了截至修订版本 %2 的文档变更，但未删除任何注册或消失事件。</translation>
+    </message>
+    <message>
+        <source>%1 so far</source>
+        <translation>已持续 %1</translation>
+    </message>
+    <message>
+        <source>ongoing</source>
+        <translation>仍在持续</translation>
+    </message>
+    <message>
+        <source>no recovery seen</source>
+        <translation>未见恢复</translation>
+    </message>
+    <message>
+        <source>at most %1</source>
+        <translation>至多 %1</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>since %1</source>
+        <translation>自 %1 起</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 至 %2</translation>
+    </message>
+    <message>
+        <source>%1; ended %2</source>
+        <translation>%1；结束于%2</translation>
+    </message>
+    <message>
+        <source>No incident is known, but part of this period is missing</source>
+        <translation>没有已知故障，但此时段的记录不完整</translation>
+    </message>
+    <message>
+        <source>No incidents in this period</source>
+        <translation>此时段内没有故障</translation>
+    </message>
+    <message>
+        <source>This period has too many events, so incidents before %1 are missing. Filter by service to see them.</source>
+        <translation>此时段的事件过多，因此缺少 %1 之前的故障。按服务筛选即可查看。</translation>
+    </message>
+    <message>
+        <source>%1 (and %2 earlier changes of the same fields)</source>
+        <translation>%1（相同字段此前另有 %2 次变更）</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::HistoryFile</name>
@@ -6054,6 +6157,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>%1: the state at %2 is not known, because this machine&apos;s clock was set back.</source>
         <translation>%1：本机时钟曾被回拨，因此无法确定 %2 的状态。</translation>
     </message>
+    <message>
+        <source>%1: the size limit in the settings has deleted the documents of %2. They are complete after revision %3.</source>
+        <translation>%1：设置中的大小上限已删除 %2 的文档。修订版本 %3 之后的文档是完整的。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::HistoryStore</name>
@@ -6073,32 +6180,8 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>历史</translation>
     </message>
     <message>
-        <source>Filter the history by service</source>
-        <translation>按服务筛选历史记录</translation>
-    </message>
-    <message>
-        <source>Filter by service</source>
-        <translation>按服务筛选</translation>
-    </message>
-    <message>
         <source>Export...</source>
         <translation>导出...</translation>
-    </message>
-    <message>
-        <source>Clear selection</source>
-        <translation>清除选择</translation>
-    </message>
-    <message>
-        <source>Summary</source>
-        <translation>摘要</translation>
-    </message>
-    <message>
-        <source>Events</source>
-        <translation>事件</translation>
-    </message>
-    <message>
-        <source>Instances</source>
-        <translation>实例</translation>
     </message>
     <message>
         <source>Period</source>
@@ -6133,22 +6216,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>Markdown (*.md)</translation>
     </message>
     <message>
-        <source>From %1 to %2</source>
-        <translation>从 %1 到 %2</translation>
-    </message>
-    <message>
-        <source>Up to %1</source>
-        <translation>截至 %1</translation>
-    </message>
-    <message>
-        <source>Events (last %1)</source>
-        <translation>事件（最近 %1 个）</translation>
-    </message>
-    <message>
-        <source>Events (%1)</source>
-        <translation>事件（%1）</translation>
-    </message>
-    <message>
         <source>Waiting for the cluster...</source>
         <translation>正在等待集群...</translation>
     </message>
@@ -6161,10 +6228,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>未保存到磁盘</translation>
     </message>
     <message>
-        <source>Click the timeline for a moment, or drag for a span.</source>
-        <translation>点击时间线可选择时刻，拖动可选择时段。</translation>
-    </message>
-    <message>
         <source>Loading...</source>
         <translation>正在加载...</translation>
     </message>
@@ -6173,28 +6236,8 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>可能缺少事件</translation>
     </message>
     <message>
-        <source>No rollout, loss or election</source>
-        <translation>没有滚动发布、实例丢失或选举</translation>
-    </message>
-    <message>
-        <source>Single events are under Events.</source>
-        <translation>各事件的详情见“事件”页。</translation>
-    </message>
-    <message>
-        <source>No events</source>
-        <translation>没有事件</translation>
-    </message>
-    <message>
-        <source>No instance joined, changed or left in this period.</source>
-        <translation>此时段内没有实例注册、变更或注销。</translation>
-    </message>
-    <message>
         <source>Exported the history to %1.</source>
         <translation>已将历史记录导出到 %1。</translation>
-    </message>
-    <message>
-        <source>Compare with now</source>
-        <translation>与当前比较</translation>
     </message>
     <message>
         <source>Some past events were not read from etcd.</source>
@@ -6229,12 +6272,16 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>纯文本 (*.txt)</translation>
     </message>
     <message>
-        <source>1 service</source>
-        <translation>1 个服务</translation>
+        <source>No incident matches the filter</source>
+        <translation>没有符合筛选条件的故障</translation>
     </message>
     <message>
-        <source>%L1 services</source>
-        <translation>%L1 个服务</translation>
+        <source>%1, up to %2</source>
+        <translation>%1，截至 %2</translation>
+    </message>
+    <message>
+        <source>%1, only for %2</source>
+        <translation>%1，仅限 %2</translation>
     </message>
 </context>
 <context>
@@ -6269,6 +6316,41 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>the watch&apos;s connection has been silent for %1 s</source>
         <translation>监听连接已有 %1 秒没有数据</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::IncidentList</name>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>Began</source>
+        <translation>开始</translation>
+    </message>
+    <message>
+        <source>Lasted</source>
+        <translation>持续</translation>
+    </message>
+    <message>
+        <source>What happened</source>
+        <translation>发生了什么</translation>
+    </message>
+    <message>
+        <source>Effect</source>
+        <translation>影响</translation>
+    </message>
+    <message>
+        <source>Incidents</source>
+        <translation>故障</translation>
+    </message>
+    <message>
+        <source>%L1 times, a service was gone and came back while nothing was recording</source>
+        <translation>无人记录期间，服务消失后又恢复，共 %L1 次</translation>
+    </message>
+    <message>
+        <source>%L1 gaps in which events may be missing</source>
+        <translation>%L1 个可能缺少事件的缺口</translation>
     </message>
 </context>
 <context>
@@ -10242,6 +10324,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Service</source>
         <translation>服务</translation>
     </message>
+    <message>
+        <source>The size limit has deleted changes, so documents may be older.</source>
+        <translation>大小上限已删除部分变更，因此文档可能较旧。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::MonitoringDialog</name>
@@ -12546,6 +12632,102 @@ field:/regex/   对某个字段使用正则表达式</translation>
 <context>
     <name>EtcdRegistry::Report</name>
     <message>
+        <source>gap</source>
+        <translation>缺口</translation>
+    </message>
+    <message>
+        <source>1 deploy</source>
+        <translation>1 次部署</translation>
+    </message>
+    <message>
+        <source>%L1 deploys</source>
+        <translation>%L1 次部署</translation>
+    </message>
+    <message>
+        <source>Began</source>
+        <translation>开始</translation>
+    </message>
+    <message>
+        <source>Ended</source>
+        <translation>结束</translation>
+    </message>
+    <message>
+        <source>Lasted</source>
+        <translation>持续</translation>
+    </message>
+    <message>
+        <source>What happened</source>
+        <translation>发生了什么</translation>
+    </message>
+    <message>
+        <source>Effect</source>
+        <translation>影响</translation>
+    </message>
+    <message>
+        <source>Service</source>
+        <translation>服务</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>From</source>
+        <translation>从</translation>
+    </message>
+    <message>
+        <source>Until</source>
+        <translation>至</translation>
+    </message>
+    <message>
+        <source>Instances</source>
+        <translation>实例</translation>
+    </message>
+    <message>
+        <source>%1 and %2 more</source>
+        <translation>%1 及另外 %2 个</translation>
+    </message>
+    <message>
+        <source>down</source>
+        <translation>不可用</translation>
+    </message>
+    <message>
+        <source>degraded</source>
+        <translation>降级</translation>
+    </message>
+    <message>
+        <source>gone</source>
+        <translation>已消失</translation>
+    </message>
+    <message>
+        <source>smaller</source>
+        <translation>规模缩小</translation>
+    </message>
+    <message>
+        <source>ongoing</source>
+        <translation>仍在持续</translation>
+    </message>
+    <message>
+        <source>Time: %1</source>
+        <translation>时间：%1</translation>
+    </message>
+    <message>
+        <source>These are the latest %1 of %2.</source>
+        <translation>以上是 %2中最近的 %1 项。</translation>
+    </message>
+    <message>
+        <source>Only the last %1 events are included.</source>
+        <translation>只包含最近 %1 个事件。</translation>
+    </message>
+    <message>
+        <source>%L1 earlier changes of documents are left out.</source>
+        <translation>已省略 %L1 项更早的文档变更。</translation>
+    </message>
+    <message>
+        <source>No events.</source>
+        <translation>没有事件。</translation>
+    </message>
+    <message>
         <source>Time</source>
         <translation>时间</translation>
     </message>
@@ -12554,16 +12736,32 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>修订版本</translation>
     </message>
     <message>
-        <source>Service</source>
-        <translation>服务</translation>
-    </message>
-    <message>
         <source>Event</source>
         <translation>事件</translation>
     </message>
     <message>
-        <source>gap</source>
-        <translation>缺口</translation>
+        <source>1 incident</source>
+        <translation>1 起故障</translation>
+    </message>
+    <message>
+        <source>%L1 incidents</source>
+        <translation>%L1 起故障</translation>
+    </message>
+    <message>
+        <source>1 ordinary change</source>
+        <translation>1 项常规变更</translation>
+    </message>
+    <message>
+        <source>%L1 ordinary changes</source>
+        <translation>%L1 项常规变更</translation>
+    </message>
+    <message>
+        <source>%1 and 1 other ordinary change</source>
+        <translation>%1和 1 项其他常规变更</translation>
+    </message>
+    <message>
+        <source>%1 and %2 other ordinary changes</source>
+        <translation>%1和 %2 项其他常规变更</translation>
     </message>
     <message>
         <source>History of %1</source>
@@ -12574,20 +12772,20 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>%1。时区为 %2。etcd 不存储时间，因此未被观察到的事件只有时间范围。</translation>
     </message>
     <message>
-        <source>Summary</source>
-        <translation>摘要</translation>
+        <source>Incidents</source>
+        <translation>故障</translation>
+    </message>
+    <message>
+        <source>Gaps</source>
+        <translation>缺口</translation>
+    </message>
+    <message>
+        <source>Deploys and other changes</source>
+        <translation>部署和其他变更</translation>
     </message>
     <message>
         <source>Events</source>
         <translation>事件</translation>
-    </message>
-    <message>
-        <source>Only the last %1 events are included.</source>
-        <translation>只包含最近 %1 个事件。</translation>
-    </message>
-    <message>
-        <source>No events.</source>
-        <translation>没有事件。</translation>
     </message>
 </context>
 <context>
@@ -13687,6 +13885,14 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Your registration has expired. Resume its heartbeat first.</source>
         <translation>你的注册已过期。请先恢复其心跳。</translation>
     </message>
+    <message>
+        <source>Filter the history</source>
+        <translation>筛选历史记录</translation>
+    </message>
+    <message>
+        <source>Filter by service or host</source>
+        <translation>按服务或主机筛选</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::SessionSecrets</name>
@@ -14470,6 +14676,61 @@ This can&apos;t be undone.</source>
     </message>
 </context>
 <context>
+    <name>EtcdRegistry::StoryPanel</name>
+    <message>
+        <source>Show in Problems</source>
+        <translation>在“问题”中显示</translation>
+    </message>
+    <message>
+        <source>Clear selection</source>
+        <translation>清除选择</translation>
+    </message>
+    <message>
+        <source>Timeline</source>
+        <translation>时间线</translation>
+    </message>
+    <message>
+        <source>Events</source>
+        <translation>事件</translation>
+    </message>
+    <message>
+        <source>Instances</source>
+        <translation>实例</translation>
+    </message>
+    <message>
+        <source>From %1 to %2</source>
+        <translation>从 %1 到 %2</translation>
+    </message>
+    <message>
+        <source>Up to %1</source>
+        <translation>截至 %1</translation>
+    </message>
+    <message>
+        <source>No matching service is recorded for this period.</source>
+        <translation>此时间段内没有匹配服务的记录。</translation>
+    </message>
+    <message>
+        <source>No events</source>
+        <translation>没有事件</translation>
+    </message>
+    <message>
+        <source>Events may be missing</source>
+        <translation>可能缺少事件</translation>
+    </message>
+    <message>
+        <source>No instance joined, changed or left in this period.</source>
+        <translation>此时段内没有实例注册、变更或注销。</translation>
+    </message>
+    <message>
+        <source>the end of the history</source>
+        <translation>历史记录末尾</translation>
+    </message>
+    <message>
+        <source>the moment before this began</source>
+        <translation>此事开始之前</translation>
+    </message>
+</context>
+<context>
     <name>EtcdRegistry::Summaries</name>
     <message>
         <source>%1 began to go from %2 to %3: %4 of %5 instances</source>
@@ -14550,6 +14811,110 @@ This can&apos;t be undone.</source>
     <message>
         <source>%1 went out of traffic</source>
         <translation>%1 不再接收流量</translation>
+    </message>
+    <message>
+        <source>%1 has no instance in traffic</source>
+        <translation>%1 没有接收流量的实例</translation>
+    </message>
+    <message>
+        <source>%1 missed heartbeats or expired</source>
+        <translation>%1错过心跳或已过期</translation>
+    </message>
+    <message>
+        <source>%1 restarted %2 times after going to %3</source>
+        <translation>%1 更新到 %3 后重启了 %2 次</translation>
+    </message>
+    <message>
+        <source>%1 restarted %2 times</source>
+        <translation>%1 重启了 %2 次</translation>
+    </message>
+    <message>
+        <source>%1 is down</source>
+        <translation>%1 不可用</translation>
+    </message>
+    <message>
+        <source>%1 are down</source>
+        <translation>%1 不可用</translation>
+    </message>
+    <message>
+        <source>%1 is gone</source>
+        <translation>%1 已消失</translation>
+    </message>
+    <message>
+        <source>%1 are gone</source>
+        <translation>%1 已消失</translation>
+    </message>
+    <message>
+        <source>%1 did not come back</source>
+        <translation>%1 未恢复</translation>
+    </message>
+    <message>
+        <source>%1 was down</source>
+        <translation>%1 曾不可用</translation>
+    </message>
+    <message>
+        <source>%1 were down</source>
+        <translation>%1 曾不可用</translation>
+    </message>
+    <message>
+        <source>%1 was gone</source>
+        <translation>%1 曾消失</translation>
+    </message>
+    <message>
+        <source>%1 were gone</source>
+        <translation>%1 曾消失</translation>
+    </message>
+    <message>
+        <source>%1 is degraded</source>
+        <translation>%1 降级</translation>
+    </message>
+    <message>
+        <source>%1 are degraded</source>
+        <translation>%1 降级</translation>
+    </message>
+    <message>
+        <source>%1 is smaller</source>
+        <translation>%1 规模缩小</translation>
+    </message>
+    <message>
+        <source>%1 are smaller</source>
+        <translation>%1 规模缩小</translation>
+    </message>
+    <message>
+        <source>%1 was degraded</source>
+        <translation>%1 曾降级</translation>
+    </message>
+    <message>
+        <source>%1 were degraded</source>
+        <translation>%1 曾降级</translation>
+    </message>
+    <message>
+        <source>%1 was smaller</source>
+        <translation>%1 规模曾缩小</translation>
+    </message>
+    <message>
+        <source>%1 were smaller</source>
+        <translation>%1 规模曾缩小</translation>
+    </message>
+    <message>
+        <source>%1 at times</source>
+        <translation>%1（间歇性）</translation>
+    </message>
+    <message>
+        <source>1 instance was not replaced</source>
+        <translation>1 个实例未被替换</translation>
+    </message>
+    <message>
+        <source>%1 instances were not replaced</source>
+        <translation>%1 个实例未被替换</translation>
+    </message>
+    <message>
+        <source>; </source>
+        <translation>；</translation>
+    </message>
+    <message>
+        <source>%1; recovered after %2</source>
+        <translation>%1；%2后恢复</translation>
     </message>
 </context>
 <context>
@@ -14794,20 +15159,12 @@ This can&apos;t be undone.</source>
         <translation>时间线</translation>
     </message>
     <message>
-        <source>Left and Right select a moment. With Shift they select a span.</source>
-        <translation>用左右方向键选择时刻，同时按住 Shift 可选择时段。</translation>
-    </message>
-    <message>
         <source>Not observed, in order: %1</source>
         <translation>未观察到（按先后顺序）：%1</translation>
     </message>
     <message>
         <source>Not observed</source>
         <translation>未观察</translation>
-    </message>
-    <message>
-        <source>Elections, outages, gaps</source>
-        <translation>选举、中断、缺口</translation>
     </message>
     <message>
         <source>%1, %2</source>
@@ -14834,16 +15191,56 @@ This can&apos;t be undone.</source>
         <translation>此处缺少事件。</translation>
     </message>
     <message>
-        <source>No matching service is recorded for this period.</source>
-        <translation>此时间段内没有匹配服务的记录。</translation>
-    </message>
-    <message>
-        <source>Crash</source>
-        <translation>崩溃</translation>
-    </message>
-    <message>
         <source>Deploy</source>
         <translation>部署</translation>
+    </message>
+    <message>
+        <source>Expired</source>
+        <translation>已过期</translation>
+    </message>
+    <message>
+        <source>Down</source>
+        <translation>不可用</translation>
+    </message>
+    <message>
+        <source>Degraded</source>
+        <translation>降级</translation>
+    </message>
+    <message>
+        <source>Gone</source>
+        <translation>已消失</translation>
+    </message>
+    <message>
+        <source>Election</source>
+        <translation>选举</translation>
+    </message>
+    <message>
+        <source>etcd unavailable</source>
+        <translation>etcd 不可用</translation>
+    </message>
+    <message>
+        <source>Gap</source>
+        <translation>缺口</translation>
+    </message>
+    <message>
+        <source>Up and Down select a service, Left and Right a moment, and with Shift a span. Enter opens it.</source>
+        <translation>上下键选择服务，左右键选择时刻，按住 Shift 选择时段。按 Enter 打开。</translation>
+    </message>
+    <message>
+        <source>%L1 more affected services</source>
+        <translation>另有 %L1 个受影响的服务</translation>
+    </message>
+    <message>
+        <source>1 unaffected service</source>
+        <translation>1 个未受影响的服务</translation>
+    </message>
+    <message>
+        <source>%L1 unaffected services</source>
+        <translation>%L1 个未受影响的服务</translation>
+    </message>
+    <message>
+        <source>Click for the instances of a moment, or drag for the events of a span.</source>
+        <translation>单击查看某一时刻的实例，拖动查看某一时段的事件。</translation>
     </message>
 </context>
 <context>
@@ -15589,10 +15986,6 @@ The text seems to have been copied while its secrets were hidden. etcd would get
         <translation>打开*历史*，查看何时发生了什么。</translation>
     </message>
     <message>
-        <source>Each chart shows the instances of a service over time, and the summary groups the events. It includes what happened while the window was closed.</source>
-        <translation>每张图显示一个服务的实例数变化，摘要对事件进行归类，也包括窗口关闭期间的事件。</translation>
-    </message>
-    <message>
         <source>The dialog shows what will change before anything is written. Confirm it.</source>
         <translation>写入之前，对话框会显示将要更改的内容。请确认。</translation>
     </message>
@@ -15651,6 +16044,10 @@ The text seems to have been copied while its secrets were hidden. etcd would get
     <message>
         <source>Now take that back: open the *Edit* menu, and undo the drain.</source>
         <translation>现在撤回这一步：打开 *编辑* 菜单，撤销摘流。</translation>
+    </message>
+    <message>
+        <source>Incidents come first. Below them, each bar shows the instances of a service over time. It includes what happened while the window was closed.</source>
+        <translation>故障列在最前。其下每个条形显示一个服务的实例数变化，也包括窗口关闭期间的事件。</translation>
     </message>
 </context>
 <context>

@@ -394,6 +394,11 @@ void RegistryAccess::learnSpares(Registry &client)
     client.d->nodes->learnSpares();
 }
 
+void RegistryAccess::pollNodes(Registry &client)
+{
+    client.d->nodes->ask();
+}
+
 bool RegistryAccess::holds(Registry &client, const InstanceId &id)
 {
     return !client.d->holdersOf(id).isEmpty();

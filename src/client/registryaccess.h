@@ -19,6 +19,8 @@ struct RegistryAccess
     static Connection &connectionTo(Registry &client, RegistryId registry);
     /// Learns spare members now, instead of with the first registration.
     static void learnSpares(Registry &client);
+    /// Polls the nodes once, besides Registry::setNodesInterval().
+    static void pollNodes(Registry &client);
     /// Whether the instance is a registration of this client.
     static bool holds(Registry &client, const InstanceId &id);
     /// Store::swap() in that registry. The client's own registrations keep the result.

@@ -125,6 +125,8 @@ Finding causeFinding(const Cause &cause)
         finding.advice = HealthFindingsText::tr(
             "Check its log for crashes, and that its heartbeat interval is shorter than its TTL.");
         break;
+    case Cause::Kind::Service:
+        break;
     }
     return finding;
 }

@@ -71,8 +71,11 @@ etcd_registry_library(gui
         wall/walltiles.cpp wall/walltiles.h
         history/eventspanel.cpp history/eventspanel.h
         history/historyview.cpp history/historyview.h
+        history/incidentlist.cpp history/incidentlist.h
         history/momentpanel.cpp history/momentpanel.h
         history/servicelabels.cpp history/servicelabels.h
+        history/storypanel.cpp history/storypanel.h
+        history/timelinechart.cpp history/timelinechart.h
         history/timelineview.cpp history/timelineview.h
         journal/journalpanel.cpp journal/journalpanel.h
         journal/journalundo.cpp journal/journalundo.h

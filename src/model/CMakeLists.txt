@@ -69,6 +69,8 @@ etcd_registry_library(model
         health/healthanswers.cpp
         health/healthmonitor.cpp health/healthmonitor.h
         health/healthsuccession.cpp
+        health/incidents.cpp health/incidents.h
+        health/incidenttracker.cpp health/incidenttracker.h
         health/judgement.cpp health/judgement.h
         health/ownership.cpp health/ownership.h
         health/processes.cpp health/processes.h
@@ -77,7 +79,10 @@ etcd_registry_library(model
         health/rules.h
         health/samples.cpp health/samples.h
         history/backfill.cpp history/backfill.h
+        history/changerater.cpp history/changerater.h
+        history/clusternotes.cpp history/clusternotes.h
         history/database.cpp history/database.h
+        history/eventtrace.cpp history/eventtrace.h
         history/feed.cpp history/feed.h
         history/feedsuccession.cpp history/feedsuccession.h
         history/feedwriter.cpp history/feedwriter.h
@@ -87,15 +92,23 @@ etcd_registry_library(model
         history/historyfile.cpp history/historyfile.h
         history/historyreader.cpp history/historyreader.h
         history/historystore.cpp history/historystore.h
+        history/incidentlog.cpp history/incidentlog.h
+        history/incidentreplay.cpp history/incidentreplay.h
+        history/incidentreport.cpp history/incidentreport.h
         history/journalfiles.cpp history/journalfiles.h
         history/journaltable.cpp history/journaltable.h
         history/moment.cpp history/moment.h
+        history/ordinarychanges.cpp history/ordinarychanges.h
         history/pastreader.cpp history/pastreader.h
         history/recorder.cpp history/recorder.h
         history/report.cpp history/report.h
         history/retention.cpp history/retention.h
         history/retentionloss.cpp history/retentionloss.h
+        history/spanreader.cpp
+        history/storedevents.cpp history/storedevents.h
         history/summaries.cpp history/summaries.h
+        history/summarytexts.cpp history/summarytexts.h
+        history/thinning.cpp history/thinning.h
         history/timeline.cpp history/timeline.h
         items/columnmodel.h
         items/instanceexport.cpp items/instanceexport.h

@@ -69,6 +69,7 @@ etcd_registry_tests(gui
         loading
         layoutdialog
         controls
+        crowdedpast
         crowdedviews
         inspect
         heartbeatwindow

@@ -381,12 +381,19 @@ const QList<Step> &laterSteps()
         {"history",
          [](MainWindow &window) {
              child<QAction>(window, u"showHistoryAction"_s)->trigger();
+             child<QAbstractButton>(window, u"historyTimelinePage"_s)->click();
+             if (!eventually(
+                     [&] { return !window.findChild<TimelineView *>()->rowTexts().isEmpty(); }))
+                 qFatal("no timeline");
+         }},
+        {"history-events",
+         [](MainWindow &window) {
              child<QAbstractButton>(window, u"historyEventsPage"_s)->click();
              waitUntilVisible(window, u"historyEvents"_s);
          }},
         {"history-moment",
          [](MainWindow &window) {
-             QTest::keyClick(window.findChild<TimelineView *>(), Qt::Key_End);
+             child<QAbstractButton>(window, u"historyInstancesPage"_s)->click();
              waitUntilVisible(window, u"pastBanner"_s);
          }},
         action("instances-again", "showInstancesAction"),

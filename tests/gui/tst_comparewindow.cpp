@@ -218,19 +218,17 @@ void TestCompareWindow::comparesAMomentWithNow()
     auto *history = window->findChild<HistoryView *>();
     history->setPage(HistoryView::Page::Events);
     const auto selectFirstEvent = [&] {
-        for (TableView *table : history->findChildren<TableView *>()) {
+        for (TableView *table : history->findChildren<TableView *>(u"historyEvents"_s)) {
             for (int row = 0; table->isVisible() && row < table->model()->rowCount(); ++row) {
                 table->setCurrentIndex(table->model()->index(row, 0));
-                if (history->hasSelection() && history->moment().revision == first)
+                if (history->momentToCompare().revision == first)
                     return true;
             }
         }
         return false;
     };
     QTRY_VERIFY(selectFirstEvent());
-    auto *button = child<QPushButton>(*history, u"compareHistoryButton"_s);
-    QTRY_VERIFY(button->isVisible());
-    button->click();
+    window.trigger("compare");
     const CompareWindow &compare = *window->findChild<CompareWindow *>();
     QTRY_COMPARE(summary(compare), u"Services that differ: 1 of 1."_s);
     QCOMPARE(cells(compare, u"differences"_s, 2), u"http://192.0.2.1:2|(absent)|registered"_s);

@@ -146,7 +146,7 @@ private Q_SLOTS:
         browser().setPage(Browser::Page::History);
         HistoryView &view = browser().historyView();
         const auto *timeline = view.findChild<TimelineView *>();
-        auto *search = child(view, u"historySearch"_s);
+        auto *search = child(*m_window->operator->(), u"historySearch"_s);
         for (const auto &[text, count] : {std::pair(u"shop / eu / "_s, 4),
                                           {u"shop/us/"_s, 2},
                                           {u"/acme/discovery / blue / fraud"_s, 1}}) {
@@ -262,7 +262,8 @@ private Q_SLOTS:
             });
         };
         History &history = session().history();
-        QTRY_VERIFY(mentions(await(history.timeline({}))->span, u"warehouse / returns"_s));
+        QTRY_VERIFY(mentions(await(history.span({.titles = history.titles()})).value(),
+                             u"warehouse / returns"_s));
         QVERIFY(mentions(await(history.span({})).value(), u"warehouse/returns"_s));
     }
 

@@ -28,13 +28,18 @@ namespace HistoryViewTests {
 
 using HistoryRecords::record;
 
-QStringList lastColumnOf(const QTreeView *view)
+QStringList columnOf(const QTreeView *view, int column)
 {
     const QAbstractItemModel &model = *view->model();
     QStringList texts;
     for (int row = 0; row < model.rowCount(); ++row)
-        texts += model.index(row, model.columnCount() - 1).data().toString();
+        texts += model.index(row, column).data().toString();
     return texts;
+}
+
+QStringList lastColumnOf(const QTreeView *view)
+{
+    return columnOf(view, view->model()->columnCount() - 1);
 }
 
 /// The History view, for an incident that nobody watched.
@@ -54,7 +59,8 @@ private Q_SLOTS:
         const TestWindow window;
         QVERIFY(window.open(etcd.connectionString()));
         window.trigger("showHistory");
-        const HistoryView &view = window.page().browser()->historyView();
+        HistoryView &view = window.page().browser()->historyView();
+        view.setPage(HistoryView::Page::Events);
         const auto buttonOf = [](const QWidget &parent, const QString &text) {
             QList<QPushButton *> all = parent.findChildren<QPushButton *>();
             all.removeIf([&](const QPushButton *each) {
@@ -91,22 +97,30 @@ private Q_SLOTS:
         window.trigger("showHistory");
         HistoryView &view = window.page().browser()->historyView();
         const auto *events = child<QTreeView>(view, u"historyEvents"_s);
-        QTRY_COMPARE(lastColumnOf(child<QTreeView>(view, u"historySummaries"_s)),
-                     (QStringList{u"1 instance of <b>mail left or expired; <b>mail went down"_s,
-                                  u"checkout went from v1 to v2"_s}));
-        QCOMPARE(events->model()->rowCount(), 5);
+        auto *incidents = child<QTreeView>(view, u"historyIncidents"_s);
+        const QString loss = u"1 instance of <b>mail left or expired"_s;
+        QTRY_COMPARE(columnOf(incidents, 3), (QStringList{loss, u"1 deploy"_s}));
+        QCOMPARE(lastColumnOf(incidents).first(), u"<b>mail is gone"_s);
+        incidents->setCurrentIndex(incidents->model()->index(1, 0));
+        QTest::keyClick(incidents, Qt::Key_Right);
+        QCOMPARE(columnOf(incidents, 3).value(2), u"checkout went from v1 to v2"_s);
+        view.setPage(HistoryView::Page::Events);
+        QTRY_COMPARE(events->model()->rowCount(), 5);
         QVERIFY(events->model()->index(0, 0).data().toString().startsWith(u"before "));
 
         // The loss of mail is revision 6, so a comparison from revision 5 shows it.
-        auto *summaries = child<QTreeView>(view, u"historySummaries"_s);
-        summaries->setCurrentIndex(summaries->model()->index(0, 0));
+        incidents->setCurrentIndex(incidents->model()->index(0, 0));
         QCOMPARE(view.momentToCompare().revision, 5);
+        QTRY_COMPARE(lastColumnOf(events), QStringList{u"a:80 left or expired"_s});
+        QTest::keyClick(incidents, Qt::Key_Escape);
+        view.setPage(HistoryView::Page::Timeline);
 
         // One column for each of the revisions 2 to 6
         auto *timeline = view.findChild<TimelineView *>();
+        QTRY_COMPARE(timeline->rowTexts(), (QStringList{u"<b>mail"_s, u"1 unaffected service"_s}));
         QCOMPARE(timeline->timeline().series.first().counts.first(5), (QList{1, 1, 1, 1, 0}));
-        QTest::keyClick(timeline, Qt::Key_Home);
-        QTest::keyClick(timeline, Qt::Key_Right);
+        for (const Qt::Key key : {Qt::Key_Home, Qt::Key_Right, Qt::Key_Return})
+            QTest::keyClick(timeline, key);
         auto *past = child<QTreeView>(view, u"pastInstances"_s);
         QTRY_COMPARE(past->model()->rowCount(), 2);
         QVERIFY(past->isVisible());
@@ -115,6 +129,7 @@ private Q_SLOTS:
         QVERIFY(!window.page().offers().testFlag(SessionPage::Offer::Registered));
 
         QTest::keyClick(timeline, Qt::Key_Right, Qt::ShiftModifier);
+        QTest::keyClick(timeline, Qt::Key_Return);
         QTRY_COMPARE(lastColumnOf(events), (QStringList{u"c:80 joined with version v2"_s,
                                                         u"b:80 joined with version v1"_s}));
         const QTemporaryDir folder;
@@ -127,10 +142,14 @@ private Q_SLOTS:
         QCOMPARE(bytesInFile(csv).count("\n\"before "), 2);
 
         QTest::keyClick(timeline, Qt::Key_Escape);
+        view.setPage(HistoryView::Page::Events);
         QVERIFY(etcd.put(Api::V3, mail.key, mail.value));
         QTRY_COMPARE(events->model()->rowCount(), 6);
-        child(view, u"historySearch"_s)->setText(u"check"_s);
+        QLineEdit *filter = child(*window.operator->(), u"historySearch"_s);
+        filter->setText(u"check"_s);
         QTRY_COMPARE(events->model()->rowCount(), 3);
+        filter->setText(u"b:80"_s);
+        QTRY_COMPARE(events->model()->rowCount(), 2);
     }
 
     void keepsTheBannerShort()

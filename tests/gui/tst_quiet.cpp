@@ -4,6 +4,7 @@
 #include "gui/browser/servicetree.h"
 #include "gui/compare/comparewindow.h"
 #include "gui/history/historyview.h"
+#include "gui/history/incidentlist.h"
 #include "gui/history/timelineview.h"
 #include "gui/journal/journalpanel.h"
 #include "gui/overview/summaryview.h"
@@ -221,19 +222,20 @@ private:
                                             {"showKeys", u"keyTree"_s},
                                             {"showLeases", u"leases"_s},
                                             {"showNodes", u"nodes"_s},
-                                            {"showHistory", u"historySummaries"_s}}) {
+                                            {"showHistory", u"historyIncidents"_s}}) {
             window.trigger(action);
-            check(table, isIncident || (table != u"problems" && table != u"historySummaries"));
+            check(table, isIncident || table != u"problems");
         }
         auto *timeline = window->findChild<TimelineView *>();
         QTRY_COMPARE(timeline->timeline().series.size(), 18);
         QVERIFY(window->height() < 900 || timeline->verticalScrollBar()->pageStep() >= 16);
         if (isIncident) {
-            auto *summaries = child<TableView>(browser, u"historySummaries"_s);
-            QTRY_COMPARE(summaries->model()->index(0, 1).data(TableModel::SignRole).toInt(),
-                         int(InstanceState::Down));
-            summaries->clearSelection();
-            summaries->setCurrentIndex(summaries->model()->index(0, 0));
+            auto *summaries = child<IncidentList>(browser, u"historyIncidents"_s);
+            const auto selectsOutage = [summaries] {
+                summaries->setCurrentIndex(summaries->model()->index(0, 1));
+                return summaries->selected() && summaries->selected()->isOutage;
+            };
+            QTRY_VERIFY(selectsOutage());
         }
         window.trigger("compare");
         auto *compare = window->findChild<CompareWindow *>();
@@ -243,7 +245,7 @@ private:
         check(u"historyEvents"_s);
         browser.historyView().setPage(HistoryView::Page::Instances);
         check(u"pastInstances"_s);
-        browser.historyView().setPage(HistoryView::Page::Summary);
+        browser.historyView().setPage(HistoryView::Page::Timeline);
 
         browser.choose({u"Kratos"_s, isIncident ? u"cart"_s : QString(longName)});
         QTRY_VERIFY(

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include "await.h"
 #include "etcdcluster.h"
+#include "gui/browser/browser.h"
 #include "gui/browser/instancecolumns.h"
+#include "gui/history/historyview.h"
 #include "model/history/history.h"
+#include "model/history/incidentreport.h"
 #include "model/history/report.h"
 #include "model/items/instanceexport.h"
 #include "model/keys/keytext.h"
@@ -81,6 +84,7 @@ void TestSecretViews::hidesARotatedSecret()
                                                    {"showHistory", u"joined with version"_s},
                                                    {"showLeases", leaseIdText(lease)},
                                                    {"showInstances", u"me:***@"_s}};
+    window.page().browser()->historyView().setPage(HistoryView::Page::Events);
     for (const auto &[action, expected] : views) {
         window.trigger(action);
         QTRY_VERIFY2(!shown().filter(expected).isEmpty(), action);

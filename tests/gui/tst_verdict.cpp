@@ -163,15 +163,19 @@ private Q_SLOTS:
 
         const auto span = session.history().span({});
         QTRY_VERIFY(span.isFinished());
-        QCOMPARE(span.result()->summaries.value(0).text, session.update()->causes.first().text());
-        const auto timeline = await(session.history().timeline({}));
+        const QList<HistorySummary> summaries = span.result()->summaries;
+        QCOMPARE(std::ranges::count(summaries, session.update()->causes.first().text(),
+                                    &HistorySummary::text),
+                 1);
         for (const ServiceCounts &each : session.services()) {
-            const auto isOutage = [&](const HistoryEvent &event) {
-                return ServiceId::of(*event.instance) == each.id() && event.isOutage
-                       && event.recoveredAt == 0;
+            const auto isOutage = [&](const HistorySummary &summary) {
+                return summary.isOutage
+                       && std::ranges::any_of(summary.services, [&](const AffectedService &own) {
+                              return own.service == each.id() && own.wasDown
+                                     && own.cameBack.isNull();
+                          });
             };
-            QCOMPARE(std::ranges::any_of(timeline->span.events, isOutage),
-                     stateOf(each) == ServiceState::Down);
+            QCOMPARE(std::ranges::any_of(summaries, isOutage), stateOf(each) == ServiceState::Down);
         }
         QCOMPARE(session.counts().worst() == InstanceState::Unchecked, !isWatched);
         QTRY_COMPARE(statusOf(connection), statesOf(session));
@@ -344,8 +348,6 @@ private Q_SLOTS:
         QVERIFY2(printed.contains("4 times") != areOurs, printed);
         const Result<HistorySpan> span = await(session.history().span({}));
         QCOMPARE(std::ranges::any_of(span->summaries, &HistorySummary::isTrouble), !areOurs);
-        QCOMPARE(std::ranges::count(span->events, EventRole::Crash, &HistoryEvent::role) > 0,
-                 !areOurs);
     }
 
     /// A healthy cluster that changed while the window was closed, and then a real crash.

@@ -25,8 +25,14 @@ inline Layout::Record record(const QString &service, const QString &host,
 
 inline InstancePtr instance(const Layout::Record &record, qint64 revision, qint64 created = 0)
 {
-    return std::make_shared<const Instance>(nativeLayout().decode(
-        {record.key, record.value, created > 0 ? created : revision, revision}, Api::V3, {}));
+    return std::make_shared<const Instance>(
+        nativeLayout().decode({.key = record.key,
+                               .value = record.value,
+                               .createRevision = created > 0 ? created : revision,
+                               .modRevision = revision,
+                               .lease = 7,
+                               .hasTtl = true},
+                              Api::V3, {}));
 }
 
 inline RecordedChange joined(const Layout::Record &record, qint64 revision, qint64 time = 0)

@@ -9,6 +9,7 @@ etcd_registry_tests(unit
     PRECOMPILED tests
     LIBRARIES EtcdRegistry::CommandLine
     SOURCES healthstory.cpp healthstory.h hostiletexts.cpp hostiletexts.h
+        incidentstory.cpp incidentstory.h
     LONG_SOURCES healthstory.cpp hostile.h hostileanswers.cpp hostileoperations.cpp hostiletexts.cpp
         simulatedfleet.cpp simulatedfleet.h
     CLASSES
@@ -29,8 +30,10 @@ etcd_registry_tests(unit
         import
         instancemodel
         feedwriter
+        historynoise
         historystore
         historytexts
+        incidents
         journal
         journalentry
         journalmodel

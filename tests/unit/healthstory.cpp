@@ -2,7 +2,7 @@
 #include "healthstory.h"
 
 #include "layout/nativelayout.h"
-#include "model/rows/servicestate.h"
+#include "model/history/summaries.h"
 
 namespace EtcdRegistry {
 
@@ -179,6 +179,35 @@ const ServiceCounts *HealthStory::verdict(int service) const
 {
     const ServiceCounts *listed = findService(update.services, serviceId(service, api));
     return listed ? listed : findService(update.unlisted, serviceId(service, api));
+}
+
+ServiceState HealthStory::lastStateInHistory() const
+{
+    QList<HistoryEvent> events;
+    for (const auto &[change, when] : history)
+        events.append({.kind = change.kind,
+                       .instance = change.live.instance,
+                       .before = change.before,
+                       .era = 1,
+                       .revision = when.revision,
+                       .when = when.bounds()});
+    const SummaryContext context{
+        .lastInstances =
+            [this] {
+                return InstancesByEra{{1, instancesOf(update.registered)}};
+            },
+        .entries = [](JournalEntry::Kind, TimeSpan) { return QList<JournalEntry>(); },
+        .verdict = {.cluster = update.cluster,
+                    .now = now.addSecs(HealthRules::restartGrace.count()).toMSecsSinceEpoch()}};
+    ServiceState state = ServiceState::Healthy;
+    for (const Summaries found = summarize(events, context);
+         const HistorySummary &each : found.all) {
+        if (each.isIncident && each.affects(serviceId(0, api)) && !each.ended.latest.isValid())
+            state = each.isOutage    ? ServiceState::Down
+                    : each.isTrouble ? ServiceState::Degraded
+                                     : ServiceState::Unknown;
+    }
+    return state;
 }
 
 QString HealthStory::outcome(int service) const

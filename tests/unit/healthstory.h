@@ -2,6 +2,7 @@
 #pragma once
 
 #include "model/health/healthmonitor.h"
+#include "model/rows/servicestate.h"
 
 namespace EtcdRegistry {
 
@@ -26,6 +27,8 @@ struct HealthStory
     void change(char letter, int n); ///< without an update
     /// Null: it has neither a row nor a note.
     const ServiceCounts *verdict(int service = 0) const;
+    ServiceState
+    lastStateInHistory() const;             ///< of web, by the incidents that the events alone give
     QString outcome(int service = 0) const; ///< "degraded: 1 up, was 2"
 
     Api api;

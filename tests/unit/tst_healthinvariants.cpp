@@ -282,13 +282,11 @@ private Q_SLOTS:
     {
         forAll([](const Plot &plot) {
             HealthStory running = plot.story(plot.untilDeath());
-            const ServiceId web = HealthStory::serviceId(0, plot.api);
-            const ServiceCounts inHistory =
-                judgePast(web, {}, running.update.pasts.value(web), {}, running.update.cluster);
+            const ServiceState inHistory = running.lastStateInHistory();
             running.play(plot.words(plot.later));
             HealthStory fresh = running;
             fresh.play(u"z1"_s);
-            return isReported(running) && stateOf(inHistory) == stateOf(*running.verdict())
+            return isReported(running) && inHistory == stateOf(*running.verdict())
                    && std::ranges::all_of(std::array{0, 1, 2, 3}, [&](int service) {
                           return running.outcome(service) == fresh.outcome(service);
                       });

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: MIT
 // clazy:excludeall=lambda-in-connect
 #include "historyrecords.h"
-#include "model/history/report.h"
-#include "model/history/summaries.h"
+#include "model/history/incidentreport.h"
 #include "model/history/timeline.h"
 #include "testmain.h"
 
@@ -137,15 +136,19 @@ private Q_SLOTS:
         const Timeline timeline =
             story.timeline({{{source().registry, {}, u"cart"_s}, ServiceState::Down},
                             {{source().registry, {}, u"mail"_s}, ServiceState::Degraded}});
-        QCOMPARE(timeline.incidents.size(), 1);
-        QCOMPARE(timeline.incidents[0].label, u"All 3 instances on 10.4.2.7 expired within 3 s"_s);
+        const HistorySummary &host = timeline.span.summaries.first();
+        QCOMPARE(host.title, u"All 3 instances on 10.4.2.7 expired"_s);
+        QCOMPARE(host.effect, u"pay did not come back; 2 services were degraded"_s);
+        QCOMPARE(host.lastedText(), u"no recovery seen"_s);
         QCOMPARE(timeline.series.size(), 3);
         const Timeline::Series &cart = timeline.series[0];
-        QCOMPARE(cart.marks[timeline.incidents[0].column], EventRole::Crash);
-        QCOMPARE((QList{cart.states.first(), cart.states[cart.states.size() / 2], cart.worst}),
-                 (QList{ServiceState::Healthy, ServiceState::Degraded, ServiceState::Down}));
-        QCOMPARE(timeline.series[2].service.name, u"pay"_s);
-        QCOMPARE(timeline.series[2].worst, ServiceState::Healthy);
+        QCOMPARE(cart.marks.count(Timeline::Mark::Failure), 2);
+        QCOMPARE((QList{cart.states.first(), cart.states.last()}),
+                 (QList{ServiceState::Healthy, ServiceState::Down}));
+        const Timeline::Series &pay = timeline.series[1];
+        QCOMPARE(pay.service.name, u"pay"_s);
+        QCOMPARE((QList{pay.worst, pay.states.last()}),
+                 (QList{ServiceState::Down, ServiceState::Healthy}));
         QCOMPARE(
             (QList{cart.counts.first(), cart.counts[cart.counts.size() / 2], cart.counts.last()}),
             (QList{2, 1, 0}));
@@ -159,8 +162,8 @@ private Q_SLOTS:
         story.happen(joined, checkout(3, "v2"), 20min);
         story.happen(left, checkout(2, "v1"), 1s);
         const Timeline::Series series = story.timeline({}).series.value(0);
-        QCOMPARE(series.marks.count(EventRole::Crash), 1);
-        QCOMPARE(series.marks.last(), EventRole::Deploy);
+        QCOMPARE(series.marks.count(Timeline::Mark::Failure), 1);
+        QCOMPARE(series.marks.count(Timeline::Mark::Deploy), 1);
         for (qsizetype i = 0; i < series.counts.size(); ++i)
             QCOMPARE(series.states[i] == ServiceState::Degraded, series.counts[i] == 1);
     }
@@ -175,7 +178,11 @@ private Q_SLOTS:
         }
         story.happen(joined, checkout(4, "v3"), 1min);
         const HistorySpan span = spanOf(story.store);
-        QCOMPARE(span.events.first().role, EventRole::Crash);
+        QVERIFY(std::ranges::none_of(span.summaries, [](const HistorySummary &each) {
+            return each.kind == HistorySummary::Kind::Rollout;
+        }));
+        QVERIFY2(span.summaries.last().title.endsWith("times after going to v2"_L1),
+                 qPrintable(story.summaries().join(u'|')));
     }
 
     void summarizesRollouts_data()
@@ -245,20 +252,17 @@ private Q_SLOTS:
         QCOMPARE(story.summaries(), (QStringList{incident, u"cart went from v1 to v2 in 5 s"_s}));
 
         // While mail is still short, the current cause has the same counts.
-        QList<HistoryEvent> events = spanOf(story.store).events;
+        const QList<HistoryEvent> events = spanOf(story.store).events;
         Cause cause{.where = u"10.4.2.7"_s, .degraded = {ServiceId::of(*events[1].instance)}};
         for (const HistoryEvent &each : {events[0], events[1]})
             cause.members.append({.instance = each.instance,
                                   .ended = Stamp::of(each.revision, each.when),
                                   .exit = Exit::Expired});
-        const SummaryContext context{[](const HistoryEvent &event) {
-                                         Instance other = *event.instance;
-                                         other.key += u'2';
-                                         return QList{other};
-                                     },
-                                     [] { return std::nullopt; },
-                                     {{cause}}};
-        QCOMPARE(summarize(events, context).value(0).text, incident);
+        const HistorySummary current =
+            spanOf(story.store, {.verdict = {.incidents = {cause}}}).summaries.value(0);
+        QCOMPARE(current.text, incident);
+        QVERIFY(current.isOngoing);
+        QCOMPARE(current.effect, u"mail is degraded; cart was degraded"_s);
     }
 
     void tellsWhichServicesCameBack()
@@ -269,10 +273,9 @@ private Q_SLOTS:
         story.happen(expired, cart, 1s, false);
         story.happen(expired, mail, 1s, false);
         story.happen(joined, cart, 1s, false);
-        QCOMPARE(
-            story.summaries(),
-            QStringList{
-                u"2 instances of 2 services expired; mail went down; cart went down and came back"_s});
+        QCOMPARE(story.summaries(),
+                 (QStringList{u"1 instance of cart expired; cart went down and came back"_s,
+                              u"1 instance of mail expired; mail went down"_s}));
     }
 
     void namesTheNearestRecordedRevisions()
@@ -332,7 +335,29 @@ private Q_SLOTS:
         story.happen(joined, checkout(2, "v1"), 1min);
         story.happen(joined, checkout(3, "v1"), 1min);
         story.happen(expired, checkout(1, "v1"), 1min);
-        QCOMPARE(story.summaries(), QStringList());
+        QCOMPARE(story.summaries(),
+                 QStringList{u"1 instance of checkout expired; recovered after 1 min"_s});
+    }
+
+    void listsOutagesOfEtcd()
+    {
+        using enum JournalEntry::What;
+        Story story({checkout(0, "v1")});
+        for (const auto &[second, what] : {std::pair(1, NoLeader),
+                                           {3, Led},
+                                           {60, NoLeader},
+                                           {180, Led},
+                                           {300, CutOff},
+                                           {900, Connected}})
+            story.store.append({{.time = storedTime(story.time + 1000LL * second),
+                                 .kind = JournalEntry::Kind::Watch,
+                                 .what = what}});
+        QStringList rows;
+        for (const HistorySpan span = spanOf(story.store);
+             const HistorySummary &each : span.summaries)
+            rows += each.title + u'|' + each.lastedText();
+        QCOMPARE(rows, (QStringList{u"etcd had no leader|"_s, u"etcd had no leader|2 min"_s,
+                                    u"etcd was unreachable from this machine|at most 10 min"_s}));
     }
 
     void reportKeepsRegistryTextPlain()

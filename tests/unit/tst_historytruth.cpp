@@ -32,6 +32,7 @@ private Q_SLOTS:
     void saysWhatAnImportDropped();
     void coversWhatTheLongerRecordingSaw();
     void testRegistrationIsNoOutage();
+    void placesDeparturesThatWereRecordedOutOfOrder();
 };
 
 void TestHistoryTruth::coversOtherProgramsWrites()
@@ -123,6 +124,26 @@ void TestHistoryTruth::coversWhatTheLongerRecordingSaw()
     store.write(source(), Baseline{9}, start + 5000, GapReason::Compacted);
     store.write(source(), {{1, 1, false, start + 1000, start + 9000, {}, 9}});
     QCOMPARE(spanOf(store).gaps.size(), 0);
+}
+
+void TestHistoryTruth::placesDeparturesThatWereRecordedOutOfOrder()
+{
+    const Layout::Record first = record(u"web"_s, u"a"_s);
+    const Layout::Record second = record(u"web"_s, u"b"_s);
+    HistoryStore store;
+    store.open({}, {});
+    store.write(source(), {1, {instance(first, 1), instance(second, 1)}}, minutesAgo(9),
+                GapReason::Pending);
+    store.write(source(),
+                {{1,
+                  3,
+                  false,
+                  minutesAgo(9),
+                  minutesAgo(1),
+                  {expired(second, 3, minutesAgo(8)), expired(first, 2, minutesAgo(8) + 1)}}});
+    const PastState state = stateOf(store, {storedTime(minutesAgo(5))});
+    QCOMPARE(state.unknown, QStringList());
+    QCOMPARE(state.instances.size(), 0);
 }
 
 QTEST_GUILESS_MAIN(TestHistoryTruth)

@@ -14,6 +14,7 @@ public:
 
 private:
     void report(PastState state) override;
+    bool usesDocuments() const override { return true; }
     QByteArray output(const QList<Instance> &instances) const override;
 
     QHash<qint64, std::optional<std::chrono::milliseconds>> m_ttls; ///< as granted, by lease

@@ -10,6 +10,7 @@
 #include "layout/semantics.h"
 #include "layout/succession.h"
 #include "model/base/translation.h"
+#include "model/history/clusternotes.h"
 #include "model/history/history.h"
 #include "model/history/historyfile.h"
 #include "model/history/report.h"
@@ -170,15 +171,47 @@ void HistoryCommand::readSpan()
     });
 }
 
+/// The current causes, and then every incident, the latest ordinary changes and the notes about
+/// the cluster, the oldest first.
+static QStringList summaryLines(const HistorySpan &span)
+{
+    constexpr qsizetype maxChanges = 100;
+    using Line = std::pair<QDateTime, QString>;
+    const auto isChange = [](const HistorySummary &each) {
+        return !each.isIncident && each.kind != HistorySummary::Kind::Cluster;
+    };
+    qsizetype skipped = std::ranges::count_if(span.summaries, isChange) - maxChanges;
+    QList<Line> current;
+    QList<Line> past;
+    for (const HistorySummary &each : span.summaries) {
+        if (each.kind != HistorySummary::Kind::Cluster && !(isChange(each) && skipped-- > 0))
+            (each.isCurrentCause ? current : past) += Line(
+                each.when.latest,
+                HistoryCommand::tr("Summary, %1: %2").arg(each.when.text(dateTimeText), each.text));
+    }
+    QList<Line> noted;
+    const HistorySpan notes{.notes = span.notes};
+    for (const auto all = HistoryLine::eventsOf(notes); const HistoryLine &line : all) {
+        if (line.entry().key.isEmpty())
+            noted +=
+                Line(line.when().latest, HistoryCommand::tr("Cluster, %1: %2")
+                                             .arg(line.when().text(dateTimeText), line.text()));
+    }
+    QStringList texts;
+    for (const QList<Line> lines =
+             current + withNotesInPlace(past, noted, [](const Line &each) { return each.first; });
+         const Line &line : lines)
+        texts += line.second;
+    return texts;
+}
+
 ExitStatus HistoryCommand::report(HistorySpan span)
 {
-    QStringList remarks;
-    for (const auto lines = HistoryLine::summariesOf(span); const HistoryLine &line : lines) {
-        if (line.kind() != HistoryLine::Kind::Gap)
-            remarks += (line.kind() == HistoryLine::Kind::Note ? tr("Cluster, %1: %2")
-                                                               : tr("Summary, %1: %2"))
-                           .arg(line.when().text(dateTimeText), line.text());
-    }
+    const QStringList remarks = summaryLines(span);
+    if (span.omittedChanges > 0)
+        complain(tr("%1 earlier changes of documents are not printed. Select fewer with NAME or "
+                    "--since.")
+                     .arg(span.omittedChanges));
     if (span.hasMore)
         complain(tr("Only the last %1 events are printed. Select fewer with NAME or --since.")
                      .arg(span.events.size()));
@@ -199,7 +232,7 @@ ExitStatus HistoryCommand::report(HistorySpan span)
                 ? tr("The history has no events for this period.")
                 : tr("The history has no events of %1 for this period.").arg(m_options.name()));
     const ExitStatus status = !output ? NothingFound : print(*output) ? Done : Failed;
-    for (const QString &remark : std::as_const(remarks))
+    for (const QString &remark : remarks)
         complain(remark);
     return status;
 }
@@ -222,11 +255,17 @@ void ListAtCommand::detectPastRegistries()
           });
 }
 
+bool ListAtCommand::usesDocuments() const
+{
+    return m_options.isJson() || m_options.verbose || !m_options.filter.isEmpty();
+}
+
 void ListAtCommand::surveyed()
 {
     if (m_options.moment.revision > 0 && !std::exchange(m_hasDetected, true))
         return detectPastRegistries();
-    m_session.history().stateAt(m_options.moment)
+    m_session.history().stateAt(m_options.moment,
+                                usesDocuments() ? PastDocuments::Exact : PastDocuments::Nearest)
         | then(this, [this](const Result<PastState> &state) {
               if (!state) {
                   complain(state.error().message());

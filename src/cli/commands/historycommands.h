@@ -51,6 +51,7 @@ private:
     void surveyed() override;
     QList<ServiceId> knownServices() const override { return {}; } ///< only past ones count
     void detectPastRegistries();
+    virtual bool usesDocuments() const; ///< and not only names, addresses and versions
     virtual QByteArray output(const QList<Instance> &instances) const;
 
     bool m_hasDetected = false;

@@ -92,7 +92,7 @@ std::optional<QByteArray> historyText(const HistorySpan &span, Options options)
         add(entry.service, cells, [&entry] { return importedJson(entry); });
     }
     for (const HistoryEvent &event : span.events) {
-        if (!isForPeople || !event.before || !isNoise(*event.before, *event.instance))
+        if (!isForPeople || !event.before || event.weight != ChangeWeight::Noise)
             add(event.instance->service, isForPeople ? eventCells(event, options) : QStringList(),
                 [&] { return eventJson(event, options); });
     }

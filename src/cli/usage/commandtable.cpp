@@ -295,7 +295,8 @@ QList<CommandInfo> CommandTable::commands()
         {u"history"_s, u"[NAME]"_s, tr("print past registry events"),
          tr("First adds to the history what happened since the last recording, as far as etcd can "
             "replay it without a long delay to writes. Then prints one line per event, the oldest "
-            "first, from all detected registries. Gaps are reported on stderr. The exit status is "
+            "first, from all detected registries. Incidents, deploys and gaps are reported on "
+            "stderr. The exit status is "
             "1 if there is no event.\n"
             "JSON fields: those of watch, and revision. etcd stores no times, so time is null for "
             "an event that was not "

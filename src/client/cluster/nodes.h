@@ -38,6 +38,7 @@ public:
     /// Asks all nodes at once, and again after each `interval`. Zero stops it, which is the
     /// default: a command line tool has no use for it.
     void setInterval(std::chrono::milliseconds interval);
+    void ask(); ///< all nodes now, besides that
 
     /// For a client that stays connected. Does nothing if the connection allows no spares.
     void learnSpares();
@@ -49,7 +50,6 @@ Q_SIGNALS:
     void changed();
 
 private:
-    void ask();
     void askPool();
     void publish();
     void askDoubted();

@@ -102,6 +102,7 @@ Q_SIGNALS:
     void leaveRequested(const QList<EtcdRegistry::Instance> &instances);
     void editRequested(const EtcdRegistry::Instance &instance);
     void undoRequested(const EtcdRegistry::Edit &edit);
+    void historyFilterRequested(const QString &text);
     void clearFilterRequested();
     void done(const QString &message);
 
@@ -114,6 +115,7 @@ protected:
 private:
     void setUpTabs();
     void setUpRail();
+    void showProblems(const QList<ServiceId> &services);
     void showInstances(const QList<InstanceId> &ids);
     void highlight(const Rows &rows);
     void placeTools();

@@ -82,10 +82,12 @@ void Browser::setUpRail()
             Q_EMIT selectionChanged();
     });
     connect(&answers(), &Answers::done, this, &Browser::done);
-    connect(m_instances, &InstancePanel::problemsRequested, this,
-            [this](const QList<ServiceId> &services) {
-                setPage(Page::Problems);
-                m_problems->select(services);
+    connect(m_instances, &InstancePanel::problemsRequested, this, &Browser::showProblems);
+    connect(m_instances, &InstancePanel::storyRequested, this,
+            [this](const QList<ServiceId> &services, const QDateTime &time) {
+                setPage(Page::History);
+                historyView().showStoryOf(services, time);
+                focusPage();
             });
     connect(m_instances, &InstancePanel::layoutRequested, this, &Browser::showAsServices);
     connect(m_keyPages.get(), &KeyPages::layoutSaved, this, [this] { setPage(Page::Services); });
@@ -159,6 +161,8 @@ HistoryView &Browser::historyView()
     m_history = new HistoryView(
         m_session.history(), [this] { return m_clusterName(); }, m_historyPage);
     connect(m_history, &HistoryView::done, this, &Browser::done);
+    connect(m_history, &HistoryView::problemsRequested, this, &Browser::showProblems);
+    connect(m_history, &HistoryView::filterRequested, this, &Browser::historyFilterRequested);
     m_history->fill(*m_historyPage);
     ColumnFitter::restoreWidths(*m_history, m_view.columnWidths.value());
     return *m_history;
@@ -200,6 +204,12 @@ void Browser::setScope(const Scope &scope)
 {
     setPage(Page::Services);
     m_tree->setScope(scope);
+}
+
+void Browser::showProblems(const QList<ServiceId> &services)
+{
+    setPage(Page::Problems);
+    m_problems->select(services);
 }
 
 void Browser::showNodes()

@@ -142,6 +142,11 @@ InstancePanel::InstancePanel(Session &session, QWidget *parent)
     connect(&session, &Session::silenceChanged, m_chips, &StateChips::setPale);
     m_chips->setPale(session.isSilent());
     connect(m_banner, &Banner::showRequested, this, &InstancePanel::problemsRequested);
+    connect(m_banner, &Banner::storyRequested, this,
+            [this](const QList<ServiceId> &services) { Q_EMIT storyRequested(services, {}); });
+    connect(m_overview, &SummaryView::lastChangeOpened, this, [this](const ServiceCounts &service) {
+        Q_EMIT storyRequested({service.id()}, storedTime(service.stats.lastChange.latest));
+    });
     for (QWidget *page : std::initializer_list<QWidget *>{
              m_table, m_overview, m_hosts, m_nothingJoined, m_nothingMatches, m_nothingLeft})
         m_stack->addWidget(page);

@@ -71,6 +71,8 @@ Q_SIGNALS:
     void scopeRequested(const EtcdRegistry::Scope &scope);
     void
     problemsRequested(const QList<EtcdRegistry::ServiceId> &services); ///< to be selected there
+    /// See HistoryView::showStoryOf().
+    void storyRequested(const QList<EtcdRegistry::ServiceId> &services, const QDateTime &time);
     void filterRequested(const QString &filter);
 
 protected:

@@ -4,6 +4,7 @@
 #include "gui/document/documentview.h"
 #include "gui/style/measures.h"
 #include "gui/widgets/emptystate.h"
+#include "gui/widgets/noticebar.h"
 #include "gui/widgets/pagelayout.h"
 #include "gui/widgets/tableview.h"
 #include "model/journal/eventcolumns.h"
@@ -15,29 +16,24 @@ namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
 
-static QList<ColumnModel<HistoryLine>::ColumnSpec> historyColumns(EventsPanel::Content content,
-                                                                  const RegistryTitles *titles)
+static QList<ColumnModel<HistoryLine>::ColumnSpec> historyColumns(const RegistryTitles *titles)
 {
     auto columns = EventColumns::of<HistoryLine>(titles);
-    if (content == EventsPanel::Content::Summaries)
-        return {columns.first(), columns.last()};
     columns.insert(
         1, {EventsPanel::tr("Revision"), &HistoryLine::revision, ColumnFormat::number(14, 1),
             [](const HistoryLine &line) { return line.event() ? line.event()->revision : 0; }});
     return columns;
 }
 
-EventsPanel::EventsPanel(Content content, QWidget *parent)
+EventsPanel::EventsPanel(QWidget *parent)
     : QWidget(parent)
-    , m_content(content)
-    , m_model(historyColumns(content, &m_titles))
+    , m_model(historyColumns(&m_titles))
     , m_table(new TableView)
     , m_empty(new EmptyState)
     , m_document(new DocumentView)
+    , m_notice(new NoticeBar(this, InstanceState::Unchecked))
 {
-    const bool hasSummaries = content == Content::Summaries;
-    m_table->setTable(m_model, hasSummaries ? u"historySummaries"_s : u"historyEvents"_s,
-                      hasSummaries ? tr("Summary") : tr("Events"));
+    m_table->setTable(m_model, u"historyEvents"_s, tr("Events"));
     m_document->setObjectName(u"historyDocument"_s);
     m_document->setAccessibleName(tr("Document at that time"));
 
@@ -52,9 +48,9 @@ EventsPanel::EventsPanel(Content content, QWidget *parent)
     m_splitter->addWidget(m_document);
     m_splitter->setSizes({Measures::units(2100), Measures::units(900)}); // as proportions
     m_document->hide();
-    auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins({});
-    layout->addWidget(m_splitter);
+    auto *layout = Measures::withoutGaps(new QVBoxLayout(this));
+    layout->addWidget(m_notice);
+    layout->addWidget(m_splitter, 1);
     setFocusProxy(lists);
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this,
             &EventsPanel::showDetails);
@@ -65,13 +61,14 @@ void EventsPanel::setSpan(const std::shared_ptr<const HistorySpan> &span,
                           const RegistryTitles &titles)
 {
     m_titles = titles;
-    QList<HistoryLine> lines = m_content == Content::Summaries ? HistoryLine::summariesOf(*span)
-                                                               : HistoryLine::eventsOf(*span);
-    if (m_content == Content::Summaries) // they would push the outages out of view
-        lines.removeIf(std::mem_fn(&HistoryLine::isAnswer));
-    std::reverse(std::ranges::find_if_not(lines, &HistoryLine::isCause), lines.end());
+    QList<HistoryLine> lines = HistoryLine::eventsOf(*span);
+    std::ranges::reverse(lines);
     m_model.setRows(lines);
     m_span = span;
+    m_notice->setState(span->hasMore || span->omittedChanges > 0
+                           ? tr("Only the latest events are listed. Select an incident, or drag in "
+                                "the timeline, to see earlier ones.")
+                           : QString());
     m_lists->setCurrentIndex(count() > 0 ? 1 : 0);
     m_splitter->widget(1)->hide();
 }
@@ -93,19 +90,14 @@ const HistoryEvent *EventsPanel::selectedEvent() const
                                                           : nullptr;
 }
 
-void EventsPanel::select(const HistoryEvent *event)
+void EventsPanel::clearSelection()
 {
-    if (const int row = m_model.find(event, &HistoryLine::event); event && row >= 0) {
-        m_table->setCurrentIndex(m_model.index(row, 0));
-        m_table->scrollTo(m_table->currentIndex(), QAbstractItemView::PositionAtCenter);
-    } else {
-        m_table->clearSelection();
-    }
+    m_table->clearSelection();
 }
 
 void EventsPanel::showDetails()
 {
-    const HistoryEvent *event = m_content == Content::Events ? selectedEvent() : nullptr;
+    const HistoryEvent *event = selectedEvent();
     m_document->setVisible(event != nullptr);
     if (event)
         m_document->setDocument(

@@ -15,23 +15,22 @@ namespace EtcdRegistry {
 
 class DocumentView;
 class EmptyState;
+class NoticeBar;
 class PageLayout;
 class TableView;
 
-/// The summaries or the events of a span, the latest first, and the document of the selected event.
+/// The events of a span, the latest first, and the document of the selected one.
 class EventsPanel : public QWidget
 {
     Q_OBJECT
 public:
-    enum class Content { Summaries, Events };
-
-    explicit EventsPanel(Content content, QWidget *parent = nullptr);
+    explicit EventsPanel(QWidget *parent = nullptr);
 
     void setSpan(const std::shared_ptr<const HistorySpan> &span, const RegistryTitles &titles);
     void setPlaceholder(const QString &title, const QString &hint); ///< shown without lines
     int count() const;
     const HistoryEvent *selectedEvent() const; ///< see HistoryLine::event()
-    void select(const HistoryEvent *event);
+    void clearSelection();
 
 Q_SIGNALS:
     void selectionChanged();
@@ -40,13 +39,13 @@ Q_SIGNALS:
 private:
     void showDetails();
 
-    const Content m_content;
     std::shared_ptr<const HistorySpan> m_span; ///< the lines refer to it
     RegistryTitles m_titles;
     ColumnModel<HistoryLine> m_model;
     TableView *m_table;
     EmptyState *m_empty;
     DocumentView *m_document;
+    NoticeBar *m_notice;
     PageLayout *m_lists = nullptr;
     QSplitter *m_splitter = nullptr;
 };

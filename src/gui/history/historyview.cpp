@@ -2,26 +2,21 @@
 #include "gui/history/historyview.h"
 
 #include "base/plaintext.h"
-#include "gui/history/eventspanel.h"
-#include "gui/history/momentpanel.h"
-#include "gui/history/timelineview.h"
+#include "gui/history/incidentlist.h"
 #include "gui/keys/parts.h"
 #include "gui/problems/titleline.h"
-#include "gui/style/fonts.h"
 #include "gui/style/measures.h"
-#include "gui/widgets/elidedlabel.h"
 #include "gui/widgets/exportdialog.h"
 #include "gui/widgets/noticebar.h"
-#include "gui/widgets/pagelayout.h"
-#include "gui/widgets/viewswitch.h"
 #include "model/history/history.h"
+#include "model/history/incidentreport.h"
+#include "model/history/report.h"
 
-#include <QAction>
 #include <QBoxLayout>
 #include <QComboBox>
 #include <QDir>
+#include <QElapsedTimer>
 #include <QKeyEvent>
-#include <QLineEdit>
 #include <QMessageBox>
 #include <QPushButton>
 #include <QSplitter>
@@ -31,11 +26,7 @@ namespace EtcdRegistry {
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
-static QString servicesCountText(const Timeline &timeline)
-{
-    const qsizetype count = timeline.series.size();
-    return count == 1 ? HistoryView::tr("1 service") : HistoryView::tr("%L1 services").arg(count);
-}
+constexpr qsizetype maxSummarizedEvents = 100'000;
 
 HistoryView::HistoryView(History &history, std::function<QString()> clusterName, QWidget *parent)
     : QWidget(parent)
@@ -43,30 +34,31 @@ HistoryView::HistoryView(History &history, std::function<QString()> clusterName,
     , m_clusterName(std::move(clusterName))
     , m_title(new TitleLine(tr("History")))
     , m_period(new QComboBox)
-    , m_search(makeSearchField(u"historySearch"_s, tr("Filter the history by service"),
-                               tr("Filter by service")))
-    , m_timeline(new TimelineView)
-    , m_switch(new ViewSwitch(Qt::Horizontal))
-    , m_selection(new ElidedLabel)
-    , m_compare(makeSmallButton(u"compareHistoryButton"_s, tr("Compare with now")))
-    , m_clear(makeSmallButton(u"clearHistorySelectionButton"_s, tr("Clear selection")))
-    , m_summaries(new EventsPanel(EventsPanel::Content::Summaries))
-    , m_events(new EventsPanel(EventsPanel::Content::Events))
-    , m_instances(new MomentPanel)
+    , m_splitter(new QSplitter(Qt::Vertical))
+    , m_incidents(new IncidentList)
+    , m_story(new StoryPanel(history))
     , m_notice(new NoticeBar(this, InstanceState::Late))
 {
     setBackgroundRole(QPalette::Base);
     setAutoFillBackground(true);
     setUpLayout();
-    setUpControls();
+    setUpPeriods();
     m_reloadTimer.setSingleShot(true);
-    connect(&m_reloadTimer, &QTimer::timeout, this, [this] {
-        if (isVisible() && !hasSelection())
-            m_timelineRequest || m_spanRequest ? reloadLater() : reload();
-    });
+    connect(&m_reloadTimer, &QTimer::timeout, this, &HistoryView::reload);
     connect(&history, &History::eventsWritten, this, &HistoryView::reloadLater);
     connect(&history, &History::statusChanged, this, &HistoryView::reloadLater);
     connect(&history, &History::statusChanged, this, &HistoryView::showStatus);
+    connect(m_incidents, &IncidentList::summarySelected, this,
+            [this] { m_story->setSubject(subject()); });
+    connect(m_incidents, &IncidentList::rowsChanged, this, &HistoryView::fitList);
+    connect(m_splitter, &QSplitter::splitterMoved, this, [this] { m_isSplitByUser = true; });
+    connect(m_story, &StoryPanel::closeRequested, m_incidents, &IncidentList::clearSelection);
+    connect(m_story, &StoryPanel::errorChanged, this, &HistoryView::showStatus);
+    connect(m_story, &StoryPanel::problemsRequested, this, &HistoryView::problemsRequested);
+    connect(m_story, &StoryPanel::serviceActivated, this, [this](const ServiceId &service) {
+        Q_EMIT filterRequested(m_history.titles().placeAndName(service));
+    });
+    m_incidents->setSpan(std::make_shared<const HistorySpan>(), tr("Loading..."));
     showStatus();
 }
 
@@ -76,43 +68,18 @@ void HistoryView::setUpLayout()
     QBoxLayout *heading = makeControlRow();
     heading->setContentsMargins(0, 0, Measures::dialogMargin(), 0);
     layout->addLayout(heading);
-    heading->addWidget(m_title, 2);
+    heading->addWidget(m_title, 1);
     heading->addWidget(m_period);
-    heading->addWidget(m_search, 1);
-
-    auto *lower = new QWidget;
-    auto *lowerLayout = new QVBoxLayout(lower);
-    lowerLayout->setContentsMargins(0, Measures::gap(), 0, 0);
-    lowerLayout->setSpacing(0);
-    QBoxLayout *controls = makeControlRow();
-    lowerLayout->addLayout(controls);
-    m_switch->add(u"historySummaryPage"_s, tr("Summary"));
-    m_switch->add(u"historyEventsPage"_s, tr("Events"));
-    m_switch->add(u"historyInstancesPage"_s, tr("Instances"));
-    for (const Page page : {Page::Summary, Page::Events, Page::Instances})
-        m_switch->button(int(page))->setFont(Theme::smallFont(font())); // this row is crowded
-    controls->addWidget(m_switch);
-    controls->addWidget(m_selection, 1);
-    controls->addWidget(m_compare);
-    controls->addWidget(m_clear);
-    auto *pages = new QWidget;
-    m_pages = new PageLayout(pages);
-    m_pages->addWidget(m_summaries);
-    m_pages->addWidget(m_events);
-    m_pages->addWidget(m_instances);
-    lowerLayout->addWidget(pages, 1);
-
-    auto *splitter = new QSplitter(Qt::Vertical);
-    splitter->setHandleWidth(1);
-    splitter->setChildrenCollapsible(false);
-    splitter->addWidget(m_timeline);
-    splitter->addWidget(lower);
-    splitter->setSizes({Measures::units(1180), Measures::units(820)}); // as proportions
-    layout->addWidget(splitter, 1);
+    m_splitter->setHandleWidth(1);
+    m_splitter->setChildrenCollapsible(false);
+    m_splitter->addWidget(m_incidents);
+    m_splitter->addWidget(m_story);
+    m_splitter->setStretchFactor(1, 1);
+    layout->addWidget(m_splitter, 1);
     layout->addWidget(m_notice);
 }
 
-void HistoryView::setUpControls()
+void HistoryView::setUpPeriods()
 {
     m_period->setObjectName(u"historyPeriod"_s);
     m_period->setAccessibleName(tr("Period"));
@@ -125,39 +92,10 @@ void HistoryView::setUpControls()
     m_period->setCurrentIndex(m_period->count() - 1);
     addPeriod(tr("Last 7 days"), std::chrono::days(7));
     addPeriod(tr("Everything"), 0s);
-    m_selection->setTextFormat(Qt::PlainText);
-
-    connect(m_period, &QComboBox::currentIndexChanged, this, &HistoryView::reload);
-    connect(m_search, &QLineEdit::textChanged, this, [this] {
-        m_timeline->clearSelection();
-        m_summaries->select(nullptr);
-        m_events->select(nullptr);
-        m_reloadTimer.start(200ms);
+    connect(m_period, &QComboBox::currentIndexChanged, this, [this] {
+        restart();
+        reload();
     });
-    connect(m_compare, &QPushButton::clicked, this, [this] {
-        if (auto *action = window()->findChild<QAction *>(u"compareAction"_s))
-            action->trigger(); // which takes momentToCompare()
-    });
-    connect(m_clear, &QPushButton::clicked, this, &HistoryView::reload);
-    connect(m_timeline, &TimelineView::selectionChanged, this, &HistoryView::applySelection);
-    connect(m_timeline, &TimelineView::serviceActivated, this, [this](const ServiceId &service) {
-        m_search->setText(m_history.titles().placeAndName(service));
-    });
-    connect(m_switch, &ViewSwitch::currentChanged, this, [this](int page) {
-        m_pages->setCurrentIndex(page);
-        loadMoment();
-    });
-    connect(m_summaries, &EventsPanel::activated, this, [this] {
-        m_events->select(m_summaries->selectedEvent());
-        setPage(Page::Events);
-        m_events->setFocus();
-    });
-    connect(m_events, &EventsPanel::activated, this, [this] {
-        setPage(Page::Instances);
-        m_instances->setFocus();
-    });
-    for (const EventsPanel *panel : {m_summaries, m_events})
-        connect(panel, &EventsPanel::selectionChanged, this, &HistoryView::showStatus);
 }
 
 void HistoryView::fill(QWidget &page)
@@ -175,212 +113,200 @@ void HistoryView::fill(QWidget &page)
     show();
 }
 
-void HistoryView::setPage(Page page)
+void HistoryView::setFilter(const QString &text)
 {
-    m_switch->setCurrent(int(page));
+    if (std::exchange(m_filter, text.trimmed()) == text.trimmed())
+        return;
+    restart();
+    m_reloadTimer.start(200ms);
 }
 
-void HistoryView::focusSearch()
+void HistoryView::showStoryOf(const QList<ServiceId> &services, const QDateTime &time)
 {
-    m_search->setFocus(Qt::ShortcutFocusReason);
-    m_search->selectAll();
+    Q_EMIT filterRequested({});
+    const qint64 age = time.secsTo(QDateTime::currentDateTime());
+    const auto isTooShort = [&] {
+        const qint64 seconds = m_period->currentData().toLongLong();
+        return seconds > 0 && seconds <= age;
+    };
+    while (isTooShort())
+        m_period->setCurrentIndex(m_period->currentIndex() + 1);
+    m_wanted = services;
+    setPage(Page::Timeline);
+    reload();
 }
 
 void HistoryView::showEvent(QShowEvent *event)
 {
     QWidget::showEvent(event);
-    if (!hasSelection())
-        reload();
+    reload();
+}
+
+void HistoryView::resizeEvent(QResizeEvent *event)
+{
+    QWidget::resizeEvent(event);
+    fitList();
 }
 
 void HistoryView::focusInEvent(QFocusEvent *event)
 {
-    m_timeline->setFocus(event->reason());
+    m_incidents->setFocus(event->reason());
 }
 
 void HistoryView::keyPressEvent(QKeyEvent *event)
 {
     if (event->key() != Qt::Key_Escape)
         QWidget::keyPressEvent(event);
-    else if (hasSelection())
-        reload();
+    else if (m_story->hasSelection())
+        m_story->clearSelection();
+    else if (m_incidents->selected())
+        m_incidents->clearSelection();
     else
-        m_search->clear();
-}
-
-bool HistoryView::hasSelection() const
-{
-    return m_timeline->hasSelection() || m_events->selectedEvent() || m_summaries->selectedEvent();
-}
-
-void HistoryView::reloadLater()
-{
-    if (isVisible() && (!m_reloadTimer.isActive() || m_reloadTimer.remainingTimeAsDuration() > 2s))
-        m_reloadTimer.start(2s);
-}
-
-ServiceTest HistoryView::serviceTest() const
-{
-    const QString text = m_search->text().trimmed();
-    if (text.isEmpty())
-        return {};
-    // A single word must not match every service by the title of its registry.
-    return [text, titles = m_history.titles()](const ServiceId &service) {
-        const QString shown = titles.place(service) + placeSeparator + plainLine(service.name);
-        return (text.contains(u'/') && shown.contains(text, Qt::CaseInsensitive))
-               || servicePath(service).contains(text, Qt::CaseInsensitive);
-    };
-}
-
-void HistoryView::reload()
-{
-    if (!m_history.isOpen())
-        return;
-    const qint64 seconds = m_period->currentData().toLongLong();
-    m_timeline->clearSelection();
-    m_summaries->select(nullptr);
-    m_events->select(nullptr);
-    m_timelineRequest = std::make_unique<QObject>();
-    m_history.timeline(seconds > 0 ? QDateTime::currentDateTime().addSecs(-seconds) : QDateTime(),
-                       serviceTest())
-        | then(m_timelineRequest.get(), [this](const Result<Timeline> &timeline) {
-              m_timelineRequest.reset();
-              if (hasSelection()) // made meanwhile
-                  return;
-              m_timeline->setTimeline(timeline ? *timeline : Timeline(), m_history.titles());
-              m_spanRequest.reset();
-              showSpan(timeline ? Result<HistorySpan>(timeline->span) : timeline.error());
-              loadMoment();
-              m_reloadTimer.start(30s); // time passes without events too
-          });
+        Q_EMIT filterRequested({});
 }
 
 HistoryQuery HistoryView::query() const
 {
-    const Timeline &timeline = m_timeline->timeline();
-    HistoryQuery query{.isWanted = serviceTest()};
+    HistoryQuery query{.host = m_filter, .foldsChanges = true};
     if (const qint64 seconds = m_period->currentData().toLongLong(); seconds > 0)
         query.from.time = QDateTime::currentDateTime().addSecs(-seconds);
-    // A single column is a moment, up to which the events are shown.
-    if (const auto [first, last] = m_timeline->selection(); m_timeline->hasSelection()) {
-        query.to = timeline.columns[last].end;
-        if (first > 0 && first < last)
-            query.from = timeline.columns[first - 1].end;
-    }
+    // A single word must not match every service by the title of its registry.
+    if (!m_filter.isEmpty())
+        query.isWanted = [text = m_filter, titles = m_history.titles()](const ServiceId &service) {
+            const QString shown = titles.place(service) + placeSeparator + plainLine(service.name);
+            return (text.contains(u'/') && shown.contains(text, Qt::CaseInsensitive))
+                   || servicePath(service).contains(text, Qt::CaseInsensitive);
+        };
     return query;
 }
 
-Moment HistoryView::moment() const
+StoryPanel::Subject HistoryView::subject() const
 {
-    if (const HistoryEvent *event = m_events->selectedEvent())
-        return event->moment();
-    const QList<Timeline::Column> &columns = m_timeline->timeline().columns;
-    return columns.isEmpty() ? Moment()
-                             : columns[m_timeline->hasSelection() ? m_timeline->selection().second
-                                                                  : columns.size() - 1]
-                                   .end;
+    StoryPanel::Subject subject{.period = query(), .periodText = m_period->currentText()};
+    if (m_span)
+        subject.period.summaries = m_span->summaries;
+    if (const HistorySummary *summary = m_incidents->selected())
+        subject.summary = *summary;
+    return subject;
 }
 
-Moment HistoryView::momentToCompare() const
+/// For another period or filter.
+void HistoryView::restart()
 {
-    const bool isSummary = m_switch->current() == int(Page::Summary);
-    const HistoryEvent *event = (isSummary ? m_summaries : m_events)->selectedEvent();
-    if (!event || !(isSummary || isGone(event->kind)))
-        return moment();
-    Moment before = event->moment();
-    if (event->isRevisionExact)
-        --before.revision;
-    return before;
+    m_request.reset();
+    m_span.reset();
+    m_wanted.clear();
+    m_isDeep = false;
+    m_incidents->clearSelection();
+    m_story->setSubject(subject());
 }
 
-QString HistoryView::periodText() const
+void HistoryView::reloadLater()
 {
-    if (!m_timeline->hasSelection())
-        return m_period->currentText();
-    const HistoryQuery span = query();
-    const auto [first, last] = m_timeline->selection();
-    return first > 0 && first < last
-               ? tr("From %1 to %2").arg(span.from.toString(), span.to.toString())
-               : tr("Up to %1").arg(span.to.toString());
+    m_isOutdated = true;
+    if (isVisible() && !m_request
+        && (!m_reloadTimer.isActive() || m_reloadTimer.remainingTimeAsDuration() > m_pause))
+        m_reloadTimer.start(m_pause);
 }
 
-void HistoryView::applySelection()
+void HistoryView::reload()
 {
-    m_events->select(nullptr);
-    const auto [first, last] = m_timeline->selection();
-    if (first == last)
-        setPage(Page::Instances);
-    else if (m_switch->current() == int(Page::Instances))
-        setPage(Page::Events);
-    loadMoment();
-    m_spanRequest = std::make_unique<QObject>();
-    HistoryQuery shown = query();
-    shown.titles = m_history.titles();
-    m_history.span(shown) | then(m_spanRequest.get(), [this](const Result<HistorySpan> &read) {
-        m_spanRequest.reset();
-        if (!m_events->selectedEvent())
-            showSpan(read);
-    });
-    showStatus();
+    m_reloadTimer.stop();
+    if (!isVisible() || !m_history.isOpen())
+        return;
+    HistoryQuery summaries = query();
+    summaries.maxEvents = 1;
+    summaries.maxSummarized = m_isDeep ? maxSummarizedEvents : HistoryQuery::defaultMaxEvents;
+    summaries.titles = m_history.titles();
+    m_isOutdated = false;
+    m_request = std::make_unique<QObject>();
+    QElapsedTimer timer;
+    timer.start();
+    m_history.span(summaries)
+        | then(m_request.get(), [this, timer](const Result<HistorySpan> &span) {
+              // The recorder shares the history's thread.
+              m_pause = std::max<std::chrono::milliseconds>(2s, 10ms * timer.elapsed());
+              m_request.reset();
+              showSpan(span);
+              if (span && span->cutAt && !std::exchange(m_isDeep, true))
+                  reload();
+              else if (!m_reloadTimer.isActive()) // time passes without events too
+                  m_reloadTimer.start(
+                      m_isOutdated ? m_pause : std::max<std::chrono::milliseconds>(m_pause, 10s));
+              showStatus();
+          });
 }
 
 void HistoryView::showSpan(const Result<HistorySpan> &read)
 {
-    const auto span = std::make_shared<const HistorySpan>(read ? *read : HistorySpan());
+    m_span = std::make_shared<const HistorySpan>(read ? *read : HistorySpan());
+    const HistorySpan &span = *m_span;
+    const bool isReadingMore = span.cutAt && !m_isDeep;
     m_readError = read ? QString() : read.error().message();
-    m_summaries->setSpan(span, m_history.titles());
-    m_events->setSpan(span, m_history.titles());
-    const QString count = QLocale().toString(span->events.size());
-    m_switch->button(int(Page::Events))
-        ->setText(span->hasMore ? tr("Events (last %1)").arg(count) : tr("Events (%1)").arg(count));
-    showStatus();
+    const bool isComplete = read && m_history.isSettled() && m_history.problems().isEmpty();
+    const bool isLoading = isReadingMore || !m_history.isSettled();
+    m_story->setComplete(isComplete);
+    m_incidents->setSpan(m_span, isLoading     ? tr("Loading...")
+                                 : !isComplete ? tr("Events may be missing")
+                                 : m_filter.isEmpty() || span.isIncomplete()
+                                     ? span.calmText()
+                                     : tr("No incident matches the filter"));
+    selectWanted();
+    if (!m_wanted.isEmpty() && !isLoading)
+        Q_EMIT filterRequested(
+            m_history.titles().placeAndName(std::exchange(m_wanted, {}).constFirst()));
+    m_story->refresh(subject());
 }
 
-void HistoryView::loadMoment()
+void HistoryView::selectWanted()
 {
-    const Moment at = moment();
-    if (m_switch->current() != int(Page::Instances) || at.isNull())
+    // A deploy that ends an incident is part of its story.
+    const auto rankOf = [this](const HistorySummary &each) {
+        const qint64 end = std::max(each.when.latest, each.ended.latest).toMSecsSinceEpoch();
+        const auto affected =
+            std::ranges::count_if(m_wanted, [&](const ServiceId &id) { return each.affects(id); });
+        return std::tuple(affected > 0, each.isOngoing ? affected : 0,
+                          each.isIncident ? end + inMs(1min) : end);
+    };
+    const auto best = std::ranges::max_element(m_span->summaries, {}, rankOf);
+    if (m_wanted.isEmpty() || best == m_span->summaries.end() || !std::get<0>(rankOf(*best)))
         return;
-    m_momentRequest = std::make_unique<QObject>();
-    m_history.stateAt(at)
-        | then(m_momentRequest.get(),
-               [this, at, isWanted = serviceTest()](const Result<PastState> &read) {
-                   PastState state = read ? *read : PastState{.unknown = {read.error().message()}};
-                   if (isWanted)
-                       state.instances.removeIf(
-                           [&](const Instance &each) { return !isWanted(ServiceId::of(each)); });
-                   m_instances->setState(std::move(state), at.toString(), m_history.titles());
-               });
+    m_wanted.clear();
+    m_incidents->select(&*best);
+    m_story->setSubject(subject());
+}
+
+void HistoryView::fitList()
+{
+    if (m_isSplitByUser)
+        return;
+    const int all = height() - m_title->sizeHint().height();
+    const int list = std::min(m_incidents->fittingHeight(), all * 9 / 20);
+    m_splitter->setSizes({list, all - list});
 }
 
 void HistoryView::showStatus()
 {
     const bool isLoading = !m_history.isSettled();
-    m_title->setSummary(!m_history.isOpen()     ? tr("Waiting for the cluster...")
-                        : isLoading             ? tr("Reading past events from etcd...")
-                        : !m_history.isOnDisk() ? tr("Not kept on disk")
-                                                : servicesCountText(m_timeline->timeline()));
+    QStringList parts{m_span ? SummaryGroups(*m_span).countsText() : QString(),
+                      !m_history.isOpen() ? tr("Waiting for the cluster...")
+                      : isLoading         ? tr("Reading past events from etcd...")
+                      : m_span && m_span->cutAt && m_request ? tr("Loading...")
+                      : !m_history.isOnDisk()                ? tr("Not kept on disk")
+                                                             : QString()};
+    parts.removeAll(QString());
+    m_title->setSummary(parts.join(u" · "));
     QStringList problems = m_history.problems() + m_history.warnings();
-    if (!m_readError.isEmpty() && !problems.contains(m_readError))
-        problems.append(m_readError);
+    for (const QString &error : {m_readError, m_story->error()}) {
+        if (!error.isEmpty() && !problems.contains(error))
+            problems += error;
+    }
     const bool mayReplay = !isLoading && !m_history.fullReplayWarning().isEmpty();
     if (mayReplay)
         problems.append(tr("Some past events were not read from etcd."));
     m_notice->setNextStep(mayReplay ? tr("Replay all events...") : QString(),
                           [this] { confirmFullReplay(); });
     m_notice->setState(problems.join(u' '));
-    m_selection->setText(m_timeline->hasSelection()
-                             ? periodText()
-                             : tr("Click the timeline for a moment, or drag for a span."));
-    m_compare->setVisible(hasSelection());
-    m_clear->setVisible(hasSelection());
-    const bool isKnown = !isLoading && problems.isEmpty();
-    const QString unknown = isLoading ? tr("Loading...") : tr("Events may be missing");
-    m_summaries->setPlaceholder(isKnown ? tr("No rollout, loss or election") : unknown,
-                                isKnown ? tr("Single events are under Events.") : QString());
-    m_events->setPlaceholder(isKnown ? tr("No events") : unknown,
-                             isKnown ? tr("No instance joined, changed or left in this period.")
-                                     : QString());
 }
 
 void HistoryView::confirmFullReplay()
@@ -407,13 +333,23 @@ void HistoryView::chooseFile()
 
 void HistoryView::exportTo(const QString &path)
 {
+    const bool isWhole = !m_incidents->selected() && !m_story->hasSelection();
+    HistoryQuery exported = isWhole ? query() : m_story->query();
+    exported.foldsChanges = !isEventExport(path);
+    exported.withSummaries = !isEventExport(path);
+    exported.maxSummarized = maxSummarizedEvents;
+    const QString now = dateTimeText(QDateTime::currentDateTime());
+    const QString period =
+        isWhole ? tr("%1, up to %2").arg(m_period->currentText(), now) : m_story->periodText();
     const auto save = [this, path, cluster = m_clusterName(),
-                       period = periodText()](const Result<HistorySpan> &span) {
+                       period = isWhole && !m_filter.isEmpty()
+                                    ? tr("%1, only for %2").arg(period, m_filter)
+                                    : period](const Result<HistorySpan> &span) {
         return m_exporter.run([=] {
             return span ? exportHistory(path, *span, cluster, period) : span.error().message();
         });
     };
-    m_history.span(query()) | then(this, save) | then(this, [this, path](const QString &error) {
+    m_history.span(exported) | then(this, save) | then(this, [this, path](const QString &error) {
         if (error.isEmpty())
             Q_EMIT done(tr("Exported the history to %1.").arg(QDir::toNativeSeparators(path)));
         else

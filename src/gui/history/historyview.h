@@ -2,69 +2,64 @@
 #pragma once
 
 #include "base/workers.h"
-#include "model/history/historyreader.h"
+#include "gui/history/storypanel.h"
 
 #include <QTimer>
-#include <QWidget>
-
-#include <memory>
 
 class QComboBox;
-class QLineEdit;
-class QPushButton;
+class QSplitter;
 
 namespace EtcdRegistry {
 
-class ElidedLabel;
-class EventsPanel;
-class History;
-class MomentPanel;
+class IncidentList;
 class NoticeBar;
-class PageLayout;
-class TimelineView;
 class TitleLine;
-class ViewSwitch;
 
-/// The History page: a timeline, and below it the summary, the events or the instances of what is
-/// selected there. It reads the history only while it is visible, and follows new events until the
-/// user selects something.
+/// The History page: the incidents of a period, and below them the story of the selected one. It
+/// reads the history only while it is visible, and follows new events.
 class HistoryView : public QWidget
 {
     Q_OBJECT
 public:
-    enum class Page { Summary, Events, Instances };
+    using Page = StoryPanel::Page;
 
     HistoryView(History &history, std::function<QString()> clusterName, QWidget *parent = nullptr);
 
     void fill(QWidget &page); ///< its parent, whose place in the Tab order it takes
-    void setPage(Page page);
-    void focusSearch();
-    void reload(); ///< and clears the selection
-    bool hasSelection() const;
-    /// That of the selected event, else the end of the selection or of the timeline.
-    Moment moment() const;
-    Moment momentToCompare() const; ///< the same, but just before a selected departure or summary
-    void chooseFile();              ///< for exportTo()
-    void exportTo(const QString &path); ///< the selected span; see exportHistory()
+    void setPage(Page page) { m_story->setPage(page); }
+    void setFilter(const QString &text); ///< a part of a service's name, or else of a host's
+    /// Selects the latest incident or change of these services, in a period that includes `time`.
+    void showStoryOf(const QList<ServiceId> &services, const QDateTime &time = {});
+    bool isLoading() const { return m_request != nullptr; }
+    Moment momentToCompare() const
+    {
+        return m_story->momentToCompare();
+    }                                   ///< null: none is selected
+    void chooseFile();                  ///< for exportTo()
+    void exportTo(const QString &path); ///< what the lower half covers; see exportHistory()
 
 Q_SIGNALS:
     void done(const QString &message);
+    void filterRequested(const QString &text);
+    void problemsRequested(const QList<EtcdRegistry::ServiceId> &services);
 
 protected:
     void showEvent(QShowEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
     void focusInEvent(QFocusEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
-    void setUpControls();
     void setUpLayout();
-    void reloadLater();
-    ServiceTest serviceTest() const;
+    void setUpPeriods();
     HistoryQuery query() const;
-    QString periodText() const;
-    void applySelection();
+    StoryPanel::Subject subject() const;
+    void restart();
+    void reload();
+    void reloadLater();
     void showSpan(const Result<HistorySpan> &read);
-    void loadMoment();
+    void selectWanted();
+    void fitList();
     void showStatus();
     void confirmFullReplay();
 
@@ -72,21 +67,18 @@ private:
     const std::function<QString()> m_clusterName;
     TitleLine *m_title;
     QComboBox *m_period;
-    QLineEdit *m_search;
-    TimelineView *m_timeline;
-    ViewSwitch *m_switch;
-    ElidedLabel *m_selection;
-    QPushButton *m_compare;
-    QPushButton *m_clear;
-    EventsPanel *m_summaries;
-    EventsPanel *m_events;
-    MomentPanel *m_instances;
+    QSplitter *m_splitter;
+    IncidentList *m_incidents;
+    StoryPanel *m_story;
     NoticeBar *m_notice;
-    PageLayout *m_pages = nullptr;
-    // Contexts of the requests in flight; replacing one abandons its request.
-    std::unique_ptr<QObject> m_timelineRequest;
-    std::unique_ptr<QObject> m_spanRequest;
-    std::unique_ptr<QObject> m_momentRequest;
+    QString m_filter;
+    std::shared_ptr<const HistorySpan> m_span; ///< null: none has been read for this period
+    QList<ServiceId> m_wanted;                 ///< see showStoryOf()
+    std::unique_ptr<QObject> m_request;        ///< replacing it abandons the request in flight
+    bool m_isDeep = false; ///< the period has more events than a first reading covers
+    bool m_isOutdated = false;
+    bool m_isSplitByUser = false;
+    std::chrono::milliseconds m_pause{};
     QTimer m_reloadTimer;
     Workers m_exporter{1};
     QString m_readError;

@@ -192,6 +192,8 @@ void MomentPanel::setState(PastState state, const QString &moment, const Registr
     m_document->setPlaceholder(hints.join("\n\n"_L1));
     if (!state.known.isEmpty() || sentences.isEmpty()) // else a count of 0 would be invented
         sentences.prepend(tr("Past state, read-only: %1 at %2.").arg(count, moment));
+    if (state.hasOlderDocuments)
+        sentences += tr("The size limit has deleted changes, so documents may be older.");
     m_banner->setState(sentences.join(u' '));
     m_model->setInstances(std::move(state.instances), titles);
     for (int row = 0; row < m_model->rowCount({}); ++row) {

@@ -11,35 +11,12 @@
 #include <QHelpEvent>
 #include <QPainter>
 #include <QScrollBar>
+#include <QStyleOption>
 #include <QToolTip>
 
 namespace EtcdRegistry {
 
 using Theme::Role;
-
-constexpr int maxIncidentLabels = 4; // further causes have only a line and a tool tip
-
-static int seriesHeight()
-{
-    return Measures::units(20);
-}
-
-static QColor translucent(QColor color, float alpha)
-{
-    color.setAlphaF(alpha);
-    return color;
-}
-
-/// The end of the run of columns that were observed, or lie in the same unobserved stretch.
-static qsizetype stretchEnd(const QList<Timeline::Column> &columns, qsizetype first)
-{
-    const TimeBounds &when = columns[first].when;
-    qsizetype end = first + 1;
-    while (end < columns.size()
-           && (when.isExact() ? columns[end].when.isExact() : columns[end].when == when))
-        ++end;
-    return end;
-}
 
 TimelineView::TimelineView(QWidget *parent)
     : QAbstractScrollArea(parent)
@@ -48,301 +25,266 @@ TimelineView::TimelineView(QWidget *parent)
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setFocusPolicy(Qt::StrongFocus);
     setAccessibleName(tr("Timeline"));
-    setAccessibleDescription(tr("Left and Right select a moment. With Shift they select a span."));
+    setAccessibleDescription(tr("Up and Down select a service, Left and Right a moment, and with "
+                                "Shift a span. Enter opens it."));
 }
 
-void TimelineView::setTimeline(Timeline timeline, const RegistryTitles &titles)
+void TimelineView::setTimeline(Timeline timeline, const RegistryTitles &titles,
+                               const QList<ServiceId> &affected)
 {
-    constexpr qsizetype maxMeasured = 500;
+    constexpr qsizetype maxMeasured = 200;
     m_timeline = std::move(timeline);
+    m_affected.clear();
+    m_others.clear();
     QList<ServiceId> services;
-    for (const Timeline::Series &series : std::as_const(m_timeline.series))
+    const QSet<ServiceId> leading(affected.begin(), affected.end());
+    for (const Timeline::Series &series : std::as_const(m_timeline.series)) {
         services += series.service;
+        const bool leads = leading.isEmpty() ? series.worst != ServiceState::Healthy
+                                             : leading.contains(series.service);
+        (leads ? m_affected : m_others) += &series;
+    }
     m_labels = ServiceLabels(services, titles);
     m_labelWidth = 0;
-    for (qsizetype i = 0; i < std::min(services.size(), maxMeasured); ++i)
+    for (const auto measured = (m_affected + m_others).mid(0, maxMeasured);
+         const Timeline::Series *each : measured)
         m_labelWidth =
-            std::max(m_labelWidth, m_labels.width(services.at(i), font()) / Measures::unit());
-    updateScrollBar();
-    clearSelection();
+            std::max(m_labelWidth, m_labels.width(each->service, font()) / Measures::unit());
+    m_anchor = m_cursor = -1;
+    m_isDragging = false;
+    arrange();
+}
+
+void TimelineView::setPlaceholder(const QString &text)
+{
+    m_placeholder = text;
+    viewport()->update();
+}
+
+void TimelineView::resetFolds()
+{
+    m_showsAllAffected = m_showsOthers = false;
+    verticalScrollBar()->setValue(0);
+    arrange();
 }
 
 void TimelineView::clearSelection()
 {
-    m_anchor = m_cursor = -1;
+    m_row = m_anchor = m_cursor = -1;
     m_isDragging = false;
     viewport()->update();
 }
 
-void TimelineView::select(qsizetype anchor, qsizetype cursor)
+QStringList TimelineView::rowTexts() const
 {
-    m_anchor = anchor;
-    m_cursor = cursor;
-    viewport()->update();
-    Q_EMIT selectionChanged();
+    QStringList texts;
+    for (const Line &line : m_lines)
+        texts += line.series ? m_labels.titles().placeAndName(line.series->service) : line.title;
+    return texts;
+}
+
+std::optional<ServiceId> TimelineView::selectedService() const
+{
+    const Timeline::Series *series = hasSelection() ? seriesAt(m_row) : nullptr;
+    return series ? std::optional(series->service) : std::nullopt;
 }
 
 QSize TimelineView::minimumSizeHint() const
 {
-    return {Measures::characters(40), 4 * seriesHeight()};
+    return {Measures::characters(40), 5 * Measures::rowHeight()};
 }
 
-QRect TimelineView::chartRect() const
+int TimelineView::visibleRows() const
+{
+    return std::max(viewport()->height() / Measures::rowHeight() - 2, 1); // the axis and the legend
+}
+
+void TimelineView::arrange()
+{
+    m_lines.clear();
+    const auto add = [this](const QList<const Timeline::Series *> &all) {
+        for (const Timeline::Series *each : all)
+            m_lines += Line{.series = each};
+    };
+    const auto addFolded = [&](const QList<const Timeline::Series *> &all, bool &isOpen,
+                               const QString &title) {
+        if (!all.isEmpty())
+            m_lines += Line{.isOpen = &isOpen, .title = title};
+        if (isOpen)
+            add(all);
+    };
+    const qsizetype room = visibleRows() - (m_others.isEmpty() ? 0 : 1);
+    const qsizetype shown = m_affected.size() <= std::max<qsizetype>(room, 2)
+                                ? m_affected.size()
+                                : std::max<qsizetype>(room - 1, 1);
+    add(m_affected.first(shown));
+    addFolded(m_affected.sliced(shown), m_showsAllAffected,
+              tr("%L1 more affected services").arg(m_affected.size() - shown));
+    if (m_affected.isEmpty())
+        add(m_others);
+    else
+        addFolded(m_others, m_showsOthers,
+                  m_others.size() == 1 ? tr("1 unaffected service")
+                                       : tr("%L1 unaffected services").arg(m_others.size()));
+    m_row = std::min(m_row, m_lines.size() - 1);
+    verticalScrollBar()->setRange(0, std::max(int(m_lines.size()) - visibleRows(), 0));
+    verticalScrollBar()->setPageStep(visibleRows());
+    viewport()->update();
+}
+
+bool TimelineView::toggle(qsizetype row)
+{
+    bool *isOpen = m_lines.value(row).isOpen;
+    if (!isOpen)
+        return false;
+    *isOpen = !*isOpen;
+    arrange();
+    if (*isOpen) // the fold is among the last rows, so its services would be out of sight
+        verticalScrollBar()->setValue(int(row) - visibleRows() / 3);
+    return true;
+}
+
+void TimelineView::setCurrentRow(qsizetype row)
+{
+    m_row = std::clamp<qsizetype>(row, -1, m_lines.size() - 1);
+    QScrollBar &bar = *verticalScrollBar();
+    bar.setValue(std::clamp(bar.value(), int(m_row) - visibleRows() + 1, int(m_row)));
+    viewport()->update();
+}
+
+TimelineChart TimelineView::chart() const
 {
     const int wanted =
-        Measures::units(m_labelWidth + 1) + Measures::dialogMargin() + Measures::gap();
-    // The key to the marks needs the least width.
-    const int names =
-        std::max(std::min(wanted, viewport()->width() * 2 / 5), Measures::characters(35));
-    const int rows = 2 + std::min(int(m_timeline.incidents.size()), maxIncidentLabels);
-    return viewport()->rect().adjusted(names, rows * seriesHeight(), -Measures::characters(8), 0);
+        Measures::units(m_labelWidth + 1) + Measures::dialogMargin() + Measures::wideGap();
+    const int names = std::min(std::max(wanted, Measures::characters(32)), width() / 4);
+    const int rows = std::min(visibleRows(), int(m_lines.size()));
+    return {m_timeline,
+            QRect(names, Measures::rowHeight(),
+                  viewport()->width() - names - Measures::characters(8),
+                  rows * Measures::rowHeight()),
+            palette()};
 }
 
-double TimelineView::xOf(qsizetype column) const
+QRect TimelineView::barRect(qsizetype row) const
 {
-    const QRect chart = chartRect();
-    return chart.left()
-           + double(chart.width() * column)
-                 / double(std::max<qsizetype>(m_timeline.columns.size(), 1));
+    const QRect area = chart().area();
+    return {area.left(),
+            area.top() + int(row - verticalScrollBar()->value()) * Measures::rowHeight(),
+            area.width(), Measures::rowHeight()};
 }
 
-qsizetype TimelineView::columnAt(int x) const
+qsizetype TimelineView::rowAt(int y) const
 {
-    const QRect chart = chartRect();
-    const qsizetype size = m_timeline.columns.size();
-    return std::min(std::max<qsizetype>((x - chart.left()) * size / std::max(chart.width(), 1), 0),
-                    size - 1);
+    const QRect area = chart().area();
+    return y < area.top() || y > area.bottom()
+               ? -1
+               : verticalScrollBar()->value() + (y - area.top()) / Measures::rowHeight();
 }
 
-const Timeline::Series *TimelineView::seriesAt(int y) const
+const Timeline::Series *TimelineView::seriesAt(qsizetype row) const
 {
-    const int top = chartRect().top();
-    const qsizetype row = verticalScrollBar()->value() + (y - top) / seriesHeight();
-    return y >= top && row < m_timeline.series.size() ? &m_timeline.series[row] : nullptr;
-}
-
-void TimelineView::updateScrollBar()
-{
-    const int visible = std::max(chartRect().height() / seriesHeight(), 1);
-    verticalScrollBar()->setRange(0, std::max(int(m_timeline.series.size()) - visible, 0));
-    verticalScrollBar()->setPageStep(visible);
+    return m_lines.value(row).series;
 }
 
 void TimelineView::resizeEvent(QResizeEvent *event)
 {
     QAbstractScrollArea::resizeEvent(event);
-    updateScrollBar();
+    arrange();
 }
 
 void TimelineView::paintEvent(QPaintEvent *)
 {
     QPainter painter(viewport());
-    const QRect chart = chartRect();
-    if (m_timeline.series.isEmpty()) {
+    if (m_lines.isEmpty()) {
         painter.setPen(Theme::color(Role::Dim, palette()));
-        painter.drawText(viewport()->rect(), Qt::AlignCenter,
-                         tr("No matching service is recorded for this period."));
+        painter.drawText(viewport()->rect(), Qt::AlignCenter, m_placeholder);
         return;
     }
-    paintStretches(painter);
-    paintAxis(painter);
-    paintMarkers(painter);
-    paintIncidents(painter);
-    for (int top = chart.top(); top <= chart.bottom() && seriesAt(top); top += seriesHeight())
-        paintSeries(painter, *seriesAt(top), top);
-    const QColor accent = Theme::color(Role::Accent, palette());
-    if (hasSelection()) {
-        const auto [first, last] = selection();
-        const QRectF span(QPointF(xOf(first), seriesHeight()),
-                          QPointF(xOf(last + 1), chart.bottom()));
-        painter.fillRect(span, translucent(accent, 0.2F));
-        painter.setPen(QPen(accent, Measures::hairGap()));
-        painter.drawLine(span.topRight(), span.bottomRight());
-    }
-    painter.setPen(Theme::showsFocus(*this) ? accent : Theme::color(Role::Line, palette()));
-    painter.drawLine(0, chart.top(), viewport()->width(), chart.top());
-}
-
-void TimelineView::paintStretches(QPainter &painter) const
-{
-    const QColor dim = Theme::color(Role::Dim, palette());
-    const int top = seriesHeight();
-    for (qsizetype i = 0; i < m_timeline.columns.size(); ++i) {
-        const Timeline::Column &column = m_timeline.columns[i];
-        const QRect area(QPoint(qRound(xOf(i)), top),
-                         QPoint(qRound(xOf(i + 1)) - 1, viewport()->height()));
-        if (!column.when.isExact())
-            painter.fillRect(area, translucent(dim, 0.12F));
-        if (column.hasGap)
-            painter.fillRect(area, QBrush(translucent(dim, 0.6F), Qt::BDiagPattern));
-    }
-}
-
-void TimelineView::paintAxis(QPainter &painter) const
-{
+    const TimelineChart chart = this->chart();
     painter.setFont(Theme::smallFont(font()));
-    painter.setPen(Theme::color(Role::Dim, palette()));
-    const QFontMetrics metrics = painter.fontMetrics();
-    const QList<Timeline::Column> &columns = m_timeline.columns;
-    const int height = seriesHeight();
-    for (qsizetype first = 0, end = 0; first < columns.size(); first = end) {
-        end = stretchEnd(columns, first);
-        const QRectF room(QPointF(xOf(first), 0), QPointF(xOf(end), height));
-        if (!columns[first].when.isExact()) {
-            const QString bounds = columns[first].when.text();
-            for (const QString &label :
-                 {tr("Not observed, in order: %1").arg(bounds), bounds, tr("Not observed")}) {
-                if (metrics.horizontalAdvance(label) + Measures::gap() < room.width()) {
-                    painter.drawText(room, Qt::AlignCenter, label);
-                    break;
-                }
-            }
-            continue;
-        }
-        // A column's time is that of its end.
-        const QDateTime from = columns[first].when.latest, to = columns[end - 1].when.latest;
-        const double width = room.right() - xOf(first + 1);
-        for (const auto ticks = roundTimes(from, to, int(width) / Measures::characters(14));
-             const auto &[time, label] : ticks) {
-            const double x =
-                xOf(first + 1) + width * double(from.msecsTo(time)) / double(from.msecsTo(to));
-            const QRectF box(x, 0, metrics.horizontalAdvance(label) + Measures::gap(), height);
-            if (box.right() > (end == columns.size() ? viewport()->width() : room.right()))
-                break;
-            painter.drawLine(QPointF(x, height / 4.0), QPointF(x, height));
-            painter.drawText(box, Qt::AlignCenter, label);
-        }
-    }
-}
-
-void TimelineView::paintMarkers(QPainter &painter) const
-{
-    const int height = seriesHeight();
-    const QRect name(Measures::dialogMargin(), height,
-                     chartRect().left() - Measures::dialogMargin() - Measures::gap(), height);
-    painter.drawText(name, Qt::AlignVCenter,
-                     painter.fontMetrics().elidedText(tr("Elections, outages, gaps"),
-                                                      Qt::ElideRight, name.width()));
-    QRect legend(name.left(), 0, name.width() / 2, height);
-    for (const EventRole mark : {EventRole::Crash, EventRole::Deploy}) {
-        paintMark(painter, mark, QPointF(legend.left() + height / 4.0, height / 2.0));
-        painter.drawText(legend.adjusted(height * 3 / 4, 0, 0, 0), Qt::AlignVCenter,
-                         mark == EventRole::Crash ? tr("Crash") : tr("Deploy"));
-        legend.translate(legend.width(), 0);
-    }
-    for (qsizetype i = 0; i < m_timeline.columns.size(); ++i) {
-        const Timeline::Column &column = m_timeline.columns[i];
-        const bool beginsGap = column.hasGap && (i == 0 || !m_timeline.columns[i - 1].hasGap);
-        if (!column.hasOutage && !column.hasElection && !beginsGap)
-            continue;
-        const InstanceState sign = column.hasOutage     ? InstanceState::Down
-                                   : column.hasElection ? InstanceState::Late
-                                                        : InstanceState::Unchecked;
-        Theme::paintState(painter, QRectF(xOf(i), height, xOf(i + 1) - xOf(i), height), sign,
-                          palette());
-    }
+    chart.paintGround(painter);
+    QList<const Timeline::Series *> shown;
+    const qsizetype first = verticalScrollBar()->value();
     painter.setFont(font());
-}
-
-void TimelineView::paintIncidents(QPainter &painter) const
-{
-    painter.setBackground(Theme::color(Role::Base, palette()));
-    painter.setBackgroundMode(Qt::OpaqueMode); // a label covers the lines that cross it
-    for (int i = 0; i < m_timeline.incidents.size(); ++i) {
-        const Timeline::Incident &incident = m_timeline.incidents[i];
-        const int x = qRound(xOf(incident.column));
-        const int top = (2 + std::min(i, maxIncidentLabels)) * seriesHeight();
-        painter.setPen(Theme::color(incident.sign, palette()));
-        painter.drawLine(x, top, x, viewport()->height());
-        const bool isLeft = x > viewport()->width() / 2; // on the side with more room
-        QRect room(isLeft ? 0 : x, top, isLeft ? x : viewport()->width() - x, seriesHeight());
-        room.adjust(Measures::gap(), 0, -Measures::gap(), 0);
-        if (i < maxIncidentLabels)
-            painter.drawText(room, Qt::AlignVCenter | (isLeft ? Qt::AlignRight : Qt::AlignLeft),
-                             Theme::elided(painter, incident.label, room.width()));
+    for (qsizetype row = first; row < std::min(first + visibleRows(), m_lines.size()); ++row) {
+        paintLine(painter, chart, row);
+        if (seriesAt(row))
+            shown += seriesAt(row);
     }
-    painter.setBackgroundMode(Qt::TransparentMode);
+    paintSelection(painter, chart);
+    painter.setFont(Theme::smallFont(font()));
+    chart.paintLegend(painter, shown, chart.area().bottom() + 1);
 }
 
-void TimelineView::paintMark(QPainter &painter, EventRole mark, QPointF center) const
+void TimelineView::paintLine(QPainter &painter, const TimelineChart &chart, qsizetype row) const
 {
-    const QPointF dx(Measures::units(4), 0), dy(0, dx.x());
-    painter.save();
-    painter.setRenderHint(QPainter::Antialiasing);
-    const Role role = mark == EventRole::Crash    ? Role::Error
-                      : mark == EventRole::Deploy ? Role::Accent
-                                                  : Role::Dim;
-    painter.setPen(QPen(Theme::color(role, palette()), Measures::hairGap()));
-    painter.setBrush(Theme::color(Role::Base, palette()));
-    if (mark == EventRole::Crash) {
-        painter.drawLine(center - dx - dy, center + dx + dy);
-        painter.drawLine(center - dx + dy, center + dx - dy);
-    } else if (mark == EventRole::Deploy) {
-        painter.drawEllipse(center, dx.x(), dy.y());
-    } else {
-        painter.drawLine(center - dy, center + dy);
+    const Line &line = m_lines.at(row);
+    const QRect bar = barRect(row);
+    const QColor dim = Theme::color(Role::Dim, palette());
+    QRect label(Measures::dialogMargin(), bar.top(),
+                bar.left() - Measures::dialogMargin() - Measures::wideGap(), bar.height());
+    if (!line.series) {
+        QStyleOption arrow;
+        arrow.palette = palette();
+        arrow.rect = {label.left(), label.top(), Measures::signWidth(), label.height()};
+        style()->drawPrimitive(*line.isOpen ? QStyle::PE_IndicatorArrowDown
+                                            : QStyle::PE_IndicatorArrowRight,
+                               &arrow, &painter);
+        label.setCoords(label.left() + Measures::signColumn(), label.top(), bar.right(),
+                        label.bottom());
+        painter.setPen(dim);
+        painter.drawText(label, Qt::AlignVCenter, line.title);
+        return;
     }
-    painter.restore();
-}
-
-void TimelineView::paintSeries(QPainter &painter, const Timeline::Series &series, int top) const
-{
-    const QRect chart = chartRect();
-    const int height = seriesHeight();
-    const auto colorOf = [this](ServiceState state, Role otherwise) {
-        return state >= ServiceState::Degraded ? Theme::color(signOf(state), palette())
-                                               : Theme::color(otherwise, palette());
-    };
-    const qsizetype column = hasSelection() ? m_cursor : series.counts.size() - 1;
-    painter.setPen(colorOf(series.states[column], Role::Text));
-    const QRect label(Measures::dialogMargin(), top,
-                      chart.left() - Measures::dialogMargin() - Measures::gap(), height);
-    m_labels.paint(painter, label, series.service, Theme::color(Role::Dim, palette()));
-    const int shown = series.counts[column];
+    painter.setPen(Theme::color(Role::Text, palette()));
+    m_labels.paint(painter, label, line.series->service, dim);
+    const int count =
+        hasSelection() ? line.series->counts[m_cursor] : line.series->counts.constLast();
+    painter.setPen(dim);
     Theme::drawFigures(painter,
-                       QRectF(chart.right(), top,
-                              viewport()->width() - chart.right() - Measures::dialogMargin(),
-                              height),
-                       Qt::AlignRight, shown < 0 ? QString(u'?') : QLocale().toString(shown));
+                       QRectF(bar.right(), bar.top(),
+                              viewport()->width() - bar.right() - Measures::dialogMargin(),
+                              bar.height()),
+                       Qt::AlignRight, count < 0 ? QString(u'?') : QLocale().toString(count));
+    chart.paintSeries(painter, *line.series, bar.top());
+}
 
-    const double peak = std::max(std::ranges::max(series.counts), 1);
-    const int room = height - 2 * Measures::narrowGap();
-    const int bottom = top + Measures::narrowGap() + room;
-    const float opacity = series.hasChanged ? 0.55F : 0.25F;
-    bool hasExisted = false;
-    for (qsizetype i = 0; i < series.counts.size(); ++i) {
-        const int left = qRound(xOf(i));
-        const int width = qRound(xOf(i + 1)) - left;
-        const int count = series.counts[i];
-        hasExisted |= count > 0 || series.marks[i] != EventRole::None;
-        if (const int barHeight = std::max(qRound(room * count / peak), 1); count > 0)
-            painter.fillRect(left, bottom - barHeight, width, barHeight,
-                             translucent(colorOf(series.states[i], Role::Accent), opacity));
-        else if (count < 0)
-            painter.fillRect(left, bottom - room, width, room,
-                             QBrush(Theme::color(Role::Dim, palette()), Qt::Dense7Pattern));
-        else if (hasExisted)
-            painter.fillRect(left, bottom - Measures::hairGap(), width, Measures::hairGap(),
-                             colorOf(series.states[i], Role::Dim));
+void TimelineView::paintSelection(QPainter &painter, const TimelineChart &chart) const
+{
+    QColor accent = Theme::color(Role::Accent, palette());
+    const QRect rows = seriesAt(m_row) ? barRect(m_row) & chart.area() : chart.area();
+    if (Theme::showsFocus(*this)) {
+        const QRect current = m_row >= 0 ? barRect(m_row) : chart.area();
+        painter.setPen(accent);
+        painter.drawRect(Measures::gap(), current.top(), viewport()->width() - 2 * Measures::gap(),
+                         current.height() - 1);
     }
-    for (qsizetype i = 0; i < series.marks.size(); ++i) {
-        if (series.marks[i] != EventRole::None)
-            paintMark(painter, series.marks[i], QPointF(xOf(i), top + height / 2.0));
-    }
+    if (!hasSelection() || rows.isEmpty())
+        return;
+    const auto [first, last] = selection();
+    const QRectF span(QPointF(chart.xOf(first), rows.top()),
+                      QPointF(chart.xOf(last + 1), rows.bottom()));
+    painter.setPen(QPen(accent, Measures::hairGap()));
+    painter.drawLine(span.topRight(), span.bottomRight());
+    accent.setAlphaF(0.2F);
+    painter.fillRect(span, accent);
 }
 
 void TimelineView::mousePressEvent(QMouseEvent *event)
 {
     const QPoint position = event->position().toPoint();
-    if (event->button() != Qt::LeftButton || m_timeline.columns.isEmpty())
+    const qsizetype row = rowAt(position.y());
+    if (event->button() != Qt::LeftButton || m_lines.isEmpty()
+        || position.y() > chart().area().bottom() || toggle(row))
         return;
-    if (position.x() < chartRect().left()) {
-        if (const Timeline::Series *series = seriesAt(position.y()))
+    if (position.x() < chart().area().left()) {
+        if (const Timeline::Series *series = seriesAt(row))
             Q_EMIT serviceActivated(ServiceId(series->service));
         return;
     }
     m_isDragging = true;
-    m_cursor = columnAt(position.x());
+    m_row = row;
+    m_cursor = chart().columnAt(position.x());
     if (!hasSelection() || !event->modifiers().testFlag(Qt::ShiftModifier))
         m_anchor = m_cursor;
     viewport()->update();
@@ -352,36 +294,57 @@ void TimelineView::mouseMoveEvent(QMouseEvent *event)
 {
     if (!m_isDragging)
         return;
-    m_cursor = columnAt(event->position().toPoint().x());
+    const QPoint position = event->position().toPoint();
+    m_cursor = chart().columnAt(position.x());
+    if (rowAt(position.y()) != m_row)
+        m_row = -1;
     viewport()->update();
 }
 
 void TimelineView::mouseReleaseEvent(QMouseEvent *)
 {
-    if (std::exchange(m_isDragging, false))
-        Q_EMIT selectionChanged();
+    if (!std::exchange(m_isDragging, false))
+        return;
+    Q_EMIT selectionChanged();
+    Q_EMIT activated();
 }
 
 void TimelineView::keyPressEvent(QKeyEvent *event)
 {
+    const int key = event->key();
     const qsizetype last = m_timeline.columns.size() - 1;
     const QHash<int, qsizetype> targets{{Qt::Key_Left, hasSelection() ? m_cursor - 1 : last},
                                         {Qt::Key_Right, hasSelection() ? m_cursor + 1 : last},
                                         {Qt::Key_Home, 0},
                                         {Qt::Key_End, last}};
-    if (last < 0 || !targets.contains(event->key()))
+    if (key == Qt::Key_Return || key == Qt::Key_Enter || key == Qt::Key_Space) {
+        if (!toggle(m_row) && hasSelection())
+            Q_EMIT activated();
+        return;
+    }
+    if (key == Qt::Key_Up || key == Qt::Key_Down) {
+        setCurrentRow(m_row + (key == Qt::Key_Up ? -1 : 1));
+    } else if (last >= 0 && targets.contains(key)) {
+        const qsizetype cursor = std::clamp<qsizetype>(targets[key], 0, last);
+        if (!event->modifiers().testFlag(Qt::ShiftModifier))
+            m_anchor = cursor;
+        else if (!hasSelection())
+            m_anchor = last;
+        m_cursor = cursor;
+        viewport()->update();
+    } else {
         return QAbstractScrollArea::keyPressEvent(event);
-    const qsizetype cursor = std::clamp<qsizetype>(targets[event->key()], 0, last);
-    const bool extends = event->modifiers().testFlag(Qt::ShiftModifier);
-    select(!extends ? cursor : hasSelection() ? m_anchor : last, cursor);
+    }
+    if (hasSelection())
+        Q_EMIT selectionChanged();
 }
 
 QString TimelineView::toolTipAt(QPoint position) const
 {
-    const Timeline::Series *series = seriesAt(position.y());
-    if (m_timeline.columns.isEmpty() || position.x() < chartRect().left())
+    const Timeline::Series *series = seriesAt(rowAt(position.y()));
+    if (m_timeline.columns.isEmpty() || position.x() < chart().area().left())
         return series ? m_labels.titles().placeAndName(series->service) : QString();
-    const qsizetype index = columnAt(position.x());
+    const qsizetype index = chart().columnAt(position.x());
     const Timeline::Column &column = m_timeline.columns[index];
     QStringList lines{column.end.revision > 0
                           ? tr("%1, %2").arg(column.end.toString(), column.when.text())
@@ -390,16 +353,13 @@ QString TimelineView::toolTipAt(QPoint position) const
         lines += tr("%1: %2").arg(m_labels.titles().placeAndName(series->service),
                                   series->counts[index] < 0 ? tr("not known")
                                                             : instancesText(series->counts[index]));
-    for (const Timeline::Incident &incident : m_timeline.incidents) {
-        if (std::abs(incident.column - index) <= 1)
-            lines += incident.label;
-    }
     if (column.hasElection)
         lines += tr("A leader was elected.");
     if (column.hasOutage)
         lines += tr("The connection or quorum was lost.");
     if (column.hasGap)
         lines += tr("Events are missing here.");
+    lines += tr("Click for the instances of a moment, or drag for the events of a span.");
     return lines.join(u'\n');
 }
 

@@ -2,35 +2,43 @@
 #pragma once
 
 #include "gui/history/servicelabels.h"
-#include "model/history/timeline.h"
+#include "gui/history/timelinechart.h"
 
 #include <QAbstractScrollArea>
 
 namespace EtcdRegistry {
 
-/// Charts a Timeline, one row per service. A click or an arrow key selects a moment; dragging or
-/// Shift with an arrow key selects a span.
+/// Charts a Timeline, one row per service. The affected services lead, and the others are folded. A
+/// click or an arrow key selects a moment; dragging or Shift with an arrow key selects a span.
 class TimelineView : public QAbstractScrollArea
 {
     Q_OBJECT
 public:
     explicit TimelineView(QWidget *parent = nullptr);
 
-    void setTimeline(Timeline timeline, const RegistryTitles &titles); ///< and clearSelection()
-    void clearSelection();                                             ///< without a signal
+    /// Clears the selection. `affected`: empty for those that had trouble.
+    void setTimeline(Timeline timeline, const RegistryTitles &titles,
+                     const QList<ServiceId> &affected = {});
+    void setPlaceholder(const QString &text); ///< shown without services
+    void resetFolds();
+    void clearSelection(); ///< without a signal
     const Timeline &timeline() const { return m_timeline; }
+    QStringList rowTexts() const; ///< the names of the services and the titles of the folds
+    QRect barRect(qsizetype row) const;
+
     bool hasSelection() const { return m_anchor >= 0; }
-    void select(qsizetype anchor, qsizetype cursor); ///< columns; -1: none
     /// The first and the last selected column.
     std::pair<qsizetype, qsizetype> selection() const
     {
         return {std::min(m_anchor, m_cursor), std::max(m_anchor, m_cursor)};
     }
+    std::optional<ServiceId> selectedService() const; ///< no value: the selection is of all
 
     QSize minimumSizeHint() const override;
 
 Q_SIGNALS:
     void selectionChanged();
+    void activated(); ///< the selection, by the mouse or by Enter
     void serviceActivated(const EtcdRegistry::ServiceId &service);
 
 protected:
@@ -43,22 +51,34 @@ protected:
     bool viewportEvent(QEvent *event) override;
 
 private:
-    QRect chartRect() const; ///< of all rows, without the axis and the names
-    double xOf(qsizetype column) const;
-    qsizetype columnAt(int x) const;
-    const Timeline::Series *seriesAt(int y) const;
+    struct Line
+    {
+        const Timeline::Series *series = nullptr; ///< null: it is a fold
+        bool *isOpen = nullptr;
+        QString title{};
+    };
+
+    int visibleRows() const;
+    TimelineChart chart() const;
+    qsizetype rowAt(int y) const; ///< -1: none
+    const Timeline::Series *seriesAt(qsizetype row) const;
     QString toolTipAt(QPoint position) const;
-    void updateScrollBar();
-    void paintStretches(QPainter &painter) const;
-    void paintAxis(QPainter &painter) const;
-    void paintMarkers(QPainter &painter) const;
-    void paintIncidents(QPainter &painter) const;
-    void paintMark(QPainter &painter, EventRole mark, QPointF center) const;
-    void paintSeries(QPainter &painter, const Timeline::Series &series, int top) const;
+    void arrange();
+    bool toggle(qsizetype row); ///< false: it is no fold
+    void setCurrentRow(qsizetype row);
+    void paintLine(QPainter &painter, const TimelineChart &chart, qsizetype row) const;
+    void paintSelection(QPainter &painter, const TimelineChart &chart) const;
 
     Timeline m_timeline;
+    QList<const Timeline::Series *> m_affected;
+    QList<const Timeline::Series *> m_others;
+    QList<Line> m_lines;
     ServiceLabels m_labels;
+    QString m_placeholder;
     double m_labelWidth = 0; ///< in units
+    bool m_showsAllAffected = false;
+    bool m_showsOthers = false;
+    qsizetype m_row = -1;
     qsizetype m_anchor = -1;
     qsizetype m_cursor = -1;
     bool m_isDragging = false;

@@ -29,6 +29,16 @@ static QString othersText(const Headline &headline)
     return parts.join(Banner::tr(", "));
 }
 
+/// A question needs an answer instead, and a late or broken instance has no story yet.
+static bool hasAlarmingIncident(const RowsUpdate &update, const ServiceId &service)
+{
+    return std::ranges::any_of(update.incidents, [&service](const Cause &each) {
+        return each.isConfirmed && (each.down.contains(service) || each.degraded.contains(service))
+               && std::ranges::count(each.members, Exit::Running, &Lifetime::exit)
+                      < each.members.size();
+    });
+}
+
 Banner::Banner(Session &session, QWidget *parent)
     : QWidget(parent)
     , m_session(session)
@@ -44,6 +54,8 @@ Banner::Banner(Session &session, QWidget *parent)
     connect(m_show, &QPushButton::clicked, this, [this] {
         if (m_isAboutCluster)
             Q_EMIT nodesRequested();
+        else if (hasAlarmingIncident(*m_session.update(), m_subjects.value(0)))
+            Q_EMIT storyRequested(m_subjects);
         else
             Q_EMIT showRequested(m_subjects);
     });

@@ -28,7 +28,8 @@ public:
     bool isAboutCluster() const { return m_isAboutCluster; }        ///< see Headline
 
 Q_SIGNALS:
-    void showRequested(const QList<EtcdRegistry::ServiceId> &services); ///< empty: all problems
+    void showRequested(const QList<EtcdRegistry::ServiceId> &services);  ///< empty: all problems
+    void storyRequested(const QList<EtcdRegistry::ServiceId> &services); ///< of their incident
     void nodesRequested();
     void aboutClusterChanged();
 

@@ -100,7 +100,8 @@ void SummaryDelegate::paintCell(QPainter &painter, const QRect &rect,
             paintCountChart(painter, rect, counts, ink, option.palette.color(QPalette::Dark));
         return;
     default:
-        paintText(painter, rect, option, index, Theme::Role::Dim);
+        const bool isLink = option.state.testFlag(QStyle::State_MouseOver) && m_model.isLink(index);
+        paintText(painter, rect, option, index, isLink ? Theme::Role::Link : Theme::Role::Dim);
     }
 }
 

@@ -45,7 +45,11 @@ SummaryView::SummaryView(Summary::Kind kind, const Session &session, const Insta
     connect(&session, &Session::ticked, this, &SummaryView::tick);
     connect(&session, &Session::silenceChanged, delegate, &RowDelegate::setPale);
     connect(this, &QAbstractItemView::clicked, this, [this](const QModelIndex &index) {
-        if (!m_isExtending)
+        if (m_isExtending)
+            return;
+        if (m_model.isLink(index))
+            Q_EMIT lastChangeOpened(m_model.at(index.row()).totals);
+        else
             Q_EMIT opened(m_model.at(index.row()).totals);
     });
 }
@@ -125,6 +129,9 @@ void SummaryView::showEvent(QShowEvent *event)
 void SummaryView::mouseMoveEvent(QMouseEvent *event)
 {
     TableView::mouseMoveEvent(event);
+    viewport()->setCursor(m_model.isLink(indexAt(event->position().toPoint()))
+                              ? Qt::PointingHandCursor
+                              : Qt::ArrowCursor);
     m_pointing.start(5s); // a pointer that was left here must not keep an outage out of sight
 }
 
@@ -151,7 +158,7 @@ void SummaryView::keyPressEvent(QKeyEvent *event)
 {
     if ((event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter)
         && currentIndex().isValid())
-        Q_EMIT clicked(currentIndex());
+        Q_EMIT clicked(currentIndex().siblingAtColumn(Summary::Name));
     else
         TableView::keyPressEvent(event);
 }

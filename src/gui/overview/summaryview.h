@@ -26,6 +26,7 @@ public:
 
 Q_SIGNALS:
     void opened(const EtcdRegistry::ServiceCounts &totals); ///< of the row that the user opened
+    void lastChangeOpened(const EtcdRegistry::ServiceCounts &service);
 
 protected:
     void showEvent(QShowEvent *event) override;

@@ -14,6 +14,7 @@
 #include "gui/edit/editcommands.h"
 #include "gui/history/historyview.h"
 #include "gui/keys/keypages.h"
+#include "gui/keys/parts.h"
 #include "gui/page/clusternotices.h"
 #include "gui/page/previousnotice.h"
 #include "gui/page/recordings.h"
@@ -82,6 +83,14 @@ void SessionPage::setUpTools()
     row->addStretch(1);
     m_filter->setMinimumWidth(Measures::characters(23));
     row->addWidget(m_filter, 1);
+    m_historyFilter = makeSearchField(u"historySearch"_s, tr("Filter the history"),
+                                      tr("Filter by service or host"));
+    m_historyFilter->setMinimumWidth(Measures::characters(30));
+    m_historyFilter->hide();
+    row->addWidget(m_historyFilter, 1);
+    connect(m_historyFilter, &QLineEdit::returnPressed, this, [this] { m_browser->focusPage(); });
+    m_historyFilter->addAction(QString(), Qt::Key_Escape, m_historyFilter, &QLineEdit::clear)
+        ->setShortcutContext(Qt::WidgetShortcut);
     connect(m_filter, &FilterField::resultsWanted, this,
             [this] { m_browser->instances()->enter(); });
     connect(m_filter, &FilterField::faultChanged, this, [this](const QString &fault) {
@@ -386,7 +395,12 @@ void SessionPage::makeBrowser()
     connect(m_commands, &Commands::joined, m_browser, &Browser::chooseJoined);
     const auto showTools = [this] { // it would seem to filter problems or nodes
         m_filter->setVisible(m_browser->page() == Browser::Page::Services);
+        m_historyFilter->setVisible(m_browser->page() == Browser::Page::History);
     };
+    m_historyFilter->clear();
+    connect(m_historyFilter, &QLineEdit::textChanged, m_browser,
+            [this](const QString &text) { m_browser->historyView().setFilter(text); });
+    connect(m_browser, &Browser::historyFilterRequested, m_historyFilter, &QLineEdit::setText);
     connect(m_browser, &Browser::selectionChanged, this, showTools);
     showTools();
 }
@@ -465,11 +479,12 @@ void SessionPage::focusFilter()
 {
     if (m_browser->keyPages().focusSearch())
         return;
-    if (m_browser->page() == Browser::Page::History)
-        return m_browser->historyView().focusSearch();
-    m_browser->setPage(Browser::Page::Services);
-    m_filter->setFocus(Qt::ShortcutFocusReason);
-    m_filter->selectAll();
+    const bool isHistory = m_browser->page() == Browser::Page::History;
+    if (!isHistory)
+        m_browser->setPage(Browser::Page::Services);
+    QLineEdit *field = isHistory ? m_historyFilter : m_filter;
+    field->setFocus(Qt::ShortcutFocusReason);
+    field->selectAll();
 }
 
 void SessionPage::showHeld()
@@ -483,6 +498,7 @@ void SessionPage::showHeld()
 void SessionPage::clearFilter()
 {
     m_filter->clear();
+    m_historyFilter->clear();
     m_session->model().filteredRows().setStateFilter(std::nullopt);
 }
 

@@ -13,6 +13,8 @@
 #include <functional>
 #include <memory>
 
+class QLineEdit;
+
 namespace EtcdRegistry {
 
 class Alerts;
@@ -210,6 +212,7 @@ private:
     NoticeBar *m_guardNotice;
     QWidget *m_tools;
     FilterField *m_filter = nullptr;
+    QLineEdit *m_historyFilter = nullptr;
     Browser *m_browser = nullptr;
     Commands *m_commands = nullptr;
     Scenarios *m_scenarios = nullptr;

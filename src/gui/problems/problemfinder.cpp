@@ -214,6 +214,8 @@ void ProblemFinder::checkServices(const RowsUpdate &update)
         problem.answered = services;
         problem.losses = cause.members;
         problem.finding.what = causeText(cause, titles);
+        if (cause.kind == Cause::Kind::Etcd) // each outage is a cause of its own
+            problem.identity += cause.members.constFirst().fingerprint();
         problem.identity.prepend(cause.down.isEmpty() ? u'2' : u'1'); // outages first
         if (!cause.isConfirmed) {
             problem.section = Problem::Section::Questions;

@@ -40,9 +40,9 @@ static CompareWindow *newCompareWindow(PageTabs &tabs)
 static void chooseHistorySelection(CompareWindow &window, const SessionPage &page)
 {
     const auto *history = page.findChild<HistoryView *>();
-    if (!history || !history->isVisible() || !history->hasSelection())
+    const Moment moment = history && history->isVisible() ? history->momentToCompare() : Moment();
+    if (moment.isNull())
         return;
-    const Moment moment = history->momentToCompare();
     const CompareTab tab{page.name(), page.session()};
     const QString text =
         moment.revision > 0

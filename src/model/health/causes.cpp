@@ -105,12 +105,6 @@ public:
     explicit CauseFinder(const Fleet &fleet)
         : m_fleet(fleet)
     {
-        for (const PackedInstance *each : fleet.healthy) {
-            ++m_healthy[ServiceId::of(*each)];
-            if (each->api == Api::V3) // only it has the order of the starts
-                m_starts.push_back(each->createRevision);
-        }
-        std::ranges::sort(m_starts);
         // A process that expired again and again counts once.
         const auto identityOf = [](const Process *each) {
             return std::pair(ServiceId::of(*each->instance), addressHash(*each->instance));
@@ -143,17 +137,103 @@ public:
                 addMassLoss(burst);
         }
         addPlaces({});
-        ProcessGroup group = m_troubled;
-        std::erase_if(group, [this](const Process *each) {
-            return each->isSuperseded || m_result.explained.contains(each->instance.get())
-                   || !followsOutage(*each, m_fleet.outages);
-        });
-        if (isLargeEnough(group))
-            add(Cause::Kind::Etcd, u"etcd"_s, group);
+        addOutages();
         return m_result;
     }
 
 private:
+    template <typename Value>
+    qsizetype healthyWith(const Value &value, Value (*valueOf)(const PackedInstance &)) const
+    {
+        const auto own = [valueOf](const PackedInstance *each) { return valueOf(*each); };
+        return std::ranges::upper_bound(m_fleet.healthy, value, std::less(), own)
+               - std::ranges::lower_bound(m_fleet.healthy, value, std::less(), own);
+    }
+    qsizetype healthyOf(const ServiceId &id) const
+    {
+        return healthyWith(
+            id, +[](const PackedInstance &each) { return ServiceId::of(each); });
+    }
+    qsizetype healthyIn(RegistryId id) const
+    {
+        return healthyWith(
+            id, +[](const PackedInstance &each) { return each.registry; });
+    }
+
+    /// Of the healthy processes in v3, which alone has their order.
+    const std::vector<qint64> &starts() const
+    {
+        if (!m_starts) {
+            m_starts.emplace();
+            for (const PackedInstance *each : m_fleet.healthy) {
+                if (each->api == Api::V3)
+                    m_starts->push_back(each->createRevision);
+            }
+            std::ranges::sort(*m_starts);
+        }
+        return *m_starts;
+    }
+
+    const EtcdOutage *electionBefore(const Process *process) const
+    {
+        const EtcdOutage *outage = outageBefore(*process, m_fleet.outages);
+        return outage && outage->isElection() ? outage : nullptr;
+    }
+
+    void addOutages()
+    {
+        std::map<const EtcdOutage *, ProcessGroup, std::greater<>> groups;
+        for (const Process *each : m_troubled) {
+            const bool wasDeployed =
+                each->replacedAt != 0 && each->replacedAt < each->ended.revision;
+            if (const EtcdOutage *outage = outageBefore(*each, m_fleet.outages);
+                outage && !each->isSuperseded && !wasDeployed
+                && !m_result.explained.contains(each->instance.get()))
+                groups[outage].push_back(each);
+        }
+        const auto isOpenExpiry = [](const Process *each) {
+            return each->isOpenLoss() && each->exit == Exit::Expired;
+        };
+        for (const auto &[outage, group] : groups) {
+            if (!isLargeEnough(group)
+                && !(outage->isElection() && std::ranges::any_of(group, isOpenExpiry)))
+                continue;
+            add(Cause::Kind::Etcd, u"etcd"_s, group);
+            m_result.causes.last().isElection = outage->isElection();
+        }
+    }
+
+    /// An election expires keys at random, which can empty a place. It is only taken for dead if
+    /// the election spared its registries elsewhere, or if it stays empty against the odds.
+    bool isEmptiedByElection(const ProcessGroup &place)
+    {
+        constexpr double maxExpectedPlaces = 0.01;
+        const EtcdOutage *election = electionBefore(place.front());
+        const auto follows = [&](const Process *each) { return electionBefore(each) == election; };
+        if (!election || !std::ranges::all_of(place, follows))
+            return false;
+        const Process *last =
+            std::ranges::max(place, {}, [](const Process *each) { return each->ended.latest; });
+        const EpochMs settled = last->ended.latest + inMs(HealthRules::together);
+        const bool isEarly = m_fleet.now < settled;
+        const QSet<const Process *> own(place.begin(), place.end());
+        QHash<RegistryId, double> elsewhere;
+        for (const Process *each : m_troubled) {
+            if (!own.contains(each) && (isEarly || needsCause(each)) && follows(each))
+                ++elsewhere[each->instance->registry];
+        }
+        double expected = double(m_fleet.healthy.size() + m_troubled.size()) / double(place.size());
+        for (const Process *each : place) {
+            const double lost = elsewhere.value(each->instance->registry);
+            if (lost == 0)
+                return false;
+            expected *= lost / (lost + double(healthyIn(each->instance->registry)));
+        }
+        if (isEarly)
+            m_result.validUntil = std::min(m_result.validUntil, settled);
+        return isEarly || expected > maxExpectedPlaces;
+    }
+
     void add(Cause::Kind kind, const QString &where, const ProcessGroup &group, int count = 0)
     {
         Cause cause{.kind = kind, .where = where, .count = count};
@@ -227,9 +307,10 @@ private:
     ProcessGroup largestBurst() const
     {
         ProcessGroup timed = m_troubled;
-        std::erase_if(timed, [](const Process *each) {
-            return !each->isLate
-                   && (!each->ended.isExact() || (each->isSuperseded && !hasExpired(each)));
+        std::erase_if(timed, [this](const Process *each) {
+            return electionBefore(each)
+                   || (!each->isLate
+                       && (!each->ended.isExact() || (each->isSuperseded && !hasExpired(each))));
         });
         std::ranges::stable_sort(timed, {}, [](const Process *each) { return each->ended.latest; });
         std::span<const Process *> window;
@@ -268,14 +349,14 @@ private:
             return false;
         const auto largest = std::max_element(counts.cbegin(), counts.cend());
         return std::ssize(burst) >= unaffected
-               && std::ssize(burst) - *largest >= unaffected - m_healthy.value(largest.key());
+               && std::ssize(burst) - *largest >= unaffected - healthyOf(largest.key());
     }
 
     qsizetype startsAfter(const Process &process) const
     {
         return process.isLate || process.instance->api == Api::V2
                    ? 0
-                   : m_starts.end() - std::ranges::upper_bound(m_starts, process.ended.revision);
+                   : starts().end() - std::ranges::upper_bound(starts(), process.ended.revision);
     }
 
     static bool areCloseInTime(const Process &first, const Process &last)
@@ -288,7 +369,7 @@ private:
         const Process *last = std::ranges::max(group, {}, [this](const Process *each) {
             return std::pair(-startsAfter(*each), each->ended.latest);
         });
-        const qsizetype maxStarts = std::ssize(group) + std::ssize(m_starts) / 10;
+        const qsizetype maxStarts = std::ssize(group) + std::ssize(starts()) / 10;
         std::erase_if(group, [&](const Process *each) {
             // What had gone before the others missed a heartbeat was an earlier change.
             const bool wasEarlier = !each->ended.isExact() && last->ended.isExact()
@@ -311,6 +392,7 @@ private:
                 for (const Trait &trait : traitsOf(*each->instance, kind))
                     places[trait].push_back(each);
             }
+            std::erase_if(places, [](const auto &each) { return !isLargeEnough(each.second); });
             for (auto &[trait, group] : places)
                 keepLastBurst(group);
             std::erase_if(
@@ -324,7 +406,8 @@ private:
                 }
             }
             std::erase_if(places, [&](const auto &each) {
-                return !hasOtherValues.contains(each.first.name);
+                return !hasOtherValues.contains(each.first.name)
+                       || isEmptiedByElection(each.second);
             });
             m_places.merge(places);
         }
@@ -335,7 +418,7 @@ private:
     {
         // Jobs and previews end all the time, and one service that scales down can empty a host.
         std::erase_if(group, [this](const Process *each) {
-            return each->isUsual && !m_healthy.contains(ServiceId::of(*each->instance));
+            return each->isUsual && healthyOf(ServiceId::of(*each->instance)) == 0;
         });
         if (std::ranges::all_of(group, &Process::isUsual)
             && countsByService(group).size() < HealthRules::minCauseProcesses)
@@ -348,7 +431,7 @@ private:
         const auto services = countsByService(group);
         return trait.kind == Cause::Kind::Host || (isLocation && services.size() > 1)
                || std::any_of(services.keyBegin(), services.keyEnd(),
-                              [this](const ServiceId &id) { return m_healthy.contains(id); });
+                              [this](const ServiceId &id) { return healthyOf(id) > 0; });
     }
 
     /// The one that explains most of the other processes; an empty group: none does.
@@ -373,8 +456,7 @@ private:
 
     const Fleet &m_fleet;
     ProcessGroup m_troubled;
-    QHash<ServiceId, qsizetype> m_healthy;
-    std::vector<qint64> m_starts;
+    mutable std::optional<std::vector<qint64>> m_starts;
     std::map<Trait, ProcessGroup> m_places;
     Explanation m_result;
 };

@@ -10,14 +10,16 @@ namespace EtcdRegistry {
 struct Fleet
 {
     std::vector<const Process *> troubled{};       ///< failed or late, and not in a crash loop
-    std::vector<const PackedInstance *> healthy{}; ///< registered, and not late
-    QList<TimeSpan> outages{};                     ///< see RecentPast
+    std::vector<const PackedInstance *> healthy{}; ///< registered and not late, sorted by service
+    EtcdOutages outages{};
+    EpochMs now = 0;
 };
 
 struct Explanation
 {
     QList<Cause> causes{};                           ///< the largest first, without their services
     QHash<const PackedInstance *, bool> explained{}; ///< with Cause::isConfirmed
+    EpochMs validUntil = HealthClock::never;
 };
 
 /// Groups the open losses and late processes by what they share. Each has at most one cause. Pure;

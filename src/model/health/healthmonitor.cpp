@@ -5,12 +5,11 @@
 #include "layout/nativelayout.h"
 #include "layout/semantics.h"
 #include "model/base/thismachine.h"
+#include "model/health/incidents.h"
 #include "model/health/judgement.h"
 #include "model/health/ownership.h"
 #include "model/health/samples.h"
 #include "model/rows/servicestate.h"
-
-#include <set>
 
 namespace EtcdRegistry {
 
@@ -93,13 +92,18 @@ void HealthMonitor::addClaims(const KeyClaims &keys)
     m_changes.claims += keys;
 }
 
-void HealthMonitor::recordOutage(const TimeSpan &outage)
+void HealthMonitor::recordOutage(const EtcdOutage &outage)
 {
-    m_cluster.outages.removeIf([&](const TimeSpan &each) {
-        return outage.second - each.second > inMs(HealthRules::memory) || each == outage;
+    m_cluster.outages.removeIf([&](const EtcdOutage &each) {
+        return outage.ended - each.ended > inMs(HealthRules::memory);
     });
-    m_cluster.outages.append(outage);
-    m_needsExplanation = true;
+    addOutage(m_cluster.outages, outage);
+    m_isDirty = m_needsExplanation = true;
+    // Keys may have expired before the election was noticed, and then seemed to restart.
+    for (auto &[id, service] : m_services) {
+        if (service.review.restarts)
+            touch(id);
+    }
 }
 
 void HealthMonitor::setHeard(bool isHeard, EpochMs now)
@@ -147,7 +151,7 @@ void HealthMonitor::merge(const RecentPast &past, const HealthClock &clock)
         if (const RegistryPast *registry = latest.value(id.registry))
             service.stats.addPast(service.past, registry->observed, clock);
     }
-    for (const TimeSpan &outage : past.outages)
+    for (const EtcdOutage &outage : past.outages)
         recordOutage(outage);
     m_explainedAt = 0;
     m_isDirty = m_needsSamples = m_mayHaveMoved = true;
@@ -292,26 +296,16 @@ bool HealthMonitor::isAllLocal() const
 void HealthMonitor::explainLosses(const Rows &rows, HealthClock &clock)
 {
     constexpr qsizetype manyRows = 5000; // it may read all their documents
+    m_needsExplanation |= clock.now >= m_explanation.validUntil;
     if (!m_needsExplanation || (rows.size() > manyRows && clock.isWithin(m_explainedAt, 1s)))
         return;
-    Fleet fleet{.outages = m_cluster.outages};
+    Fleet fleet{.outages = m_cluster.outages, .now = clock.now};
     for (const auto &[id, service] : m_services) {
-        for (const Process &each : service.review.notable) {
-            if ((each.isLate || each.hasFailed()) && !each.isLooping && !each.isJobRun
-                && !each.isOurs && !each.isPlaceUnknown
-                && (each.isStored
-                    || clock.now - each.ended.latest < inMs(HealthRules::lossLifetime))
-                && m_listed.contains(id.registry))
-                fleet.troubled.push_back(&each);
-        }
+        if (m_listed.contains(id.registry))
+            addTroubled(fleet, service.review);
     }
-    for (qsizetype i = 0; i < rows.size() && !fleet.troubled.empty(); ++i) {
-        const Row &row = rows[i];
-        // A permanent key says nothing about its host.
-        if (row.instance->hasTtl && !row.ours && !row.isReplaced && row.state != InstanceState::Late
-            && row.state != InstanceState::Expiring)
-            fleet.healthy.push_back(row.instance.get());
-    }
+    if (!fleet.troubled.empty())
+        addHealthy(fleet, {rows.constData(), size_t(rows.size())});
     m_explanation = explain(fleet);
     m_explainedAt = clock.now;
     m_needsExplanation = false;
@@ -373,42 +367,6 @@ void HealthMonitor::remember(Tracked &service, ServiceCounts &verdict, const Hea
         return !kept.contains(each.instance.get()) && (excess-- > 0 || isOutdated(each));
     });
     service.review.validUntil = 0;
-}
-
-/// A cause is shown for as long as it explains an alarm or a question.
-QList<Cause> HealthMonitor::causesOf(const QList<ServiceCounts> &services, bool isDevelopment) const
-{
-    QList<Cause> causes = isDevelopment ? QList<Cause>() : m_explanation.causes;
-    QList<Cause> loops;
-    QSet<const PackedInstance *> alarming;
-    for (const ServiceCounts &service : services) {
-        if (service.reasons.testFlag(Reason::Restarting))
-            loops.emplaceBack(m_services.at(service.id()).review.restarts.value_or(Cause()))
-                .isConfirmed = !service.isDevelopment;
-        for (qsizetype i = 0; i < service.missing.size() && service.reasons.testFlag(Reason::Lost);
-             ++i)
-            alarming.insert(service.missing[i].instance.get());
-    }
-    causes += mergeLoops(loops);
-    for (Cause &cause : causes) {
-        std::set<ServiceId> affected;
-        for (const Lifetime &each : std::as_const(cause.members)) {
-            if (cause.isLoop() || each.exit == Exit::Running
-                || alarming.contains(each.instance.get()))
-                affected.insert(ServiceId::of(*each.instance));
-        }
-        for (const ServiceId &id : affected) {
-            if (const ServiceCounts *service = findService(services, id))
-                (releasedStateOf(*service) == ServiceState::Down ? cause.down : cause.degraded)
-                    .append(id);
-        }
-    }
-    causes.removeIf(
-        [](const Cause &each) { return each.down.isEmpty() && each.degraded.isEmpty(); });
-    std::ranges::stable_sort(causes, {}, [](const Cause &each) {
-        return std::pair(!each.isConfirmed, each.down.isEmpty());
-    });
-    return causes;
 }
 
 void HealthMonitor::dropOldestAbsent()
@@ -541,9 +499,15 @@ RowsUpdate HealthMonitor::update(const Rows &before, const Rows &registered, Hea
     update.unlisted = unlisted;
     update.ambiguities = expected.ambiguities;
     update.isDevelopment = isDevelopment;
-    update.causes = causesOf(services, isDevelopment);
+    update.incidents = formIncidents(isDevelopment ? Explanation() : m_explanation, services,
+                                     [this](const ServiceId &id) {
+                                         return m_services.at(id).review.restarts.value_or(Cause());
+                                     });
+    update.causes = update.incidents;
+    update.causes.removeIf([](const Cause &each) { return each.kind == Cause::Kind::Service; });
     update.services = std::move(services);
-    m_nextUpdate = clock.nextChange;
+    m_nextUpdate = m_needsExplanation ? clock.nextChange
+                                      : std::min(clock.nextChange, m_explanation.validUntil);
     m_isDirty = false;
     return update;
 }

@@ -20,8 +20,9 @@ public:
     void invalidate() { m_isDirty = true; } ///< makes an update due
 
     void record(const Change &change, const Stamp &when, qint64 lastSeen = 0); ///< see Lifetime
-    void addClaims(const KeyClaims &keys);    ///< that this program has written; they are stored
-    void setHeard(bool isHeard, EpochMs now); ///< whether etcd responds and has a leader
+    void addClaims(const KeyClaims &keys);       ///< that this program has written; they are stored
+    void setHeard(bool isHeard, EpochMs now);    ///< whether etcd responds and has a leader
+    void recordOutage(const EtcdOutage &outage); ///< such as an election
     /// The registry was restored or rebuilt and is now at `revision`, so later ones are void.
     void rewind(RegistryId registry, qint64 revision, EpochMs now);
     void merge(const RecentPast &past, const HealthClock &clock);
@@ -64,12 +65,10 @@ private:
     void followAnswers();
     void handOver(const ServiceId &from, const ServiceId &to);
 
-    void recordOutage(const TimeSpan &outage);
     void sampleStarts();
     bool isAllLocal() const;
     void explainLosses(const Rows &rows, HealthClock &clock);
     void remember(Tracked &service, ServiceCounts &verdict, const HealthClock &clock);
-    QList<Cause> causesOf(const QList<ServiceCounts> &services, bool isDevelopment) const;
     void dropOldestAbsent();
     void markPermanent(Rows &rows, const ServiceId &id, const QSet<QString> &keys) const;
     ResolvedExpectations trackExpected(const QList<ServiceCounts> &registered);

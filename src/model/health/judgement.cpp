@@ -308,19 +308,4 @@ bool judgeService(ServiceCounts &service, const ServiceReview &review,
     return counts.total() > 0 || reasons.toInt() != 0 || service.isFinished;
 }
 
-ServiceCounts judgePast(const ServiceId &id, const QList<Instance> &registered,
-                        const ServicePast &past, const Expectation &expectation,
-                        const ClusterPast &cluster)
-{
-    const Rows rows = sortedRows(registered);
-    ServiceCounts service{id.nameSpace, id.name, {}, id.registry};
-    service.expectation = expectation;
-    for (const Row &row : rowsOfService(rows, id))
-        service.counts.add(row.state);
-    HealthClock clock{past.lastChange.latest + inMs(HealthRules::restartGrace)};
-    const ServiceRecord record{past, {}, {}, expectation.minimum > 0};
-    judgeService(service, reviewService(id, rows, record, cluster, clock), {}, false, clock);
-    return service;
-}
-
 } // namespace EtcdRegistry

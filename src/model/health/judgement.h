@@ -10,10 +10,4 @@ namespace EtcdRegistry {
 bool judgeService(ServiceCounts &service, const ServiceReview &review,
                   const Explanation &explanation, bool isDevelopment, HealthClock &clock);
 
-/// The verdict by the same rules just after `past.lastChange`, when `registered` were its
-/// instances.
-ServiceCounts judgePast(const ServiceId &id, const QList<Instance> &registered,
-                        const ServicePast &past, const Expectation &expectation,
-                        const ClusterPast &cluster);
-
 } // namespace EtcdRegistry

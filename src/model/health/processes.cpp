@@ -450,9 +450,17 @@ private:
     /// Whether the end of a process may be part of a restart loop.
     bool mayRestart(const Process &process) const
     {
+        const EtcdOutage *outage = outageBefore(process, m_cluster.outages);
         return !process.isDismissed && !process.isOurs
                && !(process.isJobRun && m_emptiesService[&process - m_all.data()])
-               && !followsOutage(process, m_cluster.outages);
+               && (!outage || outage->isElection());
+    }
+
+    /// Such an end is no restart, but does not end a loop either.
+    bool followsElection(const Process &process) const
+    {
+        const EtcdOutage *outage = outageBefore(process, m_cluster.outages);
+        return outage && outage->isElection();
     }
 
     /// Follows the unbroken line of restarts that led to `head`. Returns their number if it is a
@@ -464,7 +472,8 @@ private:
                          : head.began.earliest - time < inMs(HealthRules::restartWindow);
         };
         const auto diedYoung = [&](const Process &each) {
-            return isShortLife(each, HealthRules::shortLife) && isRecent(each.ended.latest);
+            return isShortLife(each, HealthRules::shortLife) && isRecent(each.ended.latest)
+                   && !followsElection(each);
         };
         std::vector<Process *> line{&head};
         int inPlace = 0;
@@ -491,7 +500,7 @@ private:
             hasEnded |= each->isLate || each->exit != Exit::Running;
             const bool hasCrashed = each->hasFailed() && !each->isJobRun
                                     && (each->ended.isExact() || each->isTakenOver)
-                                    && isRecent(each->ended.earliest);
+                                    && isRecent(each->ended.earliest) && !followsElection(*each);
             inPlace += isInPlace(*each, next)
                        && (each->exit == Exit::Running || hasCrashed
                            || (isStale && isRecent(each->ended.latest)));
@@ -541,22 +550,27 @@ private:
 
 } // namespace
 
-bool followsOutage(const Process &process, const QList<TimeSpan> &outages)
+const EtcdOutage *outageBefore(const Process &process, const EtcdOutages &outages)
 {
     const Stamp &ended = process.ended;
-    const auto fits = [&](const TimeSpan &outage) {
+    const auto fits = [&](const EtcdOutage &outage) {
         // A new leader renews all leases once, so they expire a TTL later.
-        if (ended.latest < outage.first
-            || ended.latest > outage.second + inMs(HealthRules::together + process.ttl))
+        const auto delay = outage.hasSilence ? HealthRules::together : HealthRules::afterElection;
+        if (ended.latest < outage.began || ended.latest > outage.ended + inMs(delay + process.ttl))
             return false;
+        if (process.isLate)
+            return outage.isElection();
         // A stalled etcd revokes them when it wakes. The stall is noticed only after a timeout.
         return ended.isExact()
-               || (ended.earliest >= outage.first - inMs(HealthRules::together)
-                   && ended.earliest <= outage.second
+               || (ended.earliest >= outage.began - inMs(HealthRules::together)
+                   && ended.earliest <= outage.ended
                    && ended.latest - ended.earliest
                           >= process.instance->ttl.value_or(std::chrono::seconds(0)).count());
     };
-    return process.hasFailed() && std::ranges::any_of(outages, fits);
+    if (!process.hasFailed() && !process.isLate)
+        return nullptr;
+    const auto found = std::find_if(outages.rbegin(), outages.rend(), fits);
+    return found == outages.rend() ? nullptr : &*found;
 }
 
 ProcessTrace traceProcesses(Processes &processes, const ClusterPast &cluster, HealthClock *clock)

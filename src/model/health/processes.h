@@ -47,8 +47,8 @@ struct ProcessTrace
     int unobservedRestarts = 0; ///< of its running processes, at their addresses
 };
 
-/// Whether it ended when leases do that nobody renewed during an outage or a stall of etcd.
-bool followsOutage(const Process &process, const QList<TimeSpan> &outages);
+/// The latest outage after which it failed when a key does that could not be renewed; null: none.
+const EtcdOutage *outageBefore(const Process &process, const EtcdOutages &outages);
 
 /// Pairs the departures of one service with their replacements, and finds its crash loops: the
 /// current ones, or all if `clock` is null. Revisions give only the order. Pure; any thread.

@@ -283,7 +283,7 @@ ServiceReview reviewService(const ServiceId &id, const Rows &rows, const Service
     Processes all;
     all.reserve(own.size() + past.departures.size());
     QSet<qint64> drainedKeys; // by their first revision: a drain may have deleted them
-    std::optional<std::chrono::milliseconds> usualTtl;
+    std::optional<std::chrono::milliseconds> usualTtl = past.ttl;
     for (const Row &row : own) {
         const PackedInstance &instance = *row.instance;
         usualTtl = std::max(usualTtl, instance.ttl);

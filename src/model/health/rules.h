@@ -11,6 +11,7 @@ struct HealthRules
     static constexpr std::chrono::seconds restartGrace{10};   ///< after the last clean exit
     static constexpr std::chrono::seconds leaderGrace{10};    ///< for a switchover
     static constexpr std::chrono::seconds together{30};       ///< plus the TTL
+    static constexpr std::chrono::seconds afterElection{5};   ///< plus the TTL
     static constexpr std::chrono::seconds assumedTtl{30};     ///< if no instance shows one
     static constexpr std::chrono::seconds minLifetime{2};     ///< closer starts are one deployment
     static constexpr std::chrono::minutes maxOverlap{5};      ///< of a process and its replacement

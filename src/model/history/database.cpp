@@ -166,6 +166,11 @@ qint64 Database::insert(const char *sql, Values values)
     return query ? query->lastInsertId().toLongLong() : 0;
 }
 
+bool Database::hasTable(const char *name)
+{
+    return integer("SELECT 1 FROM sqlite_master WHERE name = ?", {QString::fromLatin1(name)}) != 0;
+}
+
 void Database::setPragma(const char *name, qint64 value)
 {
     if (hasFailed())

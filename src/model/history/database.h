@@ -63,6 +63,7 @@ public:
     qint64 integer(const char *sql, Values values = {}); ///< of the first row; 0: none
     qint64 insert(const char *sql, Values values);       ///< returns the row ID
     qint64 update(const char *sql, Values values);       ///< returns the number of changed rows
+    bool hasTable(const char *name);
     void setPragma(const char *name, qint64 value);
 
     /// Commits all that `work` does, or nothing. Errors name the file and what to do.

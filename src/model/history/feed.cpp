@@ -15,6 +15,8 @@ static Feed loadFeed(Database &database, const HistorySource &source, qint64 era
         feed.id = row.integer(0);
         feed.floor = row.integer(1);
     }
+    if (database.hasTable("thinned"))
+        feed.thinned = database.integer("SELECT max(last) FROM thinned WHERE feed = ?", {feed.id});
     feed.restoredAfter = database.integer(
         "SELECT max(ended) FROM spans JOIN feeds ON feed = feeds.id WHERE era < ? AND registry = ?",
         {era, source.registry.toString()});
@@ -135,10 +137,11 @@ Feed::Bounds Feed::boundsAt(Database &database, const Moment &moment) const
         if (span.began >= time)
             bounds.high = std::min(bounds.high, span.first);
         if (span.began <= time && time <= span.ended) {
-            const qint64 marked =
-                database.integer("SELECT revision FROM marks WHERE feed = ? AND time BETWEEN ? AND "
-                                 "? AND revision > ? ORDER BY time DESC LIMIT 1",
-                                 {id, span.began, time, span.first});
+            // Departures are recorded when their leases are checked, and so not always in order.
+            const qint64 marked = database.integer(
+                "SELECT max(revision) FROM (SELECT revision FROM marks WHERE feed = ? AND time "
+                "BETWEEN ? AND ? AND revision > ? ORDER BY time DESC LIMIT 64)",
+                {id, span.began, time, span.first});
             const qint64 revision =
                 time == span.ended ? span.last : std::clamp(marked, span.first, span.last);
             return {revision, revision};

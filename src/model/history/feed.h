@@ -22,7 +22,16 @@ struct HistorySource
 
 // The values of these three are stored.
 /// Why the revisions before a span are missing, if they are.
-enum class GapReason { Pending, Compacted, Restored, NotReplayable, TooOld, Unreadable, Deleted };
+enum class GapReason {
+    Pending,
+    Compacted,
+    Restored,
+    NotReplayable,
+    TooOld,
+    Unreadable,
+    Deleted,
+    Thinned, ///< only changes of documents are missing; see Feed::thinned
+};
 /// How a version began. Only a listing showed the last two, and Listed is no event.
 enum class Beginning { Listed, Joined, Changed, Renewed, JoinedUnseen, ChangedUnseen };
 /// How it ended. Unknown: its end is only an upper bound. Vanished: only a listing showed it.
@@ -75,8 +84,9 @@ struct Feed
     /// Of an inherited feed: the source under which some keys of `source` were recorded. It is
     /// only read.
     std::optional<HistorySource> former{};
-    bool wasCurrent = false;    ///< an inherited feed is of the latest era
-    qint64 floor = 0;           ///< events up to this revision were deleted
+    bool wasCurrent = false; ///< an inherited feed is of the latest era
+    qint64 floor = 0;        ///< events up to this revision were deleted
+    qint64 thinned = 0; ///< changes that are not ChangeWeight::Major were deleted up to this one
     qint64 restoredAfter = 0;   ///< the last time of the previous era; 0: there is none
     QList<CoveredSpan> spans{}; ///< by their first revision; they may overlap
     QList<ClockJump> jumps{};   ///< set by all()

@@ -115,6 +115,9 @@ bool FeedWriter::contradicts(const Baseline &baseline, qint64 time)
                   const Version version = latest(bytesOf(instance->key()), covered);
                   if (version.id == 0)
                       return !mayBeNewlyRead(*instance);
+                  if (version.revision < instance->modRevision && version.ending == Ending::Replaced
+                      && instance->modRevision <= m_feed.thinned)
+                      return false;
                   return version.revision != instance->modRevision || version.until <= covered
                          || version.value != instance->documentView();
               });
@@ -249,6 +252,10 @@ void FeedWriter::put(const Instance &instance, Beginning beginning, qint64 time,
         before.until >= revision && (isV2() || before.created == instance.createRevision);
     const bool hasRestarted = isSameKey && isRestart(instance, before.lease);
     const bool continues = isSameKey && !hasRestarted;
+    // Another recorder is ahead of this one, and the size limit has deleted this change.
+    if (continues && revision <= m_feed.thinned && before.until > revision
+        && before.ending == Ending::Replaced && m_feed.covers(revision - 1, revision))
+        return;
     const bool isRenewal = continues && before.value == instance.document;
     if (isRenewal && isV2() && same.id == 0) {
         // That it was created again shows that the key is not a test of ours; see KeyClaim.
@@ -341,6 +348,11 @@ void FeedWriter::writeChanges(const HistoryStep &step)
                            {m_feed.id, marked, change->revision});
     }
     for (const RecordedChange &change : step.changes) {
+        if (const PackedInstance &gone = *change.instance; isGone(change.kind) && gone.ttl)
+            m_database.run("INSERT INTO ttls VALUES (?, ?, ?, ?) ON CONFLICT DO UPDATE SET ttl = "
+                           "excluded.ttl WHERE ttl < excluded.ttl",
+                           {m_feed.id, notNull(gone.nameSpace), notNull(gone.service),
+                            qint64(gone.ttl->count())});
         if (isGone(change.kind))
             remove(bytesOf(change.instance->key()), change.revision,
                    step.isListing ? Ending::Vanished : endingOf(change.kind), change.time);

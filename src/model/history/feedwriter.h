@@ -13,7 +13,7 @@ namespace EtcdRegistry {
 struct RecordedChange
 {
     Change::Kind kind = Change::Kind::Joined;
-    PackedInstancePtr instance; ///< if it has gone, only its key counts
+    PackedInstancePtr instance; ///< if it has gone, only its key and TTL count
     qint64 revision = 0;
     qint64 time = 0; ///< ms since the epoch; 0: not known
 };

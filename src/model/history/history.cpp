@@ -306,7 +306,7 @@ auto History::read(Function function)
              });
 }
 
-QFuture<Result<PastState>> History::stateAt(const Moment &moment)
+QFuture<Result<PastState>> History::stateAt(const Moment &moment, PastDocuments documents)
 {
     using Listed = LiveSide::Listed;
     QList<RegistryId> asked;
@@ -324,42 +324,48 @@ QFuture<Result<PastState>> History::stateAt(const Moment &moment)
                                       side->list(registry, moment.revision, promise);
                                   });
     }
-    return whenAll(listings, this) | then(this, [this, moment, asked](const QList<Listed> &listed) {
-               return read([=, error = m_error](Database &database, QList<HistorySource> sources) {
-                   PastState state;
-                   for (qsizetype i = 0; i < listed.size(); ++i) {
-                       if (listed[i]) {
-                           state.instances += layoutOf(asked[i]).decodeAll(*listed[i], Api::V3, {});
-                           state.known += asked[i];
-                       } else if (isFutureRevision(listed[i].error())) {
-                           state.unknown = QStringList{
-                               tr("The cluster has not reached %1 yet.").arg(moment.toString())};
-                       } else {
-                           continue;
-                       }
-                       sources.removeIf([&](const HistorySource &source) {
-                           return source.registry == asked[i];
-                       });
-                   }
-                   // The stores count separately, and a bare revision means that of v3.
-                   for (qsizetype i = sources.size() - 1; i >= 0 && !asked.isEmpty(); --i) {
-                       if (sources[i].registry.api() == Api::V2)
-                           state.unknown +=
-                               tr("%1 is in the v2 store, which has other revisions. Add api=v2 or "
-                                  "api=v3 to the connection.")
-                                   .arg(RegistryTitles().registry(sources.takeAt(i).registry));
-                   }
-                   const PastState stored = HistoryReader(database, sources).stateAt(moment);
-                   state.instances += stored.instances;
-                   state.unknown += stored.unknown.isEmpty() || error.isEmpty()
-                                        ? stored.unknown
-                                        : QStringList{error};
-                   state.known += stored.known;
-                   if (!asked.isEmpty())
-                       std::ranges::stable_sort(state.instances, clusterLess<Instance, Instance>);
-                   return state;
-               });
-           });
+    return whenAll(listings, this)
+           | then(this, [this, moment, documents, asked](const QList<Listed> &listed) {
+                 return read([=, error = m_error](Database &database,
+                                                  QList<HistorySource> sources) {
+                     PastState state;
+                     for (qsizetype i = 0; i < listed.size(); ++i) {
+                         if (listed[i]) {
+                             state.instances +=
+                                 layoutOf(asked[i]).decodeAll(*listed[i], Api::V3, {});
+                             state.known += asked[i];
+                         } else if (isFutureRevision(listed[i].error())) {
+                             state.unknown = QStringList{
+                                 tr("The cluster has not reached %1 yet.").arg(moment.toString())};
+                         } else {
+                             continue;
+                         }
+                         sources.removeIf([&](const HistorySource &source) {
+                             return source.registry == asked[i];
+                         });
+                     }
+                     // The stores count separately, and a bare revision means that of v3.
+                     for (qsizetype i = sources.size() - 1; i >= 0 && !asked.isEmpty(); --i) {
+                         if (sources[i].registry.api() == Api::V2)
+                             state.unknown +=
+                                 tr("%1 is in the v2 store, which has other revisions. Add api=v2 "
+                                    "or "
+                                    "api=v3 to the connection.")
+                                     .arg(RegistryTitles().registry(sources.takeAt(i).registry));
+                     }
+                     const PastState stored =
+                         HistoryReader(database, sources).stateAt(moment, documents);
+                     state.instances += stored.instances;
+                     state.unknown += stored.unknown.isEmpty() || error.isEmpty()
+                                          ? stored.unknown
+                                          : QStringList{error};
+                     state.known += stored.known;
+                     state.hasOlderDocuments = stored.hasOlderDocuments;
+                     if (!asked.isEmpty())
+                         std::ranges::stable_sort(state.instances, clusterLess<Instance, Instance>);
+                     return state;
+                 });
+             });
 }
 
 QFuture<Result<RecentPast>> History::recentPast()
@@ -371,8 +377,10 @@ QFuture<Result<RecentPast>> History::recentPast()
 
 void History::setVerdict(const RowsUpdate &update)
 {
-    const HistoryVerdict before =
-        std::exchange(m_verdict, {update.causes, update.cluster, update.isDevelopment});
+    const HistoryVerdict before = std::exchange(m_verdict, {.incidents = update.incidents,
+                                                            .cluster = update.cluster,
+                                                            .isDevelopment = update.isDevelopment,
+                                                            .rows = update.registered});
     for (const ServiceId &id : update.dormant)
         m_verdict.expectations.insert(id, {.isOptional = true});
     for (const ServiceCounts &service : update.services) {
@@ -382,29 +390,35 @@ void History::setVerdict(const RowsUpdate &update)
             m_verdict.alarms.insert(service.id(), stateOf(service));
     }
     m_titles = RegistryTitles(update.services);
-    const auto textOf = [](const Cause &cause) { return cause.text(); };
+    const auto shapeOf = [](const Cause &cause) {
+        return std::tuple(cause.kind, cause.where, cause.members.size(), cause.count,
+                          cause.isConfirmed);
+    };
     if (before.alarms != m_verdict.alarms || before.expectations != m_verdict.expectations
         || before.isDevelopment != update.isDevelopment
-        || !std::ranges::equal(before.causes, update.causes, {}, textOf, textOf))
+        || !std::ranges::equal(before.incidents, update.incidents, {}, shapeOf, shapeOf))
         Q_EMIT eventsWritten();
+}
+
+void History::complete(HistoryQuery &query) const
+{
+    query.verdict = m_verdict;
+    query.verdict.isCutOff = m_isCutOff;
+    query.verdict.now = QDateTime::currentMSecsSinceEpoch();
+    query.editLog = m_editLog;
 }
 
 QFuture<Result<HistorySpan>> History::span(HistoryQuery query)
 {
-    query.verdict = m_verdict;
-    query.editLog = m_editLog;
+    complete(query);
     return read([query](Database &database, const QList<HistorySource> &sources) {
         return HistoryReader(database, sources).span(query);
     });
 }
 
-QFuture<Result<Timeline>> History::timeline(const QDateTime &since, const ServiceTest &isWanted)
+QFuture<Result<Timeline>> History::timeline(HistoryQuery query)
 {
-    const HistoryQuery query{.from = {since},
-                             .isWanted = isWanted,
-                             .verdict = m_verdict,
-                             .editLog = m_editLog,
-                             .titles = m_titles};
+    complete(query);
     return read([query](Database &database, const QList<HistorySource> &sources) {
         return readTimeline(database, sources, query);
     });

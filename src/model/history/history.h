@@ -46,14 +46,15 @@ public:
     void replayAll();
 
     /// A revision of the current era is read from etcd if it is not compacted.
-    QFuture<Result<PastState>> stateAt(const Moment &moment);
+    QFuture<Result<PastState>> stateAt(const Moment &moment,
+                                       PastDocuments documents = PastDocuments::Exact);
     QFuture<Result<HistorySpan>> span(HistoryQuery query);
     QFuture<Result<RecentPast>> recentPast();
-    /// The current causes head the summaries. A development cluster has no outages to mark.
+    /// It says which incidents are ongoing. A development cluster has no outages to mark.
     void setVerdict(const RowsUpdate &update);
+    void setCutOff(bool isCutOff) { m_isCutOff = isCutOff; }  ///< see HistoryVerdict
     const RegistryTitles &titles() const { return m_titles; } ///< as of the last verdict
-    /// For the window, whose spelling of places it has.
-    QFuture<Result<Timeline>> timeline(const QDateTime &since, const ServiceTest &isWanted = {});
+    QFuture<Result<Timeline>> timeline(HistoryQuery query);
     QFuture<std::optional<Instance>> lastVersion(const InstanceId &id);
 
 Q_SIGNALS:
@@ -70,6 +71,7 @@ private:
     void record();
     void restartRecorders();
     QList<HistorySource> sources() const;
+    void complete(HistoryQuery &query) const;
     template <typename Function>
     auto read(Function function);
 
@@ -83,6 +85,7 @@ private:
     RegistryTitles m_titles;
     HistoryVerdict m_verdict;
     std::shared_ptr<EditLog> m_editLog;
+    bool m_isCutOff = false;
     bool m_isOpen = false;
     bool m_isOnDisk = false;
     bool m_hasWriteFailed = false;

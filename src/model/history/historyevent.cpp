@@ -3,9 +3,11 @@
 
 #include "base/plaintext.h"
 #include "layout/semantics.h"
+#include "model/base/durationtext.h"
 #include "model/rows/registrytitles.h"
 
 #include <QCoreApplication>
+#include <QLocale>
 
 namespace EtcdRegistry {
 
@@ -14,9 +16,9 @@ struct HistoryEventText
     Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::HistoryEvent)
 };
 
-static QString gapReasonText(GapReason reason)
+QString HistoryGap::reasonText() const
 {
-    switch (reason) {
+    switch (revisions.reason) {
     case GapReason::Pending:
         return HistoryEventText::tr("they have not been read from etcd yet");
     case GapReason::Compacted:
@@ -28,6 +30,7 @@ static QString gapReasonText(GapReason reason)
     case GapReason::TooOld:
         return HistoryEventText::tr("reading them would put too much load on etcd");
     case GapReason::Deleted:
+    case GapReason::Thinned:
         return HistoryEventText::tr("the size or age limit in the settings deleted them");
     case GapReason::Unreadable:
         break;
@@ -35,20 +38,119 @@ static QString gapReasonText(GapReason reason)
     return HistoryEventText::tr("etcd did not confirm that it delivered all of them");
 }
 
-QString HistoryGap::text() const
+static QString registriesText(const QList<RegistryId> &registries)
 {
     QStringList titles;
     for (const RegistryId registry : registries)
         titles += RegistryTitles(registries).registry(registry);
-    const QString title = titles.join(HistoryEventText::tr(", "));
-    const QString reason = gapReasonText(revisions.reason);
+    return titles.join(HistoryEventText::tr(", "));
+}
+
+QString HistoryGap::title() const
+{
+    QString names = registries.size() > 2
+                        ? HistoryEventText::tr("%1 registries").arg(registries.size())
+                        : registriesText(registries);
+    if (registries.size() == 1 && registries.first().api() == Api::V2)
+        names = HistoryEventText::tr("%1 (v2)").arg(names);
+    return (revisions.reason == GapReason::Thinned
+                ? HistoryEventText::tr("Changes of documents are missing in %1")
+                : HistoryEventText::tr("Events may be missing in %1"))
+        .arg(names);
+}
+
+QString HistoryGap::text() const
+{
+    const QString title = registriesText(registries);
+    const QString reason = reasonText();
     if (revisions.reason == GapReason::Restored)
         return HistoryEventText::tr("%1: events may be missing: %2.").arg(title, reason);
+    if (revisions.reason == GapReason::Thinned)
+        return HistoryEventText::tr("%1: the size limit in the settings deleted changes of "
+                                    "documents up to revision %2, but no join or departure.")
+            .arg(title, QString::number(revisions.to));
     if (revisions.from == 0)
         return HistoryEventText::tr("%1: events up to revision %2 are missing: %3.")
             .arg(title, QString::number(revisions.to), reason);
     return HistoryEventText::tr("%1: events of revisions %2 to %3 may be missing: %4.")
         .arg(title, QString::number(revisions.from + 1), QString::number(revisions.to), reason);
+}
+
+std::optional<InstanceState> HistorySummary::sign() const
+{
+    if (!isIncident)
+        return std::nullopt;
+    if (kind == Kind::Cluster)
+        return InstanceState::Broken;
+    return isOutage    ? InstanceState::Down
+           : isTrouble ? InstanceState::Late
+                       : InstanceState::Question;
+}
+
+QString HistorySummary::lastedText(const QDateTime &now) const
+{
+    const auto between = [](const QDateTime &from, const QDateTime &to) {
+        const auto length =
+            std::chrono::ceil<std::chrono::seconds>(std::chrono::milliseconds(from.msecsTo(to)));
+        return wholeDurationText(std::max(length, std::chrono::seconds(1)));
+    };
+    if (!isIncident)
+        return {};
+    if (isOngoing)
+        return when.isExact() ? HistoryEventText::tr("%1 so far").arg(between(when.latest, now))
+                              : HistoryEventText::tr("ongoing");
+    if (!ended.latest.isValid())
+        return HistoryEventText::tr("no recovery seen");
+    if (when.isExact() && ended.isExact())
+        return between(when.latest, ended.latest);
+    return when.earliest.isValid()
+               ? HistoryEventText::tr("at most %1").arg(between(when.earliest, ended.latest))
+               : HistoryEventText::tr("unknown");
+}
+
+QString HistorySummary::periodText(QString (*format)(const QDateTime &)) const
+{
+    const QString began = when.text(format);
+    if (isOngoing && when.isExact())
+        return HistoryEventText::tr("since %1").arg(began);
+    if (!when.isExact() || !ended.latest.isValid() || ended.text(format) == began)
+        return began;
+    return (ended.isExact() ? HistoryEventText::tr("%1 to %2")
+                            : HistoryEventText::tr("%1; ended %2"))
+        .arg(began, ended.text(format));
+}
+
+bool HistorySummary::isUnobservedAbsence() const
+{
+    return isIncident && !isTrouble && kind == Kind::Losses && cause.kind == Cause::Kind::Service
+           && !when.isExact() && ended.latest.isValid();
+}
+
+bool HistorySummary::affects(const ServiceId &service) const
+{
+    return std::ranges::count(services, service, &AffectedService::service) > 0;
+}
+
+bool HistorySpan::isIncomplete() const
+{
+    return cutAt || std::ranges::any_of(gaps, [](const HistoryGap &each) {
+               return each.revisions.reason != GapReason::Thinned;
+           });
+}
+
+QString HistorySpan::calmText() const
+{
+    return isIncomplete()
+               ? HistoryEventText::tr("No incident is known, but part of this period is missing")
+               : HistoryEventText::tr("No incidents in this period");
+}
+
+QString HistorySpan::cutText() const
+{
+    return cutAt ? HistoryEventText::tr("This period has too many events, so incidents before %1 "
+                                        "are missing. Filter by service to see them.")
+                       .arg(dateTimeText(cutAt->latest))
+                 : QString();
 }
 
 JournalEntry HistoryEvent::entry() const
@@ -65,6 +167,9 @@ QString eventText(const HistoryEvent &event)
     const JournalEntry entry = event.entry();
     if (event.kind == Change::Kind::Changed && !event.before)
         return HistoryEventText::tr("%1 changed").arg(entry.instance);
+    if (event.repeats > 0)
+        return HistoryEventText::tr("%1 (and %2 earlier changes of the same fields)")
+            .arg(plainLine(entry.text()), QLocale().toString(event.repeats));
     return plainLine(entry.text());
 }
 

@@ -2,15 +2,14 @@
 #pragma once
 
 #include "live/liveinstance.h"
+#include "model/history/changerater.h"
 #include "model/history/feed.h"
 #include "model/journal/journalentry.h"
+#include "model/rows/verdict.h"
 
 namespace EtcdRegistry {
 
 // What a history is read into. Values; any thread.
-
-/// What an event meant for its service, the most notable last.
-enum class EventRole : quint8 { None, Departure, Deploy, Crash };
 
 /// An instance joined, changed or went.
 struct HistoryEvent
@@ -23,11 +22,9 @@ struct HistoryEvent
     bool isRevisionExact = true; ///< else it had happened by then
     TimeBounds when{};
     OwnChange ownChange = OwnChange::None;
-    // Set by summarize():
-    EventRole role = EventRole::None; ///< only deploys and crashes
-    bool isOutage = false;            ///< it took its service down
-    qint64 replacedAt = 0;            ///< see Process
-    qint64 recoveredAt = 0;           ///< the revision that ended its outage; 0: none has
+    ChangeWeight weight = ChangeWeight::Major; ///< less only for some changes
+    qsizetype repeats = 0;  ///< earlier changes of the same fields; see HistoryQuery::foldsChanges
+    bool isEarlier = false; ///< than the period, and only read to understand it
 
     JournalEntry entry() const; ///< the same facts, without the time
     Moment moment() const { return {when.latest, revision, era}; } ///< just after it
@@ -41,31 +38,78 @@ struct HistoryGap
     RevisionGap revisions{};
     TimeBounds when{};
 
-    QString text() const; ///< one sentence
+    QString text() const;       ///< one sentence
+    QString title() const;      ///< "Events of Kratos may be missing"
+    QString reasonText() const; ///< "etcd has compacted them"
 };
 
-/// Events that belong together, in one sentence.
+/// A service's part in a summary. A stamp that is null has not happened.
+struct AffectedService
+{
+    ServiceId service;
+    qint64 era = 0; ///< of the revisions
+    int instances = 0;
+    Stamp began{};
+    Stamp restored{}; ///< when the last of those instances was replaced
+    bool wasDown = false;
+    Stamp wentDown{}; ///< null also if that is not known
+    Stamp cameBack{};
+    bool isOngoing = false; ///< the present verdict still has it in this incident
+    QList<Stamp> failures{};
+};
+
+/// Events that belong together: an incident, or an ordinary change. Its texts are plain lines.
 struct HistorySummary
 {
-    enum class Kind { Loss, Rollout, Cause, OwnAction }; ///< Cause: of a current alarm
+    enum class Kind : quint8 { Losses, Rollout, OwnAction, Cluster };
 
-    Kind kind = Kind::Loss;
-    bool isTrouble = false;
-    QString text{};
+    Kind kind = Kind::Losses;
+    bool isIncident = false;
+    bool isTrouble = false; ///< an incident that is an alarm, and not a question
+    bool isOutage = false;  ///< such an alarm took a service down
+    bool isOngoing = false;
+    bool isCurrentCause = false; ///< `text` is that of the banner
+    QString title{};
+    QString effect{};
+    QString text{}; ///< both in one sentence, as `history` prints it
     TimeBounds when{};
-    qsizetype firstEvent = 0; ///< an index into HistorySpan::events
-    bool isOutage = false;    ///< a service went down
-    QString cause{};          ///< a label for the timeline; empty: the health rules found no cause
+    TimeBounds ended{};                ///< invalid: no recovery is known
+    Moment before{};                   ///< just before its first event
+    Moment last{};                     ///< of its last event; null if it has not ended
+    Cause cause{};                     ///< of an incident, with all its members
+    QList<AffectedService> services{}; ///< those that were down first
+
+    std::optional<InstanceState> sign() const;
+    /// "26 min", "26 min so far" or "unknown"; empty for an ordinary change.
+    QString lastedText(const QDateTime &now = QDateTime::currentDateTimeUtc()) const;
+    QString periodText(
+        QString (*format)(const QDateTime &) = recentTimeText) const; ///< "03:09:05 to 03:35:12"
+    bool affects(const ServiceId &service) const;
+    /// One service was absent while nobody watched, and is back. It may only have restarted.
+    bool isUnobservedAbsence() const;
 };
 
 /// What happened between two moments, the oldest first.
 struct HistorySpan
 {
     QList<HistoryEvent> events{};
-    bool hasMore = false; ///< older events were left out
+    bool hasMore = false;         ///< older events were left out
+    qsizetype omittedChanges = 0; ///< older changes of little weight were left out too
     QList<HistoryGap> gaps{};
     QList<JournalEntry> notes{}; ///< see JournalTable::notes()
     QList<HistorySummary> summaries{};
+    std::optional<TimeBounds> cutAt{}; ///< the summaries lack what happened before
+
+    /// Whether joins or departures of the period may be missing, so that it cannot be called calm.
+    bool isIncomplete() const;
+    QString calmText() const; ///< for a span without an incident
+    QString cutText() const;  ///< empty without `cutAt`
+};
+
+/// What to do where the size limit has deleted the changes of documents.
+enum class PastDocuments : quint8 {
+    Exact,   ///< the registry's state is unknown
+    Nearest, ///< an instance has the last earlier document that is left
 };
 
 /// The instances at one moment.
@@ -74,7 +118,8 @@ struct PastState
     QList<Instance> instances{}; ///< sorted by clusterLess()
     /// A sentence for each registry whose instances are missing, as they are not known.
     QStringList unknown{};
-    QList<RegistryId> known{}; ///< the other registries
+    QList<RegistryId> known{};      ///< the other registries
+    bool hasOlderDocuments = false; ///< see PastDocuments
 };
 
 QString eventText(const HistoryEvent &event); ///< "10.0.0.1:80 expired"; a plain line

@@ -69,6 +69,16 @@ constexpr std::array historySchema{
     "CREATE TABLE imports (name TEXT PRIMARY KEY, hash BLOB NOT NULL)",
 };
 
+// Releases up to 1.4.0 neither create nor read these, so a file that is only read may lack them.
+//   ttls       the longest TTL in milliseconds with which an instance of a service has gone
+//   thinned    revisions at which some key has an earlier document, as its changes were deleted
+constexpr std::array optionalTables{
+    "CREATE TABLE IF NOT EXISTS ttls (feed INTEGER, namespace TEXT, name TEXT, ttl INTEGER NOT "
+    "NULL, PRIMARY KEY (feed, namespace, name)) WITHOUT ROWID",
+    "CREATE TABLE IF NOT EXISTS thinned (feed INTEGER, last INTEGER, first INTEGER NOT NULL, "
+    "PRIMARY KEY (feed, last)) WITHOUT ROWID",
+};
+
 Error historyError(const QString &message, const QString &path)
 {
     return {.code = Error::Code::InvalidArgument,
@@ -165,6 +175,8 @@ Result<void> prepareForWriting(Database &database, const QSet<QString> &addresse
             database.setPragma("application_id", historyApplicationId);
             database.setPragma("user_version", historySchemaVersion);
         }
+        for (const char *statement : optionalTables)
+            database.run(statement);
         for (const QString &address : addresses)
             database.run("INSERT OR IGNORE INTO addresses VALUES (?)", {address});
     });

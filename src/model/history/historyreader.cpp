@@ -3,13 +3,9 @@
 
 #include "etcd/gatewayjson.h"
 #include "layout/layouts.h"
-#include "layout/processidentity.h"
-#include "layout/servicenames.h"
 #include "layout/succession.h"
 #include "model/history/feedsuccession.h"
 #include "model/history/feedwriter.h"
-#include "model/history/journaltable.h"
-#include "model/history/summaries.h"
 #include "model/rows/registrytitles.h"
 
 #include <QCoreApplication>
@@ -25,97 +21,6 @@ struct HistoryReaderText
 {
     Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::HistoryReader)
 };
-
-// Queries select these columns first, for storedEntry().
-#define ENTRY_COLUMNS "SELECT key, value, created, revision, lease"
-#define BEGINNINGS                                                                                 \
-    ENTRY_COLUMNS ", beginning, began, CASE WHEN beginning IN (2, 5) THEN (SELECT p.value FROM "   \
-                  "versions p INDEXED BY versions_by_key"                                          \
-                  " WHERE p.hash = v.hash AND p.revision < v.revision AND p.key = v.key ORDER BY " \
-                  "p.revision DESC LIMIT 1) END, service FROM versions v"
-#define ENDINGS ENTRY_COLUMNS ", ending, ended, until, service FROM versions"
-#define BEGAN_BETWEEN                                                                              \
-    " AND revision > ? AND revision <= ? AND beginning IN (1, 2, 4, 5) ORDER BY revision DESC, "   \
-    "id DESC"
-#define ENDED_BETWEEN " AND until > ? AND until <= ? AND ending >= 3 ORDER BY until DESC"
-
-Entry storedEntry(const Database::Cursor &row)
-{
-    const qint64 lease = row.integer(4);
-    return {.key = GatewayJson::keyFrom(row.bytes(0)),
-            .value = row.bytes(1),
-            .createRevision = row.integer(2),
-            .modRevision = row.integer(3),
-            .lease = lease,
-            .hasTtl = lease != 0};
-}
-
-InstancePtr storedInstance(const Feed &feed, const Entry &entry)
-{
-    const RegistryId registry = feed.source.registry;
-    return std::make_shared<const Instance>(layoutOf(registry).decode(entry, registry.api(), {}));
-}
-
-HistoryEvent beginningEvent(const Feed &feed, const Database::Cursor &row)
-{
-    Entry entry = storedEntry(row);
-    const auto beginning = Beginning(row.integer(5));
-    const bool isChange = beginning == Beginning::Changed || beginning == Beginning::ChangedUnseen;
-    HistoryEvent event{.kind = isChange ? Change::Kind::Changed : Change::Kind::Joined,
-                       .instance = storedInstance(feed, entry),
-                       .era = feed.era,
-                       .revision = entry.modRevision,
-                       .when = feed.timeOf(entry.modRevision, row.integer(6))};
-    if (entry.value = row.bytes(7); !entry.value.isNull())
-        event.before = storedInstance(feed, entry);
-    return event;
-}
-
-QList<Instance> storedState(Database &database, const Feed &feed, qint64 revision)
-{
-    QList<Entry> entries;
-    auto row = database.query(
-        ENTRY_COLUMNS
-        " FROM versions INDEXED BY versions_by_end WHERE feed = ? AND until > ? AND revision <= ?",
-        {feed.id, revision, revision});
-    while (row.next()) {
-        if (Entry entry = storedEntry(row); entry.key.startsWith(feed.source.prefix))
-            entries.append(std::move(entry));
-    }
-    // The TTLs of v2 are not stored, but such a layout has only keys that expire.
-    if (const LayoutDescription *about = descriptionOf(feed.source.registry);
-        about && about->sharesRoot && !about->mayBePermanent) {
-        for (Entry &entry : entries)
-            entry.hasTtl = true;
-    }
-    return layoutOf(feed.source.registry).decodeAll(entries, feed.source.registry.api(), {});
-}
-
-/// By revision within an era, and by time between eras, as those of v2 and v3 run side by side.
-QList<HistoryEvent> inHistoryOrder(QList<HistoryEvent> events)
-{
-    std::ranges::stable_sort(events, {}, [](const HistoryEvent &each) {
-        return std::tuple(each.era, each.revision, each.isRevisionExact,
-                          QStringView(each.instance->key), !isGone(each.kind));
-    });
-    if (events.isEmpty() || events.first().era == events.last().era)
-        return events;
-    QList<std::pair<qint64, qsizetype>> order(events.size());
-    qint64 time = openEnd;
-    for (qsizetype i = events.size() - 1; i >= 0; --i) {
-        if (i + 1 < events.size() && events[i].era != events[i + 1].era)
-            time = openEnd;
-        if (events[i].when.latest.isValid())
-            time = std::min(time, events[i].when.latest.toMSecsSinceEpoch());
-        order[i] = {time, i};
-    }
-    std::ranges::sort(order);
-    QList<HistoryEvent> sorted;
-    sorted.reserve(events.size());
-    for (const auto &each : std::as_const(order))
-        sorted.append(std::move(events[each.second]));
-    return sorted;
-}
 
 /// The gaps between samples are reported as one.
 QList<RevisionGap> joinedGaps(const Feed &feed)
@@ -176,19 +81,6 @@ QString nearestRevisions(const Feed &feed, qint64 low, qint64 high)
 
 } // namespace
 
-HistoryEvent storedEnding(const Feed &feed, const Database::Cursor &row)
-{
-    const auto ending = Ending(row.integer(5));
-    return {.kind = ending == Ending::Left      ? Change::Kind::Left
-                    : ending == Ending::Expired ? Change::Kind::Expired
-                                                : Change::Kind::Gone,
-            .instance = storedInstance(feed, storedEntry(row)),
-            .era = feed.era,
-            .revision = row.integer(7),
-            .isRevisionExact = ending != Ending::Vanished,
-            .when = feed.timeOf(row.integer(7), row.integer(6))};
-}
-
 HistoryReader::HistoryReader(Database &database, const QList<HistorySource> &sources)
     : m_database(database)
     , m_sources(sources)
@@ -237,34 +129,6 @@ QHash<qint64, ServiceId> HistoryReader::services(const Feed &feed,
     return services;
 }
 
-QList<HistoryEvent> HistoryReader::events(const Feed &feed, qint64 from, qint64 to,
-                                          const HistoryQuery &query) const
-{
-    constexpr qsizetype fewServices = 50;
-    const QHash<qint64, ServiceId> wanted = services(feed, query.isWanted);
-    QList<HistoryEvent> events;
-    const auto read = [&](const char *sql, qint64 owner, auto eventOf) {
-        qsizetype count = 0;
-        for (auto row = m_database.query(sql, {owner, from, to});
-             count <= query.maxEvents && row.next();) {
-            if (wanted.contains(row.integer(8))) {
-                events.prepend(eventOf(feed, row));
-                ++count;
-            }
-        }
-    };
-    if (!query.isWanted || wanted.size() > fewServices) {
-        read(BEGINNINGS " WHERE feed = ?" BEGAN_BETWEEN, feed.id, beginningEvent);
-        read(ENDINGS " WHERE feed = ?" ENDED_BETWEEN, feed.id, storedEnding);
-        return events;
-    }
-    for (auto service = wanted.keyBegin(); service != wanted.keyEnd(); ++service) {
-        read(BEGINNINGS " WHERE service = ?" BEGAN_BETWEEN, *service, beginningEvent);
-        read(ENDINGS " WHERE service = ?" ENDED_BETWEEN, *service, storedEnding);
-    }
-    return events;
-}
-
 /// An event may be in both, with a time in one. A key that only changed its registry has not gone.
 void HistoryReader::addInherited(QList<HistoryEvent> &events,
                                  const QList<HistoryEvent> &inherited) const
@@ -291,37 +155,70 @@ void HistoryReader::addInherited(QList<HistoryEvent> &events,
     }
 }
 
-HistorySpan HistoryReader::span(const HistoryQuery &query) const
+QList<ServicesByRow> HistoryReader::wantedServices(const HistoryQuery &query, QString &host) const
 {
-    HistorySpan span;
+    QList<ServicesByRow> wanted;
+    for (const Feed &feed : m_feeds)
+        wanted += services(feed, query.isWanted);
+    host = std::ranges::all_of(wanted, &ServicesByRow::isEmpty) ? query.host : QString();
+    for (qsizetype i = 0; i < m_feeds.size() && !host.isEmpty(); ++i)
+        wanted[i] = servicesOnHost(m_database, m_feeds[i], services(m_feeds[i]), host);
+    return wanted;
+}
+
+std::pair<qint64, qint64> HistoryReader::revisionsOf(const Feed &feed, const Moment &from,
+                                                     const Moment &to) const
+{
+    const qint64 last = feed.lastRevision();
+    return {from.isNull() ? 0 : feed.boundsAt(m_database, from).low,
+            to.isNull() ? last : std::min(last, feed.boundsAt(m_database, to).high)};
+}
+
+StoredEvents
+HistoryReader::events(const QList<ServicesByRow> &wanted, bool isFiltered,
+                      const std::function<std::pair<qint64, qint64>(const Feed &)> &range,
+                      const EventLimits &limits) const
+{
+    constexpr qsizetype fewServices = 50;
+    StoredEvents all;
     QList<HistoryEvent> inherited;
-    for (const Feed &feed : m_feeds) {
-        const qint64 from = query.from.isNull() ? 0 : feed.boundsAt(m_database, query.from).low;
-        const qint64 last = feed.lastRevision();
-        const qint64 to =
-            query.to.isNull() ? last : std::min(last, feed.boundsAt(m_database, query.to).high);
+    for (qsizetype i = 0; i < m_feeds.size(); ++i) {
+        const Feed &feed = m_feeds[i];
+        const auto [from, to] = range(feed);
         // Below the first span there is only what a listing showed.
-        (feed.former ? inherited : span.events) +=
-            events(feed, std::max({from, feed.floor, feed.spans.first().first}), to, query);
-        for (const RevisionGap &gap : joinedGaps(feed)) {
+        const StoredEvents read =
+            storedEvents(m_database, feed, wanted[i], isFiltered && wanted[i].size() <= fewServices,
+                         {std::max({from, feed.floor, feed.spans.first().first}), to}, limits);
+        (feed.former ? inherited : all.events) += read.events;
+        all.omittedChanges += read.omittedChanges;
+    }
+    addInherited(all.events, inherited);
+    all.events = inHistoryOrder(std::move(all.events));
+    return all;
+}
+
+QList<HistoryGap> HistoryReader::gaps(const HistoryQuery &query) const
+{
+    QList<HistoryGap> gaps;
+    for (const Feed &feed : m_feeds) {
+        const auto [from, to] = revisionsOf(feed, query.from, query.to);
+        QList<RevisionGap> own = joinedGaps(feed);
+        if (feed.thinned > feed.floor)
+            own += RevisionGap{.to = feed.thinned, .reason = GapReason::Thinned};
+        for (const RevisionGap &gap : std::as_const(own)) {
             TimeBounds when = feed.timeOf(gap.to);
             if (gap.reason == GapReason::Restored)
                 when.earliest = storedTime(feed.restoredAfter);
             if (gap.to > from && gap.from < to)
-                addGap(span.gaps, {{feed.source.registry}, feed.era, gap, when});
+                addGap(gaps, {{feed.source.registry}, feed.era, gap, when});
         }
     }
-    addInherited(span.events, inherited);
-    span.events = inHistoryOrder(std::move(span.events));
-    OwnChanges own(query.editLog);
-    own.reload();
-    for (HistoryEvent &event : span.events)
-        event.ownChange = own.match(event.kind, *event.instance, event.before.get(), event.revision,
-                                    event.when.earliest);
-    span.hasMore = span.events.size() > query.maxEvents;
-    if (span.hasMore)
-        span.events.remove(0, span.events.size() - query.maxEvents);
-    // Notes have only times, so a revision stands for the widest bounds that are known.
+    return gaps;
+}
+
+/// Notes have only times, so a revision stands for the widest bounds that are known.
+TimeSpan HistoryReader::timesOf(const HistoryQuery &query) const
+{
     const auto msOf = [this](const Moment &moment, qint64 otherwise) {
         QDateTime time = moment.time;
         for (const Feed &feed : m_feeds) {
@@ -331,25 +228,7 @@ HistorySpan HistoryReader::span(const HistoryQuery &query) const
         }
         return time.isValid() ? time.toMSecsSinceEpoch() : otherwise;
     };
-    span.notes = JournalTable::notes(m_database, msOf(query.from, 0), msOf(query.to, openEnd),
-                                     query.maxEvents);
-    span.notes.removeIf([&](const JournalEntry &note) {
-        return query.isWanted && note.serviceId() && !query.isWanted(*note.serviceId());
-    });
-    if (!query.withSummaries)
-        return span;
-    HistoryVerdict verdict = query.verdict;
-    verdict.cluster.testJoins = JournalTable::testJoins(m_database);
-    span.summaries = summarize(
-        span.events,
-        {[this](const HistoryEvent &event) { return serviceAfter(event); },
-         [&] { return query.isWanted ? std::nullopt : std::optional(clusterAfter(span.events)); },
-         verdict, query.titles});
-    for (HistorySummary &each : span.summaries) {
-        each.isTrouble &= !verdict.isDevelopment;
-        each.isOutage &= !verdict.isDevelopment;
-    }
-    return span;
+    return {msOf(query.from, 0), msOf(query.to, openEnd)};
 }
 
 std::optional<std::pair<const Feed *, qint64>>
@@ -361,6 +240,8 @@ HistoryReader::locate(const HistorySource &source, const Moment &moment, QString
     for (const Feed &feed : m_feeds) {
         if (feed.source.registry != source.registry)
             continue;
+        if (moment.isNull() && feed.isCurrent)
+            return std::pair(&feed, feed.lastRevision());
         const auto [low, high] = feed.boundsAt(m_database, moment);
         if (feed.isCurrent) // a bare revision means one of the current era
             nearest = nearestRevisions(feed, low, high);
@@ -398,7 +279,7 @@ HistoryReader::locate(const HistorySource &source, const Moment &moment, QString
     return std::nullopt;
 }
 
-PastState HistoryReader::stateAt(const Moment &moment) const
+PastState HistoryReader::stateAt(const Moment &moment, PastDocuments documents) const
 {
     PastState state;
     for (const HistorySource &source : m_sources) {
@@ -409,6 +290,21 @@ PastState HistoryReader::stateAt(const Moment &moment) const
             continue;
         }
         const auto [feed, revision] = *place;
+        const bool isThinned =
+            revision <= feed->thinned
+            && m_database.integer(
+                   "SELECT 1 FROM thinned WHERE feed = ? AND last >= ? AND first <= ?",
+                   {feed->id, revision, revision})
+                   != 0;
+        if (isThinned && documents == PastDocuments::Exact) {
+            state.unknown +=
+                HistoryReaderText::tr("%1: the size limit in the settings has deleted the "
+                                      "documents of %2. They are complete after revision %3.")
+                    .arg(RegistryTitles().registry(source.registry), moment.toString(),
+                         QString::number(feed->thinned));
+            continue;
+        }
+        state.hasOlderDocuments |= isThinned;
         state.known += source.registry;
         state.instances += storedState(m_database, *feed, revision);
     }
@@ -416,85 +312,5 @@ PastState HistoryReader::stateAt(const Moment &moment) const
         std::ranges::stable_sort(state.instances, clusterLess<Instance, Instance>);
     return state;
 }
-
-const QList<HistoryReader::VersionRange> &HistoryReader::versionsOf(qint64 service) const
-{
-    QList<VersionRange> &versions = m_versions[service];
-    if (!versions.isEmpty())
-        return versions;
-    for (auto row = m_database.query(
-             "SELECT id, revision, until FROM versions WHERE service = ? ORDER BY revision",
-             {service});
-         row.next();) {
-        VersionRange version{row.integer(0), row.integer(1), row.integer(2), versions.size() - 1};
-        while (version.outlivedBy >= 0 && versions[version.outlivedBy].until <= version.until)
-            version.outlivedBy = versions[version.outlivedBy].outlivedBy;
-        versions += version;
-    }
-    return versions;
-}
-
-QList<Instance> HistoryReader::serviceAfter(const HistoryEvent &event) const
-{
-    const Instance &instance = *event.instance;
-    const Feed *feed = nullptr;
-    for (const Feed &each : m_feeds) { // inherited ones come first
-        if (each.era == event.era && each.source.registry == instance.registry
-            && (!feed || each.spans.first().first < event.revision))
-            feed = &each;
-    }
-    QList<Instance> instances;
-    if (!feed)
-        return instances;
-    const QList<VersionRange> &versions = versionsOf(
-        feed->former ? services(*feed).key(ServiceId::of(instance))
-                     : m_database.integer(
-                         "SELECT id FROM services WHERE feed = ? AND namespace = ? AND name = ?",
-                         {feed->id, notNull(instance.nameSpace), notNull(instance.service)}));
-    qsizetype i = std::ranges::upper_bound(versions, event.revision, {}, &VersionRange::revision)
-                  - versions.begin() - 1;
-    while (i >= 0) {
-        if (versions[i].until <= event.revision)
-            i = versions[i].outlivedBy;
-        else if (auto row = m_database.query(ENTRY_COLUMNS " FROM versions WHERE id = ?",
-                                             {versions[i--].id});
-                 row.next())
-            instances.prepend(*storedInstance(*feed, storedEntry(row)));
-    }
-    if (!instances.isEmpty() || !hasSharedKeys(instance.registry))
-        return instances;
-    // Keys with other combinations of services may still offer all that this one did.
-    QStringList missing = instance.service.split(serviceSeparator);
-    auto other = m_database.query(
-        ENTRY_COLUMNS
-        " FROM versions INDEXED BY versions_by_end WHERE feed = ? AND until > ? AND revision <= ?",
-        {feed->id, event.revision, event.revision});
-    while (!missing.isEmpty() && other.next()) {
-        const Instance node = *storedInstance(*feed, storedEntry(other));
-        if (missing.removeIf([&node](const QString &name) { return hasName(node, name); }) > 0)
-            instances.append(node);
-    }
-    return missing.isEmpty() ? instances : QList<Instance>();
-}
-
-QList<Instance> HistoryReader::clusterAfter(const QList<HistoryEvent> &events) const
-{
-    QHash<qint64, qint64> lastRevisions; // by era
-    for (const HistoryEvent &event : events)
-        lastRevisions.insert(event.era, event.revision);
-    QList<Instance> instances;
-    for (const Feed &feed : m_feeds) {
-        const qint64 revision = lastRevisions.value(feed.era, feed.lastRevision());
-        if (feed.isCurrent)
-            instances += storedState(m_database, feed, revision);
-    }
-    return instances;
-}
-
-#undef ENTRY_COLUMNS
-#undef BEGINNINGS
-#undef ENDINGS
-#undef BEGAN_BETWEEN
-#undef ENDED_BETWEEN
 
 } // namespace EtcdRegistry

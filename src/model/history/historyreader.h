@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "model/history/historyevent.h"
+#include "model/history/storedevents.h"
 #include "model/history/summaries.h"
-#include "model/rows/registrytitles.h"
-#include "model/rows/verdict.h"
 
 namespace EtcdRegistry {
 
@@ -12,19 +10,24 @@ using ServiceTest = std::function<bool(const ServiceId &)>; ///< empty: all; cal
 
 struct HistoryQuery
 {
+    static constexpr qsizetype defaultMaxEvents = 20'000;
+
     Moment from{}; ///< exclusive; null: the beginning
     Moment to{};   ///< null: the end
     ServiceTest isWanted{};
-    qsizetype maxEvents = 20'000; ///< the latest ones are kept
+    QString host{}; ///< if no service is wanted, the instances whose address contains this are
+    qsizetype maxEvents = defaultMaxEvents; ///< of each ChangeWeight; the latest ones are kept
+    qsizetype maxSummarized = 0;            ///< the same for the summaries, if it is more
+    /// Leaves out noise, and all but the last of many changes to the same fields of an instance.
+    bool foldsChanges = false;
     bool withSummaries = true;
+    /// To be returned instead of new ones, as those of a longer period know how incidents ended.
+    std::optional<QList<HistorySummary>> summaries{};
     HistoryVerdict verdict{};           ///< History supplies it
     std::shared_ptr<EditLog> editLog{}; ///< likewise
     /// Spells the services in summaries for the window; no value: for files and commands.
     std::optional<RegistryTitles> titles{};
 };
-
-/// From the columns key, value, created, revision, lease, ending, ended and until of a version.
-HistoryEvent storedEnding(const Feed &feed, const Database::Cursor &row);
 
 /// Reads the history of some sources, within one transaction.
 class HistoryReader
@@ -33,29 +36,30 @@ public:
     HistoryReader(Database &database, const QList<HistorySource> &sources);
 
     const QList<Feed> &feeds() const { return m_feeds; }
-    /// By their row IDs. Only those of the feed's source.
-    QHash<qint64, ServiceId> services(const Feed &feed, const ServiceTest &isWanted = {}) const;
+    /// Only those of the feed's source.
+    ServicesByRow services(const Feed &feed, const ServiceTest &isWanted = {}) const;
+    /// For each feed. `host` is set to that of the query if it applies.
+    QList<ServicesByRow> wantedServices(const HistoryQuery &query, QString &host) const;
 
-    /// Includes events of an unknown time that may have happened in the span.
+    /// Includes events of an unknown time that may have happened in the span. An incident has the
+    /// same cause and members whichever period and services are asked for.
     HistorySpan span(const HistoryQuery &query) const;
-    PastState stateAt(const Moment &moment) const;
-    QList<Instance> serviceAfter(const HistoryEvent &event) const; ///< the instances of its service
+    /// A null moment: the latest that is recorded of each registry.
+    PastState stateAt(const Moment &moment, PastDocuments documents = PastDocuments::Exact) const;
 
 private:
-    struct VersionRange
-    {
-        qint64 id = 0;
-        qint64 revision = 0;
-        qint64 until = 0;
-        qsizetype outlivedBy = -1; ///< the nearest earlier version that ends later
-    };
+    class SpanReader;
 
-    /// SQLite would scan all earlier versions of the service for each revision that is queried.
-    const QList<VersionRange> &versionsOf(qint64 service) const;
+    /// Those after the first revision, up to the second.
+    std::pair<qint64, qint64> revisionsOf(const Feed &feed, const Moment &from,
+                                          const Moment &to) const;
+    TimeSpan timesOf(const HistoryQuery &query) const;
+    /// In order, and at least as many as the limits allow.
+    StoredEvents events(const QList<ServicesByRow> &wanted, bool isFiltered,
+                        const std::function<std::pair<qint64, qint64>(const Feed &)> &range,
+                        const EventLimits &limits) const;
     void addInherited(QList<HistoryEvent> &events, const QList<HistoryEvent> &inherited) const;
-    QList<Instance> clusterAfter(const QList<HistoryEvent> &events) const;
-    QList<HistoryEvent> events(const Feed &feed, qint64 from, qint64 to,
-                               const HistoryQuery &query) const;
+    QList<HistoryGap> gaps(const HistoryQuery &query) const;
     /// No value: it is not known. Then `why` gets a sentence.
     std::optional<std::pair<const Feed *, qint64>> locate(const HistorySource &source,
                                                           const Moment &moment, QString &why) const;
@@ -63,8 +67,7 @@ private:
     Database &m_database;
     const QList<HistorySource> m_sources;
     QList<Feed> m_feeds;
-    QHash<qint64, ServiceId> m_moved; ///< the services that another source has now, by row ID
-    mutable QHash<qint64, QList<VersionRange>> m_versions;
+    ServicesByRow m_moved; ///< the services that another source has now
 };
 
 } // namespace EtcdRegistry

@@ -142,6 +142,16 @@ QList<JournalEntry> JournalTable::notes(Database &database, qint64 from, qint64 
     return reversedEntries(rows);
 }
 
+QList<JournalEntry> JournalTable::ofKind(Database &database, JournalEntry::Kind kind, qint64 from,
+                                         qint64 to, qint64 limit)
+{
+    const QByteArray field = R"(,"kind":")" + kindWord(kind).toLatin1() + '"';
+    auto rows = database.query("SELECT json FROM entries WHERE time > ? AND time <= ? AND NOT note "
+                               "AND instr(json, ?) ORDER BY time DESC, id DESC LIMIT ?",
+                               {from, to, field, limit});
+    return reversedEntries(rows);
+}
+
 /// Pausing or resuming moves a key to another lease, which begins a lifetime.
 static bool showsRunning(const JournalEntry &entry)
 {

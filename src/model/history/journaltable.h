@@ -28,6 +28,10 @@ public:
     /// since the epoch; the oldest come first.
     static QList<JournalEntry> notes(Database &database, qint64 from, qint64 to, qint64 limit);
 
+    /// The entries of one kind about instances, likewise.
+    static QList<JournalEntry> ofKind(Database &database, JournalEntry::Kind kind, qint64 from,
+                                      qint64 to, qint64 limit);
+
     static TestJoins testJoins(Database &database); ///< the recent ones
 
 private:

@@ -5,8 +5,10 @@
 #include "layout/layouts.h"
 #include "model/health/review.h"
 #include "model/health/rules.h"
+#include "model/history/clusternotes.h"
 #include "model/history/historyreader.h"
 #include "model/history/journaltable.h"
+#include "model/history/storedevents.h"
 
 namespace EtcdRegistry {
 
@@ -110,8 +112,10 @@ static RegistryPast readRegistryPast(Database &database, const Feed &feed,
             past.services[services[row.integer(1)]].starts.insert(
                 GatewayJson::keyFrom(row.bytes(2)), storedStart(database, feed, row.integer(0)));
     }
+    const ServiceTtls ttls = storedTtls(database, feed);
     for (const auto &[service, id] : services.asKeyValueRange()) {
         ServicePast &known = past.services[id];
+        known.ttl = ttls.value(id);
         if (auto row = database.query(
                 "SELECT revision, began FROM versions INDEXED BY versions_by_service WHERE service "
                 "= ? AND beginning != 3 ORDER BY revision DESC LIMIT 1",
@@ -164,18 +168,7 @@ RecentPast readRecentPast(Database &database, const QList<HistorySource> &source
         past.registries += readRegistryPast(database, stored, services, since);
         addLastKeys(past.registries.last(), database, stored, services, now);
     }
-    EpochMs silentSince = 0;
-    for (const auto notes = JournalTable::notes(database, since, openEnd, maxPastKeysPerService);
-         const JournalEntry &note : notes) {
-        using enum JournalEntry::What;
-        const EpochMs time = note.time.toMSecsSinceEpoch();
-        if (note.what == Connected) // a new session
-            silentSince = 0;
-        else if (silentSince == 0 && (note.what == CutOff || note.what == NoLeader))
-            silentSince = time;
-        else if (note.what == Led || note.what == Recovered)
-            past.outages += {silentSince == 0 ? time : std::exchange(silentSince, 0), time};
-    }
+    past.outages = outagesIn(JournalTable::notes(database, since, openEnd, maxPastKeysPerService));
     past.testJoins = JournalTable::testJoins(database);
     return past;
 }

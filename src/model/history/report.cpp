@@ -2,9 +2,9 @@
 #include "model/history/report.h"
 
 #include "base/plaintext.h"
-#include "model/base/markdown.h"
 #include "model/base/savefile.h"
 #include "model/base/translation.h"
+#include "model/history/incidentreport.h"
 #include "model/rows/registrytitles.h"
 
 #include <QCoreApplication>
@@ -65,18 +65,6 @@ QList<HistoryLine> inPlaceOrder(PlacedLines placed)
     return lines;
 }
 
-QString markdownTable(const QList<HistoryLine> &lines)
-{
-    QString table = u"| %1 | %2 | %3 | %4 |\n|---|---|---|---|\n"_s.arg(
-        ReportText::tr("Time"), ReportText::tr("Revision"), ReportText::tr("Service"),
-        ReportText::tr("Event"));
-    for (const HistoryLine &line : lines)
-        table += u"| %1 | %2 | %3 | %4 |\n"_s.arg(line.when().text(dateTimeText), line.revision(),
-                                                  markdownText(line.subject()),
-                                                  markdownText(line.text()));
-    return table;
-}
-
 QString exportedLine(const HistoryLine &line, bool isCsv)
 {
     const JournalEntry entry = line.entry();
@@ -120,37 +108,14 @@ QList<HistoryLine> HistoryLine::eventsOf(const HistorySpan &span)
     return inPlaceOrder(std::move(lines));
 }
 
-QList<HistoryLine> HistoryLine::summariesOf(const HistorySpan &span)
-{
-    PlacedLines lines = gapsAndNotes(span);
-    lines.removeIf([&span](const auto &each) {
-        return each.second.m_kind == Kind::Note && !span.notes[each.second.m_index].key.isEmpty();
-    });
-    for (qsizetype i = 0; i < span.summaries.size(); ++i)
-        lines.append({span.summaries[i].kind == HistorySummary::Kind::Cause
-                          ? -1
-                          : span.summaries[i].firstEvent,
-                      {span, Kind::Summary, i}});
-    return inPlaceOrder(std::move(lines));
-}
-
-bool HistoryLine::isAnswer() const
-{
-    return m_kind == Kind::Note && m_span->notes[m_index].what >= JournalEntry::What::Dismissed;
-}
-
 const HistoryEvent *HistoryLine::event() const
 {
-    if (m_kind == Kind::Summary)
-        return &m_span->events[m_span->summaries[m_index].firstEvent];
     return m_kind == Kind::Event ? &m_span->events[m_index] : nullptr;
 }
 
 TimeBounds HistoryLine::when() const
 {
     switch (m_kind) {
-    case Kind::Summary:
-        return m_span->summaries[m_index].when;
     case Kind::Event:
         return event()->when;
     case Kind::Gap:
@@ -174,14 +139,12 @@ QString HistoryLine::subject() const
         return plainLine(servicePath(ServiceId::of(*event()->instance)));
     if (m_kind == Kind::Note)
         return plainLine(subjectText(m_span->notes[m_index]));
-    return m_kind == Kind::Gap ? ReportText::tr("gap") : QString();
+    return ReportText::tr("gap");
 }
 
 QString HistoryLine::text() const
 {
     switch (m_kind) {
-    case Kind::Summary:
-        return m_span->summaries[m_index].text;
     case Kind::Event:
         return eventText(*event());
     case Kind::Gap:
@@ -190,12 +153,6 @@ QString HistoryLine::text() const
         break;
     }
     return plainLine(m_span->notes[m_index].text());
-}
-
-bool HistoryLine::isCause() const
-{
-    return m_kind == Kind::Summary
-           && m_span->summaries[m_index].kind == HistorySummary::Kind::Cause;
 }
 
 JournalEntry HistoryLine::entry() const
@@ -212,35 +169,7 @@ std::optional<ServiceId> HistoryLine::service() const
 
 std::optional<InstanceState> HistoryLine::sign() const
 {
-    if (m_kind != Kind::Summary)
-        return m_kind == Kind::Gap ? InstanceState::Unchecked : entry().sign();
-    if (m_span->summaries[m_index].isOutage)
-        return InstanceState::Down;
-    return m_span->summaries[m_index].isTrouble ? std::optional(InstanceState::Late) : std::nullopt;
-}
-
-QString markdownReport(const HistorySpan &span, const QString &cluster, const QString &period)
-{
-    const QDateTime now = shownTime(QDateTime::currentDateTime());
-    QString report = "# "_L1 + ReportText::tr("History of %1").arg(markdownText(plainLine(cluster)))
-                     + "\n\n"_L1
-                     + ReportText::tr("%1. Times are in %2. etcd stores no times, so an event that "
-                                      "was not observed has only bounds.")
-                           .arg(markdownText(period), now.timeZoneAbbreviation())
-                     + "\n\n"_L1;
-    if (const QList<HistoryLine> summaries = HistoryLine::summariesOf(span); !summaries.isEmpty()) {
-        report += "## "_L1 + ReportText::tr("Summary") + "\n\n"_L1;
-        for (const HistoryLine &line : summaries)
-            report +=
-                u"- **%1**: %2\n"_s.arg(line.when().text(dateTimeText), markdownText(line.text()));
-        report += u'\n';
-    }
-    report += "## "_L1 + ReportText::tr("Events") + "\n\n"_L1;
-    if (span.hasMore)
-        report += ReportText::tr("Only the last %1 events are included.").arg(span.events.size())
-                  + "\n\n"_L1;
-    const QList<HistoryLine> lines = HistoryLine::eventsOf(span);
-    return report + (lines.isEmpty() ? ReportText::tr("No events.") + u'\n' : markdownTable(lines));
+    return m_kind == Kind::Gap ? InstanceState::Unchecked : entry().sign();
 }
 
 QByteArray journalAs(const QString &suffix, const QList<JournalEntry> &entries, Secrets secrets)
@@ -257,11 +186,17 @@ QString exportJournal(const QString &path, const QList<JournalEntry> &entries, S
     return saveFile(path, journalAs(QFileInfo(path).suffix(), entries, secrets));
 }
 
+bool isEventExport(const QString &path)
+{
+    const QString suffix = QFileInfo(path).suffix().toLower();
+    return suffix == "csv"_L1 || suffix == "txt"_L1;
+}
+
 QString exportHistory(const QString &path, const HistorySpan &span, const QString &cluster,
                       const QString &period)
 {
     const QString suffix = QFileInfo(path).suffix().toLower();
-    return saveFile(path, suffix == "csv"_L1 || suffix == "txt"_L1
+    return saveFile(path, isEventExport(path)
                               ? eventLinesAs(suffix, HistoryLine::eventsOf(span), Secrets::Masked)
                               : markdownReport(span, cluster, period).toUtf8());
 }

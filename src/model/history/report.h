@@ -11,7 +11,7 @@ namespace EtcdRegistry {
 class HistoryLine
 {
 public:
-    enum class Kind { Summary, Event, Gap, Note };
+    enum class Kind { Event, Gap, Note };
 
     HistoryLine(const HistorySpan &span, Kind kind, qsizetype index)
         : m_span(&span)
@@ -21,12 +21,9 @@ public:
 
     /// All events, with the gaps and the notes that matter in their places; the oldest first.
     static QList<HistoryLine> eventsOf(const HistorySpan &span);
-    /// The same with the summaries in place of the events.
-    static QList<HistoryLine> summariesOf(const HistorySpan &span);
-    bool isAnswer() const; ///< the user's, such as a dismissal
 
     Kind kind() const { return m_kind; }
-    const HistoryEvent *event() const; ///< of a summary, its first one; null: none
+    const HistoryEvent *event() const; ///< null: none
     TimeBounds when() const;
     QString revision() const;
     QString subject() const;
@@ -34,16 +31,12 @@ public:
     std::optional<ServiceId> service() const;
     std::optional<InstanceState> sign() const;
     JournalEntry entry() const; ///< of an event or a note; otherwise empty
-    bool isCause() const;       ///< of a current alarm; those come first
 
 private:
     const HistorySpan *m_span;
     Kind m_kind;
     qsizetype m_index;
 };
-
-/// An incident report. Text from the registry is escaped, so it can't become markup or a link.
-QString markdownReport(const HistorySpan &span, const QString &cluster, const QString &period);
 
 /// These entries in the format of a suffix: "jsonl" and "json" have one object per line; "csv" and,
 /// for any other suffix, plain text are for people. Only JSON can show secrets. Pure; any thread.
@@ -53,6 +46,8 @@ QByteArray journalAs(const QString &suffix, const QList<JournalEntry> &entries,
 // These write a file whole or not at all, and wait for the disk. They return the error, if any.
 QString exportJournal(const QString &path, const QList<JournalEntry> &entries,
                       Secrets secrets = Secrets::Masked);
+/// Whether exportHistory() writes a table of all events to it, and not a report.
+bool isEventExport(const QString &path);
 /// As the journal's CSV or plain text if the suffix is "csv" or "txt", otherwise as a report.
 QString exportHistory(const QString &path, const HistorySpan &span, const QString &cluster,
                       const QString &period);

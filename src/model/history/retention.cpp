@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "model/history/retention.h"
 
+#include "model/history/thinning.h"
+
 namespace EtcdRegistry {
 
 /// A feed that has not been observed for this long is no longer being recorded.
@@ -19,6 +21,7 @@ static void dropFeed(Database &database, qint64 feed)
     for (const char *statement :
          {"DELETE FROM versions WHERE feed = ?", "DELETE FROM services WHERE feed = ?",
           "DELETE FROM marks WHERE feed = ?", "DELETE FROM spans WHERE feed = ?",
+          "DELETE FROM ttls WHERE feed = ?", "DELETE FROM thinned WHERE feed = ?",
           "DELETE FROM feeds WHERE id = ?"})
         database.run(statement, {feed});
 }
@@ -33,9 +36,13 @@ static void forgetUpTo(Database &database, qint64 feed, qint64 revision)
     database.run("DELETE FROM services WHERE feed = ? AND NOT EXISTS (SELECT 1 FROM versions WHERE "
                  "service = services.id)",
                  {feed});
+    database.run("DELETE FROM ttls WHERE feed = ? AND NOT EXISTS (SELECT 1 FROM services WHERE "
+                 "feed = ttls.feed AND namespace = ttls.namespace AND name = ttls.name)",
+                 {feed});
     const qint64 time = database.integer(
         "SELECT time FROM marks WHERE feed = ? AND revision >= ? ORDER BY time LIMIT 1",
         {feed, revision});
+    database.run("DELETE FROM thinned WHERE feed = ? AND last < ?", {feed, revision});
     database.run("DELETE FROM marks WHERE feed = ? AND revision < ?", {feed, revision});
     database.run("DELETE FROM spans WHERE feed = ? AND last < ?", {feed, revision});
     database.run("UPDATE spans SET first = ?, began = iif(? BETWEEN began AND ended, ?, ended) "
@@ -136,7 +143,13 @@ void shrinkTo(Database &database, qint64 maxBytes)
 {
     if (usedBytes(database) <= maxBytes)
         return;
-    while (usedBytes(database) > maxBytes / 10 * 9 && thinOut(database)) {
+    const auto isTooLarge = [&] { return usedBytes(database) > maxBytes / 10 * 9; };
+    while (isTooLarge() && deleteOldChanges(database)) {
+    }
+    // Only if joins and departures alone exceed the limit, or changes would displace them.
+    if (usedBytes(database) > maxBytes / 100 * 99) {
+        while (isTooLarge() && thinOut(database)) {
+        }
     }
     // The current instances alone exceed the limit.
     for (const qint64 feed : storedFeeds(database)) {

@@ -1,36 +1,47 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "model/history/historyevent.h"
+#include "model/health/rules.h"
+#include "model/history/storedevents.h"
 #include "model/rows/registrytitles.h"
 #include "model/rows/servicestate.h"
-#include "model/rows/verdict.h"
 
 namespace EtcdRegistry {
 
 /// What the current verdict knows, so that earlier events are judged alike.
 struct HistoryVerdict
 {
-    QList<Cause> causes{};
+    QList<Cause> incidents{};
     ClusterPast cluster{};
     bool isDevelopment = false; ///< then nothing is marked as trouble
     QHash<ServiceId, Expectation> expectations{};
     QHash<ServiceId, ServiceState> alarms{}; ///< and questions
+    Rows rows{};                             ///< that are registered
+    bool isCutOff = false;                   ///< etcd does not respond, or has no leader
+    EpochMs now = QDateTime::currentMSecsSinceEpoch();
 };
+
+using InstancesByEra = std::map<qint64, QList<Instance>>;
 
 struct SummaryContext
 {
-    /// Returns the instances that an event's service had just after it.
-    std::function<QList<Instance>(const HistoryEvent &)> serviceAfter;
-    /// Returns all instances after the last event; no value: the events cover only some services.
-    std::function<std::optional<QList<Instance>>()> clusterAfter;
+    std::function<InstancesByEra()> lastInstances; ///< after the events
+    /// The journal's entries of one kind within these times, the oldest first.
+    std::function<QList<JournalEntry>(JournalEntry::Kind, TimeSpan)> entries;
+    bool hasAllServices = true; ///< else no cause can be found
+    ServiceTtls ttls{};
     HistoryVerdict verdict{};
     std::optional<RegistryTitles> titles{}; ///< see HistoryQuery
 };
 
-/// Finds crash loops, rollouts and instances that went together, in events that are in order.
-/// Returns the current causes, then the latest 100 others, the oldest first, and marks what each
-/// event meant. Any thread.
-QList<HistorySummary> summarize(QList<HistoryEvent> &events, const SummaryContext &context);
+struct Summaries
+{
+    QList<HistorySummary> all{}; ///< in the order of their first events
+    bool hasLosses = false;      ///< which the events of other services might explain
+};
+
+/// Finds the incidents and the ordinary changes in major events that are in order. It leaves out
+/// those that had ended with the events that are marked isEarlier. Any thread.
+Summaries summarize(const QList<HistoryEvent> &events, const SummaryContext &context);
 
 } // namespace EtcdRegistry

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/history/timeline.h"
 
-#include "model/history/report.h"
+#include "model/history/journaltable.h"
 
 #include <algorithm>
 #include <map>
@@ -39,13 +39,13 @@ qint64 commonEnd(const QList<Feed> &feeds, const Stretch &stretch)
     return common;
 }
 
-QList<Stretch> observedStretches(const QList<Feed> &feeds, qint64 since)
+QList<Stretch> observedStretches(const QList<Feed> &feeds, qint64 since, qint64 until)
 {
     QList<Stretch> all;
     for (const Feed &feed : feeds) {
         for (const CoveredSpan &span : feed.spans) {
-            if (span.began != 0 && span.ended >= since)
-                all.append({std::max(span.began, since), span.ended, true});
+            if (span.began != 0 && span.ended >= since && span.began <= until)
+                all.append({std::max(span.began, since), std::min(span.ended, until), true});
         }
     }
     std::ranges::sort(all, {}, &Stretch::began);
@@ -99,11 +99,12 @@ bool beginsWithGap(const QList<Feed> &feeds, qint64 time)
     });
 }
 
-QList<Stretch> stretchesSince(Database &database, const QList<Feed> &feeds, qint64 since)
+QList<Stretch> stretchesSince(Database &database, const QList<Feed> &feeds, qint64 since,
+                              qint64 until)
 {
     QList<Stretch> stretches;
     qint64 previous = since;
-    for (const Stretch &observed : observedStretches(feeds, since)) {
+    for (const Stretch &observed : observedStretches(feeds, since, until)) {
         if (observed.began > previous) {
             const Stretch between = unobservedStretch(database, feeds, previous, observed.began);
             if (between.to > between.from || !stretches.isEmpty()
@@ -160,19 +161,16 @@ void addColumns(Timeline &timeline, const QList<Feed> &feeds, const QList<Stretc
     timeline.start = {storedTime(first.began), first.from, first.era};
 }
 
-/// The columns of an event and of what ended its effects; past the last column if nothing has.
-struct EventPlace
+/// The revisions that a feed had reached at the start, and at the end of each column.
+struct FeedColumns
 {
-    qsizetype column = 0;
-    qsizetype replacement = 0;
-    qsizetype recovery = 0;
-    bool isSet = false;
+    const Feed *feed = nullptr;
+    qint64 start = 0;
+    std::vector<qint64> revisions{};
 };
-using EventPlaces = std::vector<EventPlace>;
 
-void addCounts(Timeline &timeline, Database &database, const Feed &feed,
-               const QHash<qint64, ServiceId> &services, std::map<ServiceId, Timeline::Series> &all,
-               EventPlaces &places)
+FeedColumns addCounts(Timeline &timeline, Database &database, const Feed &feed,
+                      const ServicesByRow &services, std::map<ServiceId, Timeline::Series> &all)
 {
     const qsizetype size = timeline.columns.size();
     const qint64 start =
@@ -193,23 +191,15 @@ void addCounts(Timeline &timeline, Database &database, const Feed &feed,
                 low = (later - 1)->last;
         }
         revisions.push_back(std::max(low, revisions.empty() ? 0 : revisions.back()));
-        isKnown.push_back(feed.covers(low, low) && (feed.isCurrent || high != openEnd));
+        // The revisions of another era say nothing about this feed, unless it has stayed as it was.
+        const bool isPlaced = column.when.isExact() || column.end.era == feed.era
+                              || (column.when.earliest.isValid()
+                                  && feed.boundsAt(database, {column.when.earliest}).low == low);
+        isKnown.push_back(isPlaced && feed.covers(low, low) && (feed.isCurrent || high != openEnd));
     }
     const auto columnOf = [&](qint64 revision) {
         return std::ranges::lower_bound(revisions, revision) - revisions.begin();
     };
-    const auto observed =
-        std::ranges::find_if(feed.spans, [](const CoveredSpan &each) { return each.began != 0; });
-    for (qsizetype i = 0; i < timeline.span.events.size(); ++i) {
-        const HistoryEvent &event = timeline.span.events.at(i);
-        // An inherited feed, which comes first, knows better when earlier events happened.
-        if (event.era == feed.era && event.instance->registry == feed.source.registry
-            && (!places[i].isSet
-                || (observed != feed.spans.end() && event.revision > observed->first)))
-            places[i] = {std::min<qsizetype>(columnOf(event.revision), size - 1),
-                         event.replacedAt == 0 ? size : columnOf(event.replacedAt),
-                         event.recoveredAt == 0 ? size : columnOf(event.recoveredAt), true};
-    }
     for (const RevisionGap &gap : feed.gaps()) {
         if (gap.to < start
             || (gap.from == 0 && gap.reason != GapReason::Restored
@@ -222,84 +212,119 @@ void addCounts(Timeline &timeline, Database &database, const Feed &feed,
             timeline.columns[i].hasGap = true;
     }
 
-    QHash<qint64, Timeline::Series> deltas;
-    auto row = database.query("SELECT service, revision, until, ending FROM versions INDEXED BY "
-                              "versions_by_end WHERE feed = ? AND until > ?",
-                              {feed.id, start});
+    QHash<qint64, QList<int>> deltas;
+    auto row = database.query("SELECT service, revision, until FROM versions INDEXED BY "
+                              "versions_by_end WHERE feed = ? AND until > ? AND revision <= ?",
+                              {feed.id, start, revisions.back()});
     while (row.next()) {
-        if (!services.contains(row.integer(0)))
+        const qint64 service = row.integer(0);
+        if (!services.contains(service))
             continue;
-        Timeline::Series &delta = deltas[row.integer(0)];
-        delta.counts.resize(size + 1);
-        delta.marks.resize(size + 1);
-        const qint64 revision = row.integer(1);
-        const qint64 until = row.integer(2);
-        ++delta.counts[columnOf(revision)];
-        --delta.counts[columnOf(until)];
-        if (Ending(row.integer(3)) >= Ending::Left)
-            delta.marks[columnOf(until)] = EventRole::Departure;
-        delta.hasChanged |= revision > start || until != openEnd;
+        QList<int> &delta = deltas[service];
+        delta.resize(size + 1);
+        ++delta[columnOf(row.integer(1))];
+        --delta[columnOf(row.integer(2))];
     }
-    for (auto service = services.cbegin(); service != services.cend(); ++service) {
-        const auto delta = deltas.constFind(service.key());
-        if (delta == deltas.cend())
-            continue;
+    for (const auto &[service, delta] : deltas.asKeyValueRange()) {
+        const ServiceId id = services.value(service);
         Timeline::Series &series =
-            all.try_emplace(*service,
-                            Timeline::Series{*service, QList<int>(size, -1), QList<EventRole>(size),
+            all.try_emplace(id,
+                            Timeline::Series{id, QList<int>(size, -1), QList<Timeline::Mark>(size),
                                              QList<ServiceState>(size, ServiceState::Healthy)})
                 .first->second;
-        series.hasChanged |= delta->hasChanged;
         int count = 0;
         for (qsizetype i = 0; i < size; ++i) {
-            count += delta->counts[i];
+            count += delta.at(i);
             series.counts[i] = isKnown[size_t(i)] ? count : series.counts[i];
-            series.marks[i] = std::max(series.marks[i], delta->marks[i]);
         }
     }
+    return {&feed, start, std::move(revisions)};
 }
 
-/// A loss lasts until it is replaced. If it never was, the current verdict decides whether it
-/// matters, so a service that was dismissed or is optional stays neutral.
-void markEvent(Timeline::Series &series, const HistoryEvent &event, const EventPlace &place,
-               bool hasAlarm, bool isDevelopment)
+/// Gives the services of summaries their states and marks.
+class SummaryMarker
 {
-    const bool isCrash = event.role == EventRole::Crash;
-    const bool isNeutral = !hasAlarm && (isDevelopment || series.counts.last() == 0);
-    if (!isCrash || !isNeutral)
-        series.marks[place.column] = std::max(series.marks[place.column], event.role);
-    const auto mark = [&](ServiceState state, qsizetype end, int minCount) {
-        for (qsizetype i = place.column; i < end; ++i) {
-            if (series.counts[i] >= minCount)
-                series.states[i] = std::max(series.states[i], state);
-        }
-    };
-    if (!isNeutral && isCrash && (event.replacedAt != 0 || hasAlarm))
-        mark(ServiceState::Degraded, place.replacement, 1);
-    if (!isNeutral && event.isOutage && (event.recoveredAt != 0 || hasAlarm))
-        mark(ServiceState::Down, place.recovery, 0);
-}
+public:
+    SummaryMarker(const Timeline &timeline, const std::vector<FeedColumns> &feeds,
+                  bool reachesPresent)
+        : m_timeline(timeline)
+        , m_feeds(feeds)
+        , m_size(timeline.columns.size())
+        , m_reachesPresent(reachesPresent)
+    {}
 
-void addIncidents(Timeline &timeline, const EventPlaces &places)
-{
-    qsizetype current = 0;
-    for (qsizetype i = 0; i < timeline.span.summaries.size(); ++i) {
-        const HistorySummary &summary = timeline.span.summaries.at(i);
-        const HistoryLine line(timeline.span, HistoryLine::Kind::Summary, i);
-        if (!summary.cause.isEmpty())
-            timeline.incidents.insert(
-                line.isCause() ? current++ : current,
-                Timeline::Incident{places[summary.firstEvent].column, summary.cause,
-                                   line.sign().value_or(InstanceState::Unchecked)});
+    void mark(Timeline::Series &series, const HistorySummary &summary,
+              const AffectedService &service) const
+    {
+        const auto addMark = [&](const Stamp &when, Timeline::Mark mark) {
+            if (const qsizetype i = columnOf(when, service); i >= 0 && i < m_size)
+                series.marks[i] = std::max(series.marks[i], mark);
+        };
+        if (summary.kind == HistorySummary::Kind::Rollout)
+            addMark(service.began, Timeline::Mark::Deploy);
+        if (!summary.isIncident)
+            return;
+        for (const Stamp &failure : summary.isTrouble ? service.failures : QList<Stamp>())
+            addMark(failure, Timeline::Mark::Failure);
+        // What was never repaired lasts only as long as the verdict or the incident has it.
+        const auto addState = [&](const Stamp &from, const Stamp &to, ServiceState state) {
+            const qsizetype first = columnOf(from, service);
+            const qsizetype end = service.isOngoing && to.isNull() ? m_size
+                                  : to.isNull() ? columnOf(Stamp::of(0, summary.ended), service)
+                                                : columnOf(to, service);
+            for (qsizetype i = std::max<qsizetype>(first, 0);
+                 i < std::min(std::max(end, first + 1), m_size); ++i) {
+                if (i == first || state != ServiceState::Down || series.counts[i] <= 0
+                    || !summary.cause.isLoop())
+                    series.states[i] = std::max(series.states[i],
+                                                summary.isTrouble ? state : ServiceState::Unknown);
+            }
+        };
+        addState(service.began, service.restored, ServiceState::Degraded);
+        if (service.wasDown)
+            addState(service.wentDown.isNull() ? service.began : service.wentDown, service.cameBack,
+                     ServiceState::Down);
     }
-}
 
-void addNotes(Timeline &timeline, qint64 since)
+private:
+    /// -1: before the first column, or not known; m_size: after the last.
+    qsizetype columnOf(const Stamp &when, const AffectedService &service) const
+    {
+        const FeedColumns *own = nullptr;
+        for (const FeedColumns &each :
+             m_feeds) { // an inherited one comes first, and knows earlier times better
+            const Feed &feed = *each.feed;
+            const auto observed = std::ranges::find_if(
+                feed.spans, [](const CoveredSpan &span) { return span.began != 0; });
+            if (!when.isExact() && when.revision > 0 && feed.era == service.era
+                && feed.source.registry == service.service.registry
+                && (!own || (observed != feed.spans.end() && when.revision > observed->first)))
+                own = &each;
+        }
+        qsizetype column = -1;
+        if (own && when.revision > own->start) {
+            column =
+                std::ranges::lower_bound(own->revisions, when.revision) - own->revisions.begin();
+        } else if (const QDateTime time = storedTime(when.latest);
+                   !own && time > m_timeline.start.time) {
+            column = std::ranges::lower_bound(
+                         m_timeline.columns, time, {},
+                         [](const Timeline::Column &each) { return each.when.latest; })
+                     - m_timeline.columns.begin();
+        }
+        return m_reachesPresent ? std::min(column, m_size - 1) : column;
+    }
+
+    const Timeline &m_timeline;
+    const std::vector<FeedColumns> &m_feeds;
+    const qsizetype m_size;
+    const bool m_reachesPresent;
+};
+
+void addNotes(Timeline &timeline, const QList<JournalEntry> &notes)
 {
     using What = JournalEntry::What;
-    for (const JournalEntry &note : std::as_const(timeline.span.notes)) {
-        if (note.time.toMSecsSinceEpoch() <= since)
-            continue;
+    for (const JournalEntry &note : notes) {
         const auto column =
             std::ranges::lower_bound(timeline.columns, note.time, {},
                                      [](const Timeline::Column &each) { return each.when.latest; });
@@ -315,37 +340,43 @@ void addNotes(Timeline &timeline, qint64 since)
 Timeline readTimeline(Database &database, const QList<HistorySource> &sources,
                       const HistoryQuery &query)
 {
-    const auto &alarms = query.verdict.alarms;
-    const QDateTime &since = query.from.time;
+    const qint64 since = query.from.time.isValid() ? query.from.time.toMSecsSinceEpoch() : 0;
+    const qint64 until = query.to.time.isValid() ? query.to.time.toMSecsSinceEpoch() : openEnd;
     const HistoryReader reader(database, sources);
-    const QList<Stretch> stretches =
-        stretchesSince(database, reader.feeds(), since.isValid() ? since.toMSecsSinceEpoch() : 0);
+    const QList<Stretch> stretches = stretchesSince(database, reader.feeds(), since, until);
     Timeline timeline{.span = reader.span(query)};
     if (stretches.isEmpty())
         return timeline;
     addColumns(timeline, reader.feeds(), stretches);
     std::map<ServiceId, Timeline::Series> all;
-    const QList<HistoryEvent> &events = timeline.span.events;
-    EventPlaces places(events.size());
-    for (const Feed &feed : reader.feeds())
-        addCounts(timeline, database, feed, reader.services(feed, query.isWanted), all, places);
-    for (qsizetype i = 0; i < events.size(); ++i) {
-        if (const auto found = all.find(ServiceId::of(*events[i].instance)); found != all.end())
-            markEvent(found->second, events[i], places[i],
-                      alarms.value(found->first) >= ServiceState::Degraded,
-                      query.verdict.isDevelopment);
+    std::vector<FeedColumns> feeds;
+    QString host;
+    for (const QList<ServicesByRow> wanted = reader.wantedServices(query, host);
+         const ServicesByRow &services : wanted)
+        feeds.push_back(
+            addCounts(timeline, database, reader.feeds().at(std::ssize(feeds)), services, all));
+    const SummaryMarker marker(timeline, feeds, until == openEnd);
+    for (const HistorySummary &summary : std::as_const(timeline.span.summaries)) {
+        for (const AffectedService &each : summary.services) {
+            if (const auto found = all.find(each.service); found != all.end())
+                marker.mark(found->second, summary, each);
+        }
     }
     for (auto &[service, series] : all) {
-        series.states.last() = alarms.value(service, ServiceState::Healthy);
+        if (until == openEnd)
+            series.states.last() =
+                std::max(series.states.constLast(),
+                         query.verdict.alarms.value(service, ServiceState::Healthy));
         series.worst = std::ranges::max(series.states);
         timeline.series.append(std::move(series));
     }
+    std::ranges::sort(timeline.series, isNaturallyBefore, &Timeline::Series::service);
     std::ranges::stable_sort(timeline.series, std::greater(), [](const Timeline::Series &each) {
-        return std::tuple(each.worst, std::ranges::max(each.marks), each.hasChanged);
+        return std::pair(each.worst, std::ranges::max(each.marks));
     });
-    addIncidents(timeline, places);
-    addNotes(timeline,
-             stretches.first().isObserved ? stretches.first().began : stretches.first().ended);
+    const Stretch &first = stretches.first();
+    addNotes(timeline, JournalTable::notes(database, first.isObserved ? first.began : first.ended,
+                                           until, HistoryQuery::defaultMaxEvents));
     return timeline;
 }
 

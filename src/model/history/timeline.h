@@ -19,31 +19,25 @@ struct Timeline
         bool hasElection = false;
         bool hasOutage = false; ///< the connection or quorum was lost
     };
+    enum class Mark : quint8 { None, Deploy, Failure }; ///< the most notable last
     struct Series
     {
         ServiceId service;
-        QList<int> counts{};          ///< at the end of each column; -1: not known
-        QList<EventRole> marks{};     ///< the most notable event within each column
-        QList<ServiceState> states{}; ///< Healthy: no alarm is known for the column
+        QList<int> counts{}; ///< at the end of each column; -1: not known
+        QList<Mark> marks{};
+        /// The worst within each column. Healthy: nothing is known against it; Unknown: a question.
+        QList<ServiceState> states{};
         ServiceState worst = ServiceState::Healthy;
-        bool hasChanged = false;
-    };
-    struct Incident
-    {
-        qsizetype column = 0;
-        QString label{}; ///< its cause, as a plain line
-        InstanceState sign = InstanceState::Unchecked;
     };
 
     Moment start{};
     QList<Column> columns{};
-    QList<Series> series{};      ///< the worst first
-    QList<Incident> incidents{}; ///< the current ones, then the latest first
-    HistorySpan span{};          ///< of the whole period
+    QList<Series> series{}; ///< the worst first, then those with a mark
+    HistorySpan span{};
 };
 
-/// The period begins at the time of `query.from`, or covers all that is stored. Call it in a
-/// transaction.
+/// The period is that of the times of `query.from` and `query.to`. The summaries of the span give
+/// the states and marks. Call it in a transaction.
 Timeline readTimeline(Database &database, const QList<HistorySource> &sources,
                       const HistoryQuery &query);
 

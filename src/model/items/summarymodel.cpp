@@ -217,6 +217,12 @@ QString SummaryModel::lastChangeText(const Summary &summary) const
     return {};
 }
 
+bool SummaryModel::isLink(const QModelIndex &index) const
+{
+    return m_kind != Summary::Kind::Host && index.column() == Summary::LastChange
+           && !lastChangeText(at(index.row())).isEmpty();
+}
+
 QString SummaryModel::spokenRow(int row) const
 {
     const QModelIndex name = index(row, Summary::Name);

@@ -323,12 +323,24 @@ void Journal::recordNode(const Node &node)
     if (node.reachable != answered)
         recordWhat(Kind::Node, node.reachable ? What::Answers : What::NoAnswer, who,
                    node.reachable ? std::nullopt : node.lastError);
+    // The last response of a leader that has died stays until a request to it fails.
+    const bool isNews =
+        known == m_nodes.constEnd() || !known->leader || known->latency != node.latency;
     m_nodes.insert(node.endpoint, node);
-    if (!node.leader || !node.reachable || m_leader == node.endpoint)
+    if (!node.leader || !(node.reachable || node.isOutOfReach) || !isNews)
         return;
-    if (!m_leader.isEmpty()) // the first leader that we learn of is no news
-        recordWhat(Kind::Node, What::Leads, who);
-    m_leader = node.endpoint;
+    const QDateTime now = QDateTime::currentDateTimeUtc();
+    const QDateTime seenAt = std::exchange(m_leaderSeenAt, now);
+    const Node former = std::exchange(m_leader, node);
+    // A member can have several endpoints, and a balancer several members.
+    const bool haveIds = !former.id.isEmpty() && !node.id.isEmpty();
+    if (!seenAt.isValid() || (haveIds ? former.id == node.id : former.endpoint == node.endpoint))
+        return;
+    JournalEntry entry{.time = now, .kind = Kind::Node, .what = What::Leads, .instance = who};
+    if (!former.isOutOfReach) // else it was not polled
+        entry.duration = milliseconds(seenAt.msecsTo(now));
+    record(entry);
+    Q_EMIT elected(EtcdOutage::election(now.toMSecsSinceEpoch(), entry.duration));
 }
 
 } // namespace EtcdRegistry

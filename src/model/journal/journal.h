@@ -48,6 +48,7 @@ public Q_SLOTS:
 
 Q_SIGNALS:
     void recorded(const QList<EtcdRegistry::JournalEntry> &entries); ///< the oldest first
+    void elected(const EtcdRegistry::EtcdOutage &election);
 
 private:
     void record(JournalEntry entry);
@@ -66,7 +67,8 @@ private:
     QSet<ServiceId> m_looping;
     const EpochMs m_started = QDateTime::currentMSecsSinceEpoch();
     QHash<QUrl, Node> m_nodes;
-    QUrl m_leader;
+    Node m_leader;
+    QDateTime m_leaderSeenAt;
     QHash<LiveEvent::Kind, std::pair<RegistryId, Clock::time_point>> m_lastEvents;
 };
 

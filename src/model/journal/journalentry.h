@@ -84,7 +84,8 @@ struct JournalEntry
     QString instance;  ///< host or URL; for Node and Watch the node
     bool ours = false; ///< this client holds the key
     /// Joined: the TTL (zero: none). Left, Expired and Gone: how long the instance was registered.
-    /// Late: the usual time between its beats. No value: not known.
+    /// Late: the usual time between its beats. What::Leads: since the former leader was last seen.
+    /// No value: not known.
     std::optional<std::chrono::milliseconds> duration;
     int count = 0;         ///< Flapping: how often the instance joined again. Watch: see LiveEvent
     Difference difference; ///< Changed: of the documents

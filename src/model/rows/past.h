@@ -24,6 +24,7 @@ struct Stamp
     EpochMs latest = 0;
 
     static Stamp of(qint64 revision, const TimeBounds &when);
+    bool isNull() const { return revision == 0 && latest == 0; }
     bool isExact() const { return latest != 0 && earliest == latest; }
     TimeBounds bounds() const;
     bool operator==(const Stamp &) const = default;
@@ -63,6 +64,7 @@ struct ServicePast
     QList<Lifetime> departures{};
     QHash<QString, Stamp> starts{}; ///< of registered keys, where known
     Stamp lastChange{};
+    std::optional<std::chrono::milliseconds> ttl{}; ///< for instances that do not show theirs
 
     /// Adds what another source knows. If both have a departure, observed times win.
     void merge(const ServicePast &other);
@@ -82,11 +84,29 @@ struct RegistryPast
 /// When the journal shows that a window held a key. It is all that 1.3.0 recorded; see KeyClaim.
 using TestJoins = QMultiHash<InstanceId, EpochMs>;
 
+/// A time in which clients could not renew their keys, through no fault of their own.
+struct EtcdOutage
+{
+    EpochMs began = 0;
+    EpochMs ended = 0;
+    bool hasSilence = true; ///< etcd was seen not to respond, or to have no leader
+    bool hasElection = false;
+
+    /// A new leader that was seen at `time`. `after`: how long ago the former one was last seen.
+    static EtcdOutage election(EpochMs time, std::optional<std::chrono::milliseconds> after);
+    bool isElection() const; ///< and little else
+    bool operator==(const EtcdOutage &) const = default;
+};
+using EtcdOutages = QList<EtcdOutage>; ///< the oldest first
+
+/// Merges it with those that it overlaps or adjoins.
+void addOutage(EtcdOutages &outages, EtcdOutage added);
+
 struct RecentPast
 {
     QList<RegistryPast> registries{}; ///< a registry can occur once for each source
     TestJoins testJoins{};
-    QList<TimeSpan> outages{}; ///< in which etcd was seen not to respond, or to have no leader
+    EtcdOutages outages{};
 };
 
 /// What the user expects of a service.
@@ -187,7 +207,7 @@ struct ClusterPast
     QList<qint64> deploys{};                    ///< see deploySamples()
     QSet<ServiceId> numbered{};                 ///< see numberedServices()
     QHash<RegistryId, qint64> firstRevisions{}; ///< see RegistryPast
-    QList<TimeSpan> outages{};                  ///< see RecentPast
+    EtcdOutages outages{};
     OwnExits ownExits{};
     TestJoins testJoins{};
     KeyClaims claims{};

@@ -109,7 +109,8 @@ struct RowsUpdate
     std::vector<int> changed;
     QList<ServiceCounts> services; ///< in the order of the rows
     StateCounts counts;
-    QList<Cause> causes;                 ///< the worst first
+    QList<Cause> incidents;              ///< see formIncidents()
+    QList<Cause> causes;                 ///< those that are not of Cause::Kind::Service
     bool isDevelopment = false;          ///< see HealthMonitor::setDevelopment()
     QList<ServiceId> dormant;            ///< optional services that are absent, and no longer shown
     QHash<ServiceId, ServicePast> pasts; ///< the record of lifetimes

@@ -56,8 +56,23 @@ TimeBounds Cause::when() const
 
 QString Cause::kindWord() const
 {
-    return std::array{"host"_L1, "subnet"_L1, "field"_L1, "etcd"_L1, "restarts"_L1}.at(
-        size_t(kind));
+    return std::array{"host"_L1, "subnet"_L1, "field"_L1, "etcd"_L1, "restarts"_L1, "service"_L1}
+        .at(size_t(kind));
+}
+
+QString Cause::subject() const
+{
+    const QString size = QString::number(members.size());
+    const QString place = plainLine(where);
+    if (isElection)
+        return members.size() == 1
+                   ? CauseText::tr("After etcd elected a new leader, 1 instance")
+                   : CauseText::tr("After etcd elected a new leader, %1 instances").arg(size);
+    return kind == Kind::Host     ? CauseText::tr("All %1 instances on %2").arg(size, place)
+           : kind == Kind::Subnet ? CauseText::tr("All %1 instances in %2").arg(size, place)
+           : kind == Kind::Field  ? CauseText::tr("All %1 instances with %2").arg(size, place)
+           : count > 0 ? CauseText::tr("%1 of the %2 instances in etcd").arg(size).arg(count)
+                       : CauseText::tr("After etcd was unavailable, %1 instances").arg(size);
 }
 
 QString Cause::evidence() const
@@ -82,27 +97,20 @@ QString Cause::evidence() const
     }
     if (isLoop())
         return CauseText::tr("%1 dropped out %2 times").arg(place, QString::number(count));
-    const QString size = QString::number(members.size());
-    const QString subject =
-        kind == Kind::Host     ? CauseText::tr("All %1 instances on %2").arg(size, place)
-        : kind == Kind::Subnet ? CauseText::tr("All %1 instances in %2").arg(size, place)
-        : kind == Kind::Field  ? CauseText::tr("All %1 instances with %2").arg(size, place)
-        : count > 0 ? CauseText::tr("%1 of the %2 instances in etcd").arg(size).arg(count)
-                    : CauseText::tr("After etcd was unavailable, %1 instances").arg(size);
     const auto countOf = [this](Exit exit) {
         return std::ranges::count(members, exit, &Lifetime::exit);
     };
     if (const auto late = countOf(Exit::Running); late > 0)
         return (late == members.size() ? CauseText::tr("%1 are late")
                                        : CauseText::tr("%1 are late or gone"))
-            .arg(subject);
+            .arg(subject());
     if (!isConfirmed)
-        return CauseText::tr("%1 are gone").arg(subject);
+        return CauseText::tr("%1 are gone").arg(subject());
     const QString gone =
         (countOf(Exit::Expired) == members.size() ? CauseText::tr("%1 expired")
                                                   : CauseText::tr("%1 left or expired"))
-            .arg(subject);
-    return isExact ? CauseText::tr("%1 within %2").arg(gone, length) : gone;
+            .arg(subject());
+    return isExact && members.size() > 1 ? CauseText::tr("%1 within %2").arg(gone, length) : gone;
 }
 
 QString Cause::text(const std::function<QString(const ServiceId &)> &nameOf) const

@@ -59,10 +59,11 @@ struct Symptoms
     bool operator==(const Symptoms &) const = default;
 };
 
-/// What several losses have in common. A value; any thread.
+/// An incident: losses, and what they have in common. A value; any thread.
 struct Cause
 {
-    enum class Kind { Host, Subnet, Field, Etcd, Restarts }; ///< the narrowest first
+    /// The narrowest first. Service: nothing but their one service; it has no texts.
+    enum class Kind { Host, Subnet, Field, Etcd, Restarts, Service };
 
     Kind kind = Kind::Host;
     /// "10.4.2.7", "10.244.3.0/24", "metadata.zone=eu-1b" or "etcd". For restarts: the version, if
@@ -75,12 +76,14 @@ struct Cause
     QList<ServiceId> down{};
     QList<ServiceId> degraded{};
     bool isConfirmed = true; ///< false: it heads a question, as no failure was observed
+    bool isElection = false; ///< Etcd: see EtcdOutage
 
     TimeBounds
     when() const; ///< of the first departure, or the bounds of all; invalid: there is none
     bool isLoop() const { return kind == Kind::Restarts || (kind == Kind::Host && count > 0); }
     QString kindWord() const; ///< for scripts: "host", ...
     // Plain lines in the user's language:
+    QString subject() const;  ///< "All 6 instances on 10.4.2.7"; not for loops
     QString evidence() const; ///< "All 6 instances on 10.4.2.7 expired within 8 s"
     /// Sentences that add the time and the affected services. `nameOf` spells those; null:
     /// "shop/orders".

@@ -63,6 +63,16 @@ Session::Session(const ConnectionString &connection, QObject *parent)
 
     m_tickTimer.setInterval(tickInterval);
     connect(&m_tickTimer, &QTimer::timeout, this, &Session::tick);
+    m_electionTimer.setInterval(1s);
+    connect(&m_electionTimer, &QTimer::timeout, this, [this] {
+        RegistryAccess::pollNodes(registry());
+        if (--m_electionPolls <= 0)
+            m_electionTimer.stop();
+    });
+    connect(m_keeper, &RowKeeper::late, this, [this](const LiveInstance &live) {
+        if (live.instance->api == Api::V2)
+            lookForElection();
+    });
     connect(m_health.get(), &SessionHealth::changed, this, &Session::freshnessChanged);
     connect(&registry(), &Registry::nodesChanged, this, [this] {
         for (const Node &node : nodes())
@@ -107,6 +117,9 @@ void Session::startLiveThread()
         m_journal->recordOverwritten(edit.instance, edit.isDrain);
     });
     connect(this, &Session::nodeSeen, m_journal, &Journal::recordNode);
+    connect(m_journal, &Journal::elected, m_keeper, [this](const EtcdOutage &election) {
+        m_keeper->changeHealth([&](HealthMonitor &health) { health.recordOutage(election); });
+    });
     connect(m_journal, &Journal::recorded, &m_journalModel, &JournalModel::append);
     connect(m_live, &LiveCluster::happened, m_journal,
             [this](RegistryId registry, const LiveEvent &event) {
@@ -286,6 +299,7 @@ void Session::updateStatus()
         && (m_serviceFile || m_history->isEnabled()))
         identifyCluster();
     m_history->setRegistries(m_registries.readable());
+    m_history->setCutOff(freshness() == Freshness::Stale);
     m_health->advance();
     const bool showsAll = m_registries.isAutomatic() && !connection().api;
     if (freshness() == Freshness::Live && m_registries.isComplete() && rows().isEmpty() && !showsAll
@@ -302,6 +316,17 @@ void Session::lookElsewhere()
         m_elsewhere = found.join(u'\n');
         Q_EMIT freshnessChanged();
     });
+}
+
+/// In v2 a key that has missed a heartbeat can expire before the next regular poll of the nodes.
+void Session::lookForElection()
+{
+    constexpr int polls = 3;
+    m_electionPolls = polls;
+    if (m_electionTimer.isActive())
+        return;
+    m_electionTimer.start();
+    RegistryAccess::pollNodes(registry());
 }
 
 void Session::setWaiting(int changes)

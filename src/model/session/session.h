@@ -124,6 +124,7 @@ private:
     void apply(const RowsUpdatePtr &update);
     void updateStatus();
     void lookElsewhere();
+    void lookForElection();
     void setWaiting(int changes);
 
     WriteGuard m_writeGuard;
@@ -151,6 +152,8 @@ private:
     bool m_paused = false;
     bool m_isSilent = false;
     QTimer m_tickTimer;
+    QTimer m_electionTimer;
+    int m_electionPolls = 0; ///< that are left
 };
 
 } // namespace EtcdRegistry

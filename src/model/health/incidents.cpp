@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: MIT
+#include "model/health/incidents.h"
+
+#include "model/rows/servicestate.h"
+
+#include <set>
+
+namespace EtcdRegistry {
+
+static void addAffected(Cause &cause, const ServiceCounts &service)
+{
+    (releasedStateOf(service) == ServiceState::Down ? cause.down : cause.degraded) += service.id();
+}
+
+/// A cause counts for as long as it explains an alarm or a question.
+static QList<Cause> sharedCauses(QList<Cause> causes, const QList<ServiceCounts> &services,
+                                 const std::function<Cause(const ServiceId &)> &loopOf)
+{
+    QList<Cause> loops;
+    QSet<const PackedInstance *> alarming;
+    for (const ServiceCounts &service : services) {
+        if (service.reasons.testFlag(Reason::Restarting))
+            loops.emplaceBack(loopOf(service.id())).isConfirmed = !service.isDevelopment;
+        if (!service.reasons.testFlag(Reason::Lost))
+            continue;
+        for (const Lifetime &each : service.missing)
+            alarming.insert(each.instance.get());
+    }
+    causes += mergeLoops(loops);
+    for (Cause &cause : causes) {
+        std::set<ServiceId> affected;
+        for (const Lifetime &each : std::as_const(cause.members)) {
+            if (cause.isLoop() || each.exit == Exit::Running
+                || alarming.contains(each.instance.get()))
+                affected.insert(ServiceId::of(*each.instance));
+        }
+        for (const ServiceId &id : affected) {
+            if (const ServiceCounts *service = findService(services, id))
+                addAffected(cause, *service);
+        }
+    }
+    causes.removeIf(
+        [](const Cause &each) { return each.down.isEmpty() && each.degraded.isEmpty(); });
+    std::ranges::stable_sort(causes, {}, [](const Cause &each) {
+        return std::pair(!each.isConfirmed, each.down.isEmpty());
+    });
+    return causes;
+}
+
+void addTroubled(Fleet &fleet, const ServiceReview &review)
+{
+    for (const Process &each : review.notable) {
+        if ((each.isLate || each.hasFailed()) && !each.isLooping && !each.isJobRun && !each.isOurs
+            && !each.isPlaceUnknown
+            && (each.isStored || fleet.now - each.ended.latest < inMs(HealthRules::lossLifetime)))
+            fleet.troubled.push_back(&each);
+    }
+}
+
+void addHealthy(Fleet &fleet, std::span<const Row> rows)
+{
+    for (const Row &row : rows) {
+        // A permanent key says nothing about its host.
+        if (row.instance->hasTtl && !row.ours && !row.isReplaced && row.state != InstanceState::Late
+            && row.state != InstanceState::Expiring)
+            fleet.healthy.push_back(row.instance.get());
+    }
+}
+
+QList<Cause> formIncidents(const Explanation &explanation, const QList<ServiceCounts> &services,
+                           const std::function<Cause(const ServiceId &)> &loopOf)
+{
+    QList<Cause> incidents = sharedCauses(explanation.causes, services, loopOf);
+    QSet<const PackedInstance *> shared;
+    for (const Cause &cause : std::as_const(incidents)) {
+        for (const Lifetime &each : cause.members)
+            shared.insert(each.instance.get());
+    }
+    for (const ServiceCounts &service : services) {
+        const bool isDown = service.counts.downServices > 0;
+        if (!isDown && !service.reasons.testAnyFlags({Reason::Lost, Reason::Stopped}))
+            continue;
+        Cause own{.kind = Cause::Kind::Service,
+                  .members = service.missing,
+                  .isConfirmed = service.counts.questions == 0};
+        own.members.removeIf(
+            [&shared](const Lifetime &each) { return shared.contains(each.instance.get()); });
+        addAffected(own, service);
+        if (!own.members.isEmpty() || (isDown && service.missing.isEmpty()))
+            incidents += own;
+    }
+    return incidents;
+}
+
+} // namespace EtcdRegistry

@@ -1,0 +1,265 @@
+// SPDX-License-Identifier: MIT
+#include "model/history/eventtrace.h"
+
+#include "live/observation.h"
+#include "model/health/ownership.h"
+#include "model/health/review.h"
+
+namespace EtcdRegistry {
+
+namespace {
+
+/// The TTLs of v2 are not stored, and most keys there have one.
+PackedInstancePtr packedFromHistory(const Instance &instance)
+{
+    if (instance.api == Api::V3 || instance.mayBePermanent)
+        return PackedInstancePtr(instance);
+    Instance expiring = instance;
+    expiring.hasTtl = true;
+    return PackedInstancePtr(expiring);
+}
+
+Row pastRow(const PackedInstancePtr &instance)
+{
+    Row row{{}, instance->isDrained ? InstanceState::Drained : InstanceState::Alive};
+    row.instance = instance;
+    return row;
+}
+
+void setRow(Rows &rows, const PackedInstancePtr &instance, bool exists)
+{
+    const auto place = std::partition_point(rows.cbegin(), rows.cend(), [&](const Row &row) {
+        return clusterLess(*row.instance, *instance);
+    });
+    const qsizetype index = place - rows.cbegin();
+    if (place == rows.cend() || !isSameRow(*place->instance, *instance)) {
+        if (exists)
+            rows.insert(index, pastRow(instance));
+    } else if (exists) {
+        rows[index] = pastRow(instance);
+    } else {
+        rows.removeAt(index);
+    }
+}
+
+/// A busy v2 registry is listed every few seconds instead of watched. The verdict took those
+/// changes for observed ones, and the journal has how each key ended.
+void refineListedEvents(std::vector<TracedEvent> &events, const SummaryContext &context)
+{
+    QMultiHash<InstanceId, TracedEvent *> gone;
+    TimeSpan times{HealthClock::never, 0};
+    for (TracedEvent &each : events) {
+        if (each.when.isExact() || each.when.earliest == 0 || each.instance->api != Api::V2
+            || each.when.latest - each.when.earliest >= Observation::maxPauseMs)
+            continue;
+        times = {std::min(times.first, each.when.earliest),
+                 std::max(times.second, each.when.latest)};
+        each.when.earliest = each.when.latest;
+        if (each.kind == Change::Kind::Gone)
+            gone.insert(each.instance->id(), &each);
+    }
+    if (gone.isEmpty())
+        return;
+    for (const auto &[noted, kind] : {std::pair(JournalEntry::Kind::Expired, Change::Kind::Expired),
+                                      std::pair(JournalEntry::Kind::Left, Change::Kind::Left)}) {
+        for (const QList<JournalEntry> entries =
+                 context.entries(noted, {times.first, times.second + Observation::maxPauseMs});
+             const JournalEntry &entry : entries) {
+            for (auto [each, end] = gone.equal_range({entry.registry, entry.key}); each != end;
+                 ++each) {
+                if (std::abs(entry.time.toMSecsSinceEpoch() - (*each)->when.latest)
+                    < Observation::maxPauseMs)
+                    (*each)->kind = kind;
+            }
+        }
+    }
+}
+
+/// Asks the health rules what ended each process, and what replaced it.
+void traceProcessesOf(const TracedService &service, const Rows &last,
+                      std::vector<TracedEvent> &events, const HistoryVerdict &verdict)
+{
+    ServiceRecord record{.past = {.ttl = service.ttl},
+                         .hasMinimum = verdict.expectations.value(service.id).minimum > 0};
+    const auto pastOf = [&record](const ServiceId &) -> ServicePast & { return record.past; };
+    QHash<QString, EventIndexes> running;
+    QHash<const PackedInstance *, EventIndexes> ended;
+    const auto markTest = [&events](const EventIndexes &own) {
+        for (const qsizetype i : own)
+            events[i].isTest = true;
+    };
+    SpentExits spent;
+    for (const qsizetype i : service.events) {
+        TracedEvent &each = events[i];
+        const Instance &instance = *each.event->instance;
+        running[instance.key] += i;
+        const Lifetime *gone = recordEvent(pastOf, each.kind, instance, each.before, each.when);
+        if (!gone)
+            continue;
+        const EventIndexes &own = *ended.insert(gone->instance.get(), running.take(instance.key));
+        const Ownership ownership = ownershipOf(*gone, verdict.cluster, spent);
+        each.isOurs = ownership.wasEnded;
+        if (ownership.isTest)
+            markTest(own);
+    }
+    for (const Row &row : last) {
+        if (!verdict.cluster.claims.isEmpty()
+            && ownershipOf({row.instance}, verdict.cluster).isTest)
+            markTest(running.value(row.instance->key()));
+    }
+    const ServiceReview review =
+        reviewService(service.id, last, record, verdict.cluster, std::nullopt);
+    EventIndexes lasting;
+    for (const Process &process : review.notable) {
+        const bool isRunning = process.exit == Exit::Running;
+        if (isRunning && !process.isLooping)
+            continue;
+        const EventIndexes own = isRunning ? running.value(process.instance->key())
+                                           : ended.value(process.instance.get());
+        for (const qsizetype i : own)
+            events[i].isLooping = process.isLooping;
+        if (own.isEmpty() || isRunning)
+            continue;
+        TracedEvent &end = events[own.last()];
+        end.exit = process.exit;
+        end.isRoutine = process.isJobRun || process.isSuperseded;
+        if (process.isSuperseded
+            || (process.replacedAt != 0 && process.replacedAt <= end.when.revision)) {
+            end.replacedBy = own.last();
+        } else if (process.replacedAt != 0) {
+            const auto next = std::ranges::partition_point(service.events, [&](qsizetype i) {
+                return events[i].when.revision < process.replacedAt;
+            });
+            const auto arrival = std::find_if(next, service.events.end(),
+                                              [&](qsizetype i) { return !isGone(events[i].kind); });
+            end.replacedBy = arrival == service.events.end() ? own.last() : *arrival;
+        }
+        if (process.isLooping
+            && process.ended.earliest - process.began.latest > inMs(HealthRules::restartWindow))
+            lasting += own.last();
+    }
+    // The process with which a loop ended may go much later, for any reason.
+    for (const qsizetype i : std::as_const(lasting))
+        events[i].isLooping = events[i].replacedBy > i && events[events[i].replacedBy].isLooping;
+}
+
+/// Goes back from the last rows of a service to its first, and finds the times when none served.
+void rewindService(TracedService &service, std::vector<TracedEvent> &events)
+{
+    QSet<QString> serving;
+    for (const Row &row : std::as_const(service.first)) {
+        if (isServing(*row.instance))
+            serving.insert(row.instance->key());
+    }
+    for (const qsizetype i : std::as_const(service.events)) {
+        if (events[i].isTest)
+            serving.remove(events[i].event->instance->key);
+    }
+    qsizetype recovery = -1;
+    for (auto i = service.events.crbegin(); i != service.events.crend(); ++i) {
+        TracedEvent &each = events[*i];
+        const bool existed = each.kind != Change::Kind::Joined;
+        const PackedInstancePtr former =
+            each.before && !isGone(each.kind) ? packedFromHistory(*each.before) : each.instance;
+        setRow(service.first, former, existed);
+        const bool isEmpty = serving.isEmpty();
+        if (existed && !each.isTest && isServing(*former))
+            serving.insert(each.event->instance->key);
+        else
+            serving.remove(each.event->instance->key);
+        if (!isEmpty && serving.isEmpty())
+            recovery = *i;
+        // A key that moves to another lease ends and begins in one revision.
+        if (isEmpty && !serving.isEmpty()
+            && (recovery < 0 || events[recovery].when.revision != each.when.revision)) {
+            each.emptiesService = true;
+            each.servedAgainBy = recovery;
+        }
+    }
+}
+
+} // namespace
+
+EpochMs EventTrace::pause(qsizetype first, qsizetype second) const
+{
+    const EpochMs from = events[first].when.latest;
+    const EpochMs to = events[second].when.earliest;
+    return from == 0 || to == 0 ? 0 : to - from;
+}
+
+bool EventTrace::isLoss(qsizetype event) const
+{
+    constexpr EpochMs minMs = 1000;
+    const TracedEvent &each = events[event];
+    return each.hasFailed() && each.replacedBy != event
+           && (each.replacedBy < 0 || !each.when.isExact()
+               || events[each.replacedBy].when.latest - each.when.latest >= minMs);
+}
+
+bool EventTrace::isMadeUp(qsizetype event) const
+{
+    const qsizetype replacement = events[event].replacedBy;
+    return replacement >= 0 && !events[replacement].isLooping
+           && pause(event, replacement) <= inMs(HealthRules::together);
+}
+
+EventTrace traceEvents(const QList<HistoryEvent> &events, const SummaryContext &context)
+{
+    EventTrace trace;
+    if (std::ranges::count(events, Change::Kind::Joined, &HistoryEvent::kind) == events.size()
+        && std::ranges::count(events, OwnChange::None, &HistoryEvent::ownChange) == events.size())
+        return trace;
+    QHash<std::pair<ServiceId, qint64>, TracedService> services;
+    const auto serviceOf = [&services](const Instance &instance, qint64 era) -> TracedService & {
+        const ServiceId id = ServiceId::of(instance);
+        TracedService &service = services[{id, era}];
+        service.id = id;
+        service.era = era;
+        return service;
+    };
+    trace.events.reserve(events.size());
+    for (const HistoryEvent &event : events) {
+        const bool isRenamed = event.before && event.before->service != event.instance->service;
+        serviceOf(*event.instance, event.era).events += std::ssize(trace.events);
+        trace.events.push_back({.event = &event,
+                                .instance = packedFromHistory(*event.instance),
+                                .before = isRenamed ? nullptr : event.before.get(),
+                                .kind = isRenamed ? Change::Kind::Joined : event.kind,
+                                .when = Stamp::of(event.revision, event.when)});
+    }
+    refineListedEvents(trace.events, context);
+    for (const InstancesByEra last = context.lastInstances(); const auto &[era, instances] : last) {
+        for (const Instance &each : instances)
+            serviceOf(each, era).first += pastRow(packedFromHistory(each));
+    }
+    trace.services.assign(services.cbegin(), services.cend());
+    services.clear();
+    std::ranges::sort(trace.services, [](const TracedService &a, const TracedService &b) {
+        return a.id == b.id ? a.era < b.era : a.id < b.id;
+    });
+    for (qsizetype index = 0; index < std::ssize(trace.services); ++index) {
+        TracedService &service = trace.services[index];
+        std::ranges::sort(service.first, [](const Row &a, const Row &b) {
+            return clusterLess(*a.instance, *b.instance);
+        });
+        if (service.events.isEmpty())
+            continue;
+        service.ttl = context.ttls.value(service.id);
+        for (const Row &row : rowsOfService(context.verdict.rows, service.id)) {
+            if (!service.ttl) // releases up to 1.4.0 stored none
+                service.ttl = row.instance->ttl;
+        }
+        for (const qsizetype i : std::as_const(service.events))
+            trace.events[i].service = index;
+        traceProcessesOf(service, service.first, trace.events, context.verdict);
+        rewindService(service, trace.events);
+    }
+    return trace;
+}
+
+void applyEvent(Rows &rows, const TracedEvent &event)
+{
+    setRow(rows, event.instance, !isGone(event.kind));
+}
+
+} // namespace EtcdRegistry

@@ -1,0 +1,383 @@
+// SPDX-License-Identifier: MIT
+#include "model/history/incidentreplay.h"
+
+#include "layout/layouts.h"
+#include "model/health/incidents.h"
+#include "model/health/judgement.h"
+
+#include <set>
+
+namespace EtcdRegistry {
+
+namespace {
+
+constexpr EpochMs replayGrace = inMs(HealthRules::restartGrace);
+constexpr EpochMs openLossMemory = inMs(HealthRules::smallLossAlarm);
+// Without times, only the order shows which events belong together.
+constexpr qsizetype nearEvents = 50;
+constexpr qsizetype openLossEvents = 1000;
+
+class IncidentReplay
+{
+public:
+    IncidentReplay(const EventTrace &trace, const SummaryContext &context)
+        : m_trace(trace)
+        , m_events(trace.events)
+        , m_context(context)
+        , m_log(trace)
+    {}
+
+    QList<PastIncident> run()
+    {
+        const EpochMs now = m_context.verdict.now;
+        for (qsizetype i = 0; i < std::ssize(m_events); ++i) {
+            if (mayBeIncident(m_trace, i)) {
+                replay(m_events[i].when.latest, now);
+                break;
+            }
+        }
+        m_log.notePresent(m_context.verdict.incidents, now);
+        return m_log.incidents();
+    }
+
+private:
+    struct Service
+    {
+        Rows rows{};
+        ServiceRecord record{};
+        std::optional<ServiceReview> review{}; ///< no value: it has changed since
+        qsizetype lastExit = -1;               ///< the latest event that took a key out of traffic
+    };
+    struct LateKey
+    {
+        qsizetype service = 0;
+        QString key{};
+        EpochMs until = 0;
+    };
+
+    void replay(EpochMs firstLoss, EpochMs now)
+    {
+        for (const TracedService &each : m_trace.services) {
+            m_services.push_back(
+                {.rows = each.first,
+                 .record = {.past = {.ttl = each.ttl},
+                            .hasMinimum =
+                                m_context.verdict.expectations.value(each.id).minimum > 0}});
+            qint64 &era = m_eras[each.id.registry.api()];
+            era = era == 0 ? each.era : std::min(era, each.era);
+            m_maxTtl = std::max(m_maxTtl, inMs(each.ttl.value_or(HealthRules::assumedTtl)));
+        }
+        // A key with a long TTL does not expire if its host is soon back, but it was late.
+        if (m_context.hasAllServices)
+            m_lateEntries =
+                m_context.entries(JournalEntry::Kind::Late, {firstLoss - m_maxTtl, now});
+        for (; m_next < std::ssize(m_events); ++m_next) {
+            const TracedEvent &event = m_events[m_next];
+            passTimeUntil(event.when.latest);
+            qint64 &era = m_eras[event.instance->api];
+            const bool mayRepair = !isGone(event.kind) && m_next > 0
+                                   && m_events[m_next - 1].when.revision != event.when.revision;
+            if (era != event.event->era || (mayRepair && !isTooSoon(event.when)))
+                settle(event.when.latest);
+            if (std::exchange(era, event.event->era) != event.event->era)
+                m_recent.clear();
+            apply(event);
+        }
+        passTimeUntil(now);
+        settle(std::max(now, m_events.back().when.latest));
+    }
+
+    void passTimeUntil(EpochMs time)
+    {
+        for (;;) {
+            const EpochMs late = m_lateEntries.isEmpty()
+                                     ? HealthClock::never
+                                     : m_lateEntries.constFirst().time.toMSecsSinceEpoch();
+            if (std::min(late, m_due) > time)
+                return;
+            late < m_due ? markLate(m_lateEntries.takeFirst()) : settle(m_due);
+        }
+    }
+
+    bool isCurrent(const TracedService &service) const
+    {
+        return m_eras.at(service.id.registry.api()) == service.era;
+    }
+
+    void setState(const LateKey &late, InstanceState from, InstanceState to)
+    {
+        Service &service = m_services[late.service];
+        for (Row &row : service.rows) {
+            if (row.state == from && keyView(*row.instance) == late.key)
+                row.state = to;
+        }
+        service.review.reset();
+    }
+
+    void markLate(const JournalEntry &entry)
+    {
+        const ServiceId id = entry.serviceId().value_or(ServiceId());
+        const auto end =
+            std::ranges::upper_bound(m_trace.services, id, std::less(), &TracedService::id);
+        const auto service = std::find_if(
+            std::ranges::lower_bound(m_trace.services, id, std::less(), &TracedService::id), end,
+            [this](const TracedService &each) { return isCurrent(each); });
+        if (service == end)
+            return;
+        const EpochMs time = entry.time.toMSecsSinceEpoch();
+        const auto ttl =
+            service->ttl.value_or(entry.duration ? 3 * *entry.duration : HealthRules::assumedTtl);
+        m_late += LateKey{service - m_trace.services.begin(), entry.key, time + inMs(ttl) * 2 / 3};
+        setState(m_late.constLast(), InstanceState::Alive, InstanceState::Late);
+        m_hasOtherNews = true;
+        m_due = std::min(m_due, time + replayGrace);
+    }
+
+    void apply(const TracedEvent &event)
+    {
+        Service &service = m_services[event.service];
+        applyEvent(service.rows, event);
+        service.review.reset();
+        const auto pastOf = [&](const ServiceId &) -> ServicePast & { return service.record.past; };
+        if (const Lifetime *gone =
+                recordEvent(pastOf, event.kind, *event.event->instance, event.before, event.when)) {
+            m_eventOf.insert(gone->instance.get(), m_next);
+            m_log.noteDeparture(m_next);
+        }
+        if (event.emptiesService || event.exit != Exit::Running)
+            service.lastExit = m_next;
+        if (event.hasFailed() || mayBeIncident(m_trace, m_next)) {
+            m_pending += m_next;
+            m_recent += m_next;
+            m_due = std::min(m_due, event.when.latest + replayGrace);
+        }
+    }
+
+    /// As in the present, a loss of thousands is not explained again for each of them.
+    bool isTooSoon(const Stamp &when) const
+    {
+        constexpr qsizetype many = 200;
+        constexpr qsizetype share = 20;
+        return m_recent.size() > many && m_pending.size() * share < m_recent.size()
+               && when.latest - m_settledAt < inMs(std::chrono::seconds(1));
+    }
+
+    bool isOpen(qsizetype event) const
+    {
+        return m_events[event].replacedBy < 0 || m_events[event].replacedBy >= m_next;
+    }
+
+    /// Whether it can share an incident with the pending events.
+    bool isRecent(qsizetype event) const
+    {
+        const Stamp &when = m_events[event].when;
+        const bool open = isOpen(event);
+        const EpochMs window = 2 * inMs(HealthRules::together) + m_maxTtl;
+        return event >= m_horizon.first
+               || (m_horizon.second - when.latest
+                       <= std::min(open ? openLossMemory : window, openLossMemory)
+                   && (when.isExact()
+                       || m_horizon.first - event <= (open ? openLossEvents : nearEvents)));
+    }
+
+    /// Most failures are part of a deploy, and judging each of those would take too long.
+    bool mayHaveIncident() const
+    {
+        const auto isSerious = [this](qsizetype i) {
+            return mayBeIncident(m_trace, i)
+                   && (m_events[i].emptiesService || m_events[i].isLooping || !m_trace.isMadeUp(i));
+        };
+        if (std::ranges::any_of(m_pending, isSerious))
+            return true;
+        const auto open = std::ranges::count_if(m_recent, [this](qsizetype i) {
+            return m_trace.isLoss(i) && isOpen(i)
+                   && (m_events[i].when.isExact() || m_horizon.first - i <= nearEvents);
+        });
+        const auto maySharePlace = [&](qsizetype i) {
+            const TracedEvent &event = m_events[i];
+            const auto isBeside = [&](qsizetype other) {
+                return other != i
+                       && m_events[other].event->instance->hostname
+                              == event.event->instance->hostname;
+            };
+            return (m_trace.isLoss(i) || event.exit == Exit::Expired)
+                   && (open > 1 || std::ranges::any_of(m_recent, isBeside));
+        };
+        const auto followsOutage = [this](qsizetype i) {
+            Process process{{.instance = m_events[i].instance,
+                             .ended = m_events[i].when,
+                             .exit = m_events[i].exit}};
+            process.ttl = std::chrono::milliseconds(m_maxTtl);
+            return outageBefore(process, m_context.verdict.cluster.outages) != nullptr;
+        };
+        return open > 0 && m_context.hasAllServices
+               && (m_hasOtherNews || std::ranges::any_of(m_pending, maySharePlace)
+                   || std::ranges::any_of(m_pending, followsOutage));
+    }
+
+    void settle(EpochMs now)
+    {
+        if (m_due == HealthClock::never)
+            return;
+        m_settledAt = now;
+        m_horizon = m_pending.isEmpty() ? std::pair(m_next, now)
+                                        : std::pair(m_pending.constFirst(),
+                                                    m_events[m_pending.constFirst()].when.latest);
+        m_recent.removeIf([this](qsizetype i) { return !isRecent(i); });
+        m_late.removeIf([&](const LateKey &each) {
+            if (each.until < now)
+                setState(each, InstanceState::Late, InstanceState::Alive);
+            return each.until < now;
+        });
+        m_hasOtherNews |= m_explainedUntil <= now;
+        if (m_explainedUntil <= now)
+            m_explainedUntil = HealthClock::never;
+        if (mayHaveIncident())
+            assess(now);
+        m_hasOtherNews = false;
+        // A service that was stopped is not down until it has had time to restart.
+        m_pending.removeIf([&](qsizetype i) {
+            const TracedEvent &event = m_events[i];
+            return !event.emptiesService || event.hasFailed() || !event.when.isExact()
+                   || event.when.latest + replayGrace <= now;
+        });
+        m_due = m_explainedUntil;
+        for (const qsizetype i : std::as_const(m_pending))
+            m_due = std::min(m_due, m_events[i].when.latest + replayGrace);
+    }
+
+    /// Some services are judged by the keys of others.
+    Rows rowsFor(qsizetype index) const
+    {
+        const RegistryId registry = m_trace.services[index].id.registry;
+        if (const LayoutDescription *layout = descriptionOf(registry);
+            !hasSharedKeys(registry) && !(layout && layout->dns))
+            return m_services[index].rows;
+        Rows rows;
+        for (size_t i = 0; i < m_services.size(); ++i) {
+            if (m_trace.services[i].id.registry == registry && isCurrent(m_trace.services[i]))
+                rows += m_services[i].rows;
+        }
+        return rows;
+    }
+
+    const ServiceReview &reviewOf(qsizetype index, EpochMs now)
+    {
+        Service &service = m_services[index];
+        if (service.review && now < service.review->validUntil && !service.review->dependsOnOthers)
+            return *service.review;
+        QList<Lifetime> &departures = service.record.past.departures;
+        while (departures.size() > HealthRules::minKeptDepartures) {
+            const PackedInstance *oldest = departures.constFirst().instance.get();
+            const qsizetype event = m_eventOf.value(oldest);
+            if (isRecent(event)
+                || (m_events[event].isLooping && m_events[event].when.isExact()
+                    && now - m_events[event].when.latest < openLossMemory))
+                break;
+            m_eventOf.remove(oldest);
+            departures.removeFirst();
+        }
+        return service.review.emplace(reviewService(m_trace.services[index].id, rowsFor(index),
+                                                    service.record, m_context.verdict.cluster,
+                                                    HealthClock{.now = now}));
+    }
+
+    Explanation explainLosses(const std::set<qsizetype> &involved, EpochMs now)
+    {
+        Fleet fleet{.outages = m_context.verdict.cluster.outages, .now = now};
+        for (const qsizetype index : involved)
+            addTroubled(fleet, reviewOf(index, now));
+        std::erase_if(fleet.troubled, [this](const Process *each) {
+            return !each->isLate && !isRecent(m_eventOf.value(each->instance.get()));
+        });
+        if (!m_context.hasAllServices || fleet.troubled.empty())
+            return {};
+        for (size_t i = 0; i < m_services.size(); ++i) {
+            if (const Rows &rows = m_services[i].rows; isCurrent(m_trace.services[i]))
+                addHealthy(fleet, {rows.constData(), size_t(rows.size())});
+        }
+        return explain(fleet);
+    }
+
+    void assess(EpochMs now)
+    {
+        std::set<qsizetype> involved;
+        for (const qsizetype i : std::as_const(m_recent))
+            involved.insert(m_events[i].service);
+        for (const LateKey &each : std::as_const(m_late))
+            involved.insert(each.service);
+        std::erase_if(involved, [this](qsizetype i) { return !isCurrent(m_trace.services[i]); });
+        const Explanation explanation = explainLosses(involved, now);
+        m_explainedUntil = explanation.validUntil;
+
+        QList<ServiceCounts> verdicts;
+        QHash<ServiceId, qsizetype> indexes;
+        HealthClock clock{.now = now};
+        for (const qsizetype index : involved) {
+            const ServiceId &id = m_trace.services[index].id;
+            ServiceCounts &verdict =
+                verdicts.emplaceBack(ServiceCounts{id.nameSpace, id.name, {}, id.registry});
+            verdict.expectation = m_context.verdict.expectations.value(id);
+            for (const Row &row : std::as_const(m_services[index].rows))
+                verdict.counts.add(row.state);
+            judgeService(verdict, reviewOf(index, now), explanation, false, clock);
+            indexes.insert(id, index);
+        }
+        const auto loopOf = [&](const ServiceId &id) {
+            return reviewOf(indexes.value(id), now).restarts.value_or(Cause());
+        };
+        for (const QList<Cause> incidents = formIncidents(explanation, verdicts, loopOf);
+             const Cause &cause : incidents) {
+            QList<qsizetype> members;
+            for (const Lifetime &life : cause.members) {
+                const qsizetype event = m_eventOf.value(life.instance.get(), -1);
+                if (event < 0 || cause.isLoop() || isRecent(event))
+                    members += m_log.memberOf(cause, life, event, now);
+            }
+            m_log.note(cause, members, m_next);
+        }
+        for (const ServiceCounts &verdict : std::as_const(verdicts)) {
+            const qsizetype exit = m_services[indexes.value(verdict.id())].lastExit;
+            if (exit >= 0 && releasedStateOf(verdict) == ServiceState::Down)
+                m_log.noteOutage(exit, !isQuestion(verdict), m_next);
+        }
+    }
+
+    const EventTrace &m_trace;
+    const std::vector<TracedEvent> &m_events;
+    const SummaryContext &m_context;
+    IncidentLog m_log;
+    std::vector<Service> m_services; ///< in the order of the trace's
+    std::map<Api, qint64> m_eras;
+    QHash<const PackedInstance *, qsizetype> m_eventOf; ///< of the remembered departures
+    QList<JournalEntry> m_lateEntries;                  ///< that are still to come
+    QList<LateKey> m_late;
+    qsizetype m_next = 0;
+    EventIndexes m_pending; ///< since the last assessment
+    EventIndexes m_recent;
+    std::pair<qsizetype, EpochMs> m_horizon; ///< the first pending event, and its time
+    bool m_hasOtherNews = false;
+    EpochMs m_maxTtl = 0;
+    EpochMs m_due = HealthClock::never;
+    EpochMs m_settledAt = 0;
+    EpochMs m_explainedUntil = HealthClock::never;
+};
+
+} // namespace
+
+bool mayBeIncident(const EventTrace &trace, qsizetype event)
+{
+    const TracedEvent &each = trace.events[event];
+    const bool restartsInTime =
+        each.exit == Exit::Clean && each.servedAgainBy >= 0 && each.when.isExact()
+        && trace.events[each.servedAgainBy].when.latest - each.when.latest < replayGrace;
+    return trace.isLoss(event) || each.isLooping
+           || (each.emptiesService && !each.isRoutine && !restartsInTime);
+}
+
+QList<PastIncident> replayIncidents(const EventTrace &trace, const SummaryContext &context)
+{
+    return IncidentReplay(trace, context).run();
+}
+
+} // namespace EtcdRegistry

@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "model/history/historyevent.h"
+
+namespace EtcdRegistry {
+
+/// The summaries of a span as History and its report list them: each group with the newest first.
+/// It refers to the span, which must outlive it. Any thread.
+struct SummaryGroups
+{
+    explicit SummaryGroups(const HistorySpan &span);
+
+    QString countsText() const;  ///< "3 incidents · 14 deploys"
+    QString changesText() const; ///< "14 deploys and 6 other ordinary changes"
+
+    QList<const HistorySummary *> incidents;
+    QList<const HistorySummary *> absences; ///< see HistorySummary::isUnobservedAbsence()
+    QList<const HistorySummary *> changes;
+    qsizetype deploys = 0; ///< of those changes
+};
+
+/// A report in Markdown that begins with the incidents. Text from the registry is escaped, so it
+/// can't become markup or a link.
+QString markdownReport(const HistorySpan &span, const QString &cluster, const QString &period);
+
+} // namespace EtcdRegistry

@@ -1,0 +1,229 @@
+// SPDX-License-Identifier: MIT
+// How HistoryReader answers a HistoryQuery.
+#include "model/history/clusternotes.h"
+#include "model/history/historyreader.h"
+#include "model/history/journaltable.h"
+
+namespace EtcdRegistry {
+
+/// Keeps the latest events of each weight, and none from before the first major one that is kept.
+/// Returns the time of the last major event that was dropped.
+static std::optional<TimeBounds> keepLatest(StoredEvents &stored, const EventLimits &limits)
+{
+    std::optional<TimeBounds> cutAt;
+    QHash<ChangeWeight, qsizetype> counts;
+    QList<HistoryEvent> &events = stored.events;
+    for (auto each = events.rbegin(); each != events.rend(); ++each) {
+        const bool isMajor = each->weight == ChangeWeight::Major;
+        if (!cutAt && ++counts[each->weight] <= (isMajor ? limits.major : limits.other))
+            continue;
+        if (!cutAt && isMajor)
+            cutAt = each->when;
+        stored.omittedChanges += cutAt ? 0 : 1;
+        each->instance.reset();
+    }
+    events.removeIf([](const HistoryEvent &each) { return !each.instance; });
+    return cutAt;
+}
+
+class HistoryReader::SpanReader
+{
+public:
+    SpanReader(const HistoryReader &reader, const HistoryQuery &query)
+        : m_reader(reader)
+        , m_database(reader.m_database)
+        , m_query(query)
+        , m_wanted(reader.wantedServices(query, m_host))
+        , m_times(reader.timesOf(query))
+    {}
+
+    HistorySpan run()
+    {
+        HistorySpan span{.gaps = m_reader.gaps(m_query),
+                         .summaries = m_query.summaries.value_or(QList<HistorySummary>())};
+        if (m_query.maxEvents == 0)
+            return span;
+        const bool isFiltered = bool(m_query.isWanted);
+        const bool summarizes = m_query.withSummaries && !m_query.summaries;
+        const EventLimits limits{.major = m_query.maxEvents,
+                                 .other = m_query.maxEvents,
+                                 .foldsChanges = m_query.foldsChanges};
+        EventLimits deeper = limits;
+        deeper.major = std::max(limits.major, summarizes ? m_query.maxSummarized : 0);
+        StoredEvents stored = readPeriod(m_wanted, isFiltered, deeper, span.cutAt);
+        if (summarizes)
+            addSummaries(span, stored.events, deeper.major);
+        stored.events.removeIf(
+            [this](const HistoryEvent &each) { return !isShown(*each.instance); });
+        span.hasMore = keepLatest(stored, limits) || span.cutAt;
+        span.events = std::move(stored.events);
+        span.omittedChanges = stored.omittedChanges;
+        span.notes =
+            JournalTable::notes(m_database, m_times.first, m_times.second, m_query.maxEvents);
+        span.notes.removeIf([this](const JournalEntry &note) {
+            const std::optional<ServiceId> service = note.serviceId();
+            return m_query.isWanted && service && !m_query.isWanted(*service);
+        });
+        return span;
+    }
+
+private:
+    bool isShown(const Instance &instance) const
+    {
+        return m_host.isEmpty() || isOnHost(instance, m_host);
+    }
+
+    bool isWanted(const HistorySummary &summary) const
+    {
+        if (!m_host.isEmpty())
+            return std::ranges::any_of(summary.cause.members, [this](const Lifetime &each) {
+                return isShown(*each.instance);
+            });
+        return std::ranges::any_of(summary.services, m_query.isWanted, &AffectedService::service);
+    }
+
+    void matchOwnChanges(QList<HistoryEvent> &events) const
+    {
+        OwnChanges own(m_query.editLog);
+        own.reload();
+        for (HistoryEvent &event : events)
+            event.ownChange = own.match(event.kind, *event.instance, event.before.get(),
+                                        event.revision, event.when.earliest);
+    }
+
+    StoredEvents readPeriod(const QList<ServicesByRow> &wanted, bool isFiltered,
+                            const EventLimits &limits, std::optional<TimeBounds> &cutAt)
+    {
+        const auto period = [this](const Feed &feed) {
+            return m_reader.revisionsOf(feed, m_query.from, m_query.to);
+        };
+        StoredEvents stored = m_reader.events(wanted, isFiltered, period, limits);
+        cutAt = keepLatest(stored, limits);
+        matchOwnChanges(stored.events);
+        return stored;
+    }
+
+    EpochMs earliestTime() const
+    {
+        return std::max<EpochMs>(m_times.first - inMs(HealthRules::memory), 0);
+    }
+
+    /// The joins and departures before the period, with which an incident in it may have begun.
+    QList<HistoryEvent> readEarlier(const QList<ServicesByRow> &wanted, bool isFiltered)
+    {
+        const auto earlier = [this](const Feed &feed) {
+            return std::pair(m_reader.revisionsOf(feed, {storedTime(earliestTime())}, {}).first,
+                             m_reader.revisionsOf(feed, m_query.from, {}).first);
+        };
+        const EventLimits limits{.major = HistoryQuery::defaultMaxEvents};
+        StoredEvents stored = m_reader.events(wanted, isFiltered, earlier, limits);
+        keepLatest(stored, limits);
+        matchOwnChanges(stored.events);
+        for (HistoryEvent &event : stored.events)
+            event.isEarlier = true;
+        return stored.events;
+    }
+
+    /// Of the eras that have events, and of the current ones.
+    InstancesByEra lastInstances(const QList<HistoryEvent> &events,
+                                 const QList<ServicesByRow> &wanted, bool isFiltered) const
+    {
+        QSet<qint64> eras;
+        for (const HistoryEvent &event : events)
+            eras.insert(event.era);
+        const QList<Feed> &feeds = m_reader.feeds();
+        InstancesByEra instances;
+        for (qsizetype i = 0; i < feeds.size(); ++i) {
+            const Feed &feed = feeds[i];
+            const auto succeeds = [&feed](const Feed &other) {
+                return !other.former && other.era == feed.era
+                       && other.source.registry == feed.source.registry;
+            };
+            if ((feed.isCurrent || eras.contains(feed.era))
+                && (!feed.former || std::ranges::none_of(feeds, succeeds)))
+                instances[feed.era] +=
+                    storedInstances(m_database, feed, wanted[i], isFiltered && wanted[i].size() < 5,
+                                    m_reader.revisionsOf(feed, {}, m_query.to).second);
+        }
+        return instances;
+    }
+
+    Summaries summarizePeriod(QList<HistoryEvent> events, const QList<ServicesByRow> &wanted,
+                              bool isFiltered, bool isCut, const QList<JournalEntry> &notes)
+    {
+        events.removeIf(
+            [](const HistoryEvent &each) { return each.weight != ChangeWeight::Major; });
+        if (!isCut && !m_query.from.isNull())
+            events = inHistoryOrder(readEarlier(wanted, isFiltered) + events);
+        SummaryContext context{
+            .lastInstances = [&] { return lastInstances(events, wanted, isFiltered); },
+            .entries =
+                [this](JournalEntry::Kind kind, TimeSpan times) {
+                    return JournalTable::ofKind(m_database, kind, times.first, times.second,
+                                                HistoryQuery::defaultMaxEvents);
+                },
+            .hasAllServices = !isFiltered,
+            .verdict = m_query.verdict,
+            .titles = m_query.titles};
+        for (const Feed &feed : m_reader.feeds())
+            context.ttls.insert(storedTtls(m_database, feed));
+        context.verdict.cluster.testJoins = JournalTable::testJoins(m_database);
+        for (const EtcdOutages outages = outagesIn(notes); const EtcdOutage &each : outages)
+            addOutage(context.verdict.cluster.outages, each);
+        if (!m_query.to.isNull())
+            context.verdict.incidents.clear();
+        return summarize(events, context);
+    }
+
+    /// What caused the losses of a few services can only be seen among all of them.
+    void replaceIncidents(QList<HistorySummary> &summaries, qsizetype maxEvents,
+                          const QList<JournalEntry> &notes)
+    {
+        QList<ServicesByRow> all;
+        for (const Feed &feed : m_reader.feeds())
+            all += m_reader.services(feed);
+        std::optional<TimeBounds> cutAt;
+        const EventLimits limits{.major = maxEvents, .other = 1, .foldsChanges = true};
+        QList<HistoryEvent> events = readPeriod(all, false, limits, cutAt).events;
+        summaries.removeIf([&cutAt](const HistorySummary &each) {
+            return !cutAt || each.isOngoing || each.when.latest > cutAt->latest;
+        });
+        summaries += summarizePeriod(std::move(events), all, false, cutAt.has_value(), notes).all;
+    }
+
+    void addSummaries(HistorySpan &span, const QList<HistoryEvent> &events, qsizetype maxEvents)
+    {
+        const bool isFiltered = bool(m_query.isWanted);
+        const QList<JournalEntry> notes =
+            JournalTable::notes(m_database, earliestTime(), m_times.second, maxEvents);
+        auto [summaries, hasLosses] =
+            summarizePeriod(events, m_wanted, isFiltered, span.cutAt.has_value(), notes);
+        if (isFiltered && hasLosses)
+            replaceIncidents(summaries, maxEvents, notes);
+        if (isFiltered)
+            summaries.removeIf([this](const HistorySummary &each) { return !isWanted(each); });
+        QList<HistorySummary> noted = clusterSummaries(notes);
+        for (HistorySummary &each : noted)
+            each.isOngoing &= m_query.verdict.isCutOff;
+        noted.removeIf([&](const HistorySummary &each) {
+            const EpochMs last = std::max(each.when.latest, each.ended.latest).toMSecsSinceEpoch();
+            return (!each.isOngoing && last <= m_times.first) || (isFiltered && !each.isIncident);
+        });
+        span.summaries = withNotesInPlace(
+            summaries, noted, [](const HistorySummary &each) { return each.when.latest; });
+    }
+
+    const HistoryReader &m_reader;
+    Database &m_database;
+    const HistoryQuery &m_query;
+    QString m_host; ///< set with m_wanted
+    const QList<ServicesByRow> m_wanted;
+    const TimeSpan m_times;
+};
+
+HistorySpan HistoryReader::span(const HistoryQuery &query) const
+{
+    return SpanReader(*this, query).run();
+}
+
+} // namespace EtcdRegistry

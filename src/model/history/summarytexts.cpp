@@ -1,0 +1,257 @@
+// SPDX-License-Identifier: MIT
+#include "model/history/summarytexts.h"
+
+#include "base/plaintext.h"
+#include "layout/semantics.h"
+#include "model/base/durationtext.h"
+#include "model/rows/headline.h"
+
+namespace EtcdRegistry {
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+constexpr qsizetype maxNamedServices = 3;
+
+/// Empty: it is not known.
+static QString lengthBetween(const Stamp &first, const Stamp &last)
+{
+    if (!first.isExact() || !last.isExact())
+        return {};
+    return wholeDurationText(
+        std::max(1s, std::chrono::ceil<std::chrono::seconds>(1ms * (last.latest - first.latest))));
+}
+
+static QString departedText(const QString &subject, const QSet<Change::Kind> &kinds)
+{
+    const Change::Kind kind = kinds.size() == 1 ? *kinds.cbegin() : Change::Kind::Gone;
+    return (kind == Change::Kind::Expired ? SummaryTexts::tr("%1 expired")
+            : !isGone(kind)               ? SummaryTexts::tr("%1 went out of traffic")
+            : kind == Change::Kind::Left  ? SummaryTexts::tr("%1 left")
+                                          : SummaryTexts::tr("%1 left or expired"))
+        .arg(subject);
+}
+
+SummaryTexts::SummaryTexts(const EventTrace &trace, std::optional<RegistryTitles> titles)
+    : m_trace(trace)
+    , m_titles(std::move(titles))
+{}
+
+QString SummaryTexts::nameOf(const ServiceId &service) const
+{
+    return m_titles ? m_titles->placeAndName(service) : plainLine(servicePath(service));
+}
+
+QString SummaryTexts::namesOf(const QList<ServiceId> &services, qsizetype maxNames) const
+{
+    if (services.size() > maxNames)
+        return tr("%1 services").arg(services.size());
+    QStringList names;
+    for (const ServiceId &service : services)
+        names += nameOf(service);
+    return names.join(u", "_s);
+}
+
+QString SummaryTexts::instancesOf(const QList<ServiceId> &oneEach) const
+{
+    const qsizetype services = QSet(oneEach.begin(), oneEach.end()).size();
+    const QString name = nameOf(oneEach.first());
+    const QString count = QString::number(oneEach.size());
+    return oneEach.size() == 1 ? tr("1 instance of %1").arg(name)
+           : services == 1
+               ? tr("%1 instances of %2").arg(count, name)
+               : tr("%1 instances of %2 services").arg(count, QString::number(services));
+}
+
+QString SummaryTexts::instancesOf(const EventIndexes &events) const
+{
+    QList<ServiceId> services;
+    for (const qsizetype i : events)
+        services += m_trace.services[m_trace.events[i].service].id;
+    return instancesOf(services);
+}
+
+QString SummaryTexts::within(const QString &text, const EventIndexes &events) const
+{
+    const QString length = events.size() > 1 ? lengthBetween(m_trace.events[events.first()].when,
+                                                             m_trace.events[events.last()].when)
+                                             : QString();
+    return length.isEmpty() ? text : tr("%1 within %2").arg(text, length);
+}
+
+QString SummaryTexts::rollout(const Rollout &rollout) const
+{
+    const TracedEvent &first = m_trace.events[rollout.events.first()];
+    const QString name = nameOf(m_trace.services[first.service].id);
+    QString from = plainLine(rollout.former.join(u", "_s));
+    if (std::ranges::all_of(rollout.former.first(), [](QChar c) { return c.isDigit(); }))
+        from = tr("version %1").arg(from); // or it reads like a count
+    const QString to = plainLine(rollout.version);
+    if (rollout.updated < rollout.instances)
+        return tr("%1 began to go from %2 to %3: %4 of %5 instances")
+            .arg(name, from, to, QString::number(rollout.updated),
+                 QString::number(rollout.instances));
+    const QString length = lengthBetween(first.when, m_trace.events[rollout.events.last()].when);
+    return length.isEmpty() ? tr("%1 went from %2 to %3").arg(name, from, to)
+                            : tr("%1 went from %2 to %3 in %4").arg(name, from, to, length);
+}
+
+QString SummaryTexts::ownAction(const EventIndexes &events) const
+{
+    return ownChangeText(m_trace.events[events.first()].event->ownChange, instancesOf(events));
+}
+
+QString SummaryTexts::departures(const EventIndexes &events) const
+{
+    QSet<Change::Kind> kinds;
+    for (const qsizetype i : events)
+        kinds.insert(m_trace.events[i].kind);
+    return within(departedText(instancesOf(events), kinds), events);
+}
+
+QString SummaryTexts::lossesOf(const PastIncident &incident) const
+{
+    const Cause &cause = incident.cause;
+    if (cause.members.isEmpty())
+        return tr("%1 has no instance in traffic").arg(nameOf(incident.services.first().service));
+    QSet<Change::Kind> kinds;
+    QList<ServiceId> services;
+    for (qsizetype i = 0; i < cause.members.size(); ++i) { // those with an event come first
+        const Exit exit = cause.members[i].exit;
+        services += ServiceId::of(*cause.members[i].instance);
+        kinds.insert(i < incident.events.size() ? m_trace.events[incident.events[i]].kind
+                     : exit == Exit::Running    ? Change::Kind::Renewed
+                     : exit == Exit::Expired    ? Change::Kind::Expired
+                                                : Change::Kind::Gone);
+    }
+    if (cause.kind == Cause::Kind::Service)
+        return departedText(instancesOf(services), kinds);
+    return kinds.contains(Change::Kind::Renewed)
+               ? tr("%1 missed heartbeats or expired").arg(cause.subject())
+               : departedText(cause.subject(), kinds);
+}
+
+/// Whether its version was new to the service when the loop began.
+bool SummaryTexts::followsDeploy(const PastIncident &loop) const
+{
+    if (loop.events.isEmpty() || loop.cause.where.isEmpty())
+        return false;
+    const TracedEvent &crash = m_trace.events[loop.events.first()];
+    const TracedService &service = m_trace.services[crash.service];
+    const auto hasVersion = [&](const PackedInstancePtr &each) {
+        return versionOf(*each) == loop.cause.where;
+    };
+    const auto arrival = std::ranges::find_if(
+        service.events, [&](qsizetype i) { return hasVersion(m_trace.events[i].instance); });
+    return arrival != service.events.end() && !isGone(m_trace.events[*arrival].kind)
+           && (arrival != service.events.begin() || !service.first.isEmpty())
+           && std::ranges::none_of(service.first, hasVersion, &Row::instance)
+           && m_trace.pause(*arrival, loop.events.first()) <= inMs(HealthRules::restartWindow);
+}
+
+QString SummaryTexts::title(const PastIncident &incident) const
+{
+    const Cause &cause = incident.cause;
+    if (cause.kind != Cause::Kind::Restarts)
+        return cause.isLoop() ? cause.evidence() : lossesOf(incident);
+    const QString name = nameOf(incident.services.first().service);
+    const QString count = QString::number(cause.count);
+    return followsDeploy(incident) ? tr("%1 restarted %2 times after going to %3")
+                                         .arg(name, count, plainLine(cause.where))
+                                   : tr("%1 restarted %2 times").arg(name, count);
+}
+
+QString SummaryTexts::effect(const HistorySummary &summary, int missing) const
+{
+    enum Effect : quint8 { IsDown, StayedDown, WasDown, IsShort, WasShort };
+    QMap<Effect, QList<ServiceId>> services;
+    for (const AffectedService &each : summary.services) {
+        const bool isAbsent = each.wasDown && each.cameBack.isNull();
+        services[isAbsent       ? (each.isOngoing ? IsDown : StayedDown)
+                 : each.wasDown ? WasDown
+                                : (each.isOngoing ? IsShort : WasShort)] += each.service;
+    }
+    const auto phrase = [&summary](Effect effect, bool isOne) {
+        const bool isAlarm = summary.isTrouble;
+        switch (effect) {
+        case IsDown:
+            return isAlarm ? (isOne ? tr("%1 is down") : tr("%1 are down"))
+                           : (isOne ? tr("%1 is gone") : tr("%1 are gone"));
+        case StayedDown:
+            return tr("%1 did not come back");
+        case WasDown:
+            return isAlarm ? (isOne ? tr("%1 was down") : tr("%1 were down"))
+                           : (isOne ? tr("%1 was gone") : tr("%1 were gone"));
+        case IsShort:
+            return isAlarm ? (isOne ? tr("%1 is degraded") : tr("%1 are degraded"))
+                           : (isOne ? tr("%1 is smaller") : tr("%1 are smaller"));
+        case WasShort:
+            break;
+        }
+        return isAlarm ? (isOne ? tr("%1 was degraded") : tr("%1 were degraded"))
+                       : (isOne ? tr("%1 was smaller") : tr("%1 were smaller"));
+    };
+    QStringList parts;
+    for (const auto &[effect, own] : services.asKeyValueRange()) {
+        const bool isShort = effect >= IsShort;
+        QString part = phrase(effect, own.size() == 1).arg(namesOf(own, isShort ? 1 : 2));
+        parts += effect == WasDown && summary.cause.isLoop() ? tr("%1 at times").arg(part) : part;
+    }
+    if (missing > 0 && !summary.isOngoing && !services.contains(StayedDown))
+        parts += missing == 1 ? tr("1 instance was not replaced")
+                              : tr("%1 instances were not replaced").arg(missing);
+    return parts.join(tr("; "));
+}
+
+QString SummaryTexts::withOutages(QString text, const QList<AffectedService> &services) const
+{
+    QList<ServiceId> down;
+    QList<ServiceId> back;
+    QString length;
+    for (const AffectedService &each : services) {
+        if (each.wasDown)
+            (each.cameBack.isNull() ? down : back) += each.service;
+        if (each.wasDown && !each.cameBack.isNull())
+            length = lengthBetween(each.wentDown, each.cameBack);
+    }
+    if (!down.isEmpty())
+        text = tr("%1; %2 went down").arg(text, namesOf(down, maxNamedServices));
+    if (back.isEmpty())
+        return text;
+    const QString names = namesOf(back, maxNamedServices);
+    return tr("%1; %2").arg(text, back.size() == 1 && !length.isEmpty()
+                                      ? tr("%1 went down and came back after %2").arg(names, length)
+                                      : tr("%1 went down and came back").arg(names));
+}
+
+QString SummaryTexts::currentCause(const Cause &cause) const
+{
+    return m_titles ? causeText(cause, *m_titles) : cause.text();
+}
+
+QString SummaryTexts::sentence(const PastIncident &incident) const
+{
+    const Cause &cause = incident.cause;
+    if (cause.kind == Cause::Kind::Restarts)
+        return tr("%1 restarted %2")
+            .arg(nameOf(incident.services.first().service), cause.evidence());
+    if (cause.isLoop())
+        return cause.evidence();
+    const bool isLone = cause.kind == Cause::Kind::Service;
+    const bool hasLate = std::ranges::count(cause.members, Exit::Running, &Lifetime::exit) > 0;
+    QString text = withOutages(isLone    ? within(lossesOf(incident), incident.events)
+                               : hasLate ? lossesOf(incident)
+                                         : cause.evidence(),
+                               incident.services);
+    const auto down = std::ranges::count(incident.services, true, &AffectedService::wasDown);
+    if (const qsizetype rest = incident.services.size() - down; rest > 0 && !isLone)
+        text = rest == 1 ? tr("%1; 1 service lost instances").arg(text)
+                         : tr("%1; %2 services lost instances").arg(text, QString::number(rest));
+    const QString length = incident.end >= 0 && incident.missing == 0 && !(isLone && down > 0)
+                               ? lengthBetween(m_trace.events[incident.events.first()].when,
+                                               m_trace.events[incident.end].when)
+                               : QString();
+    return length.isEmpty() ? text : tr("%1; recovered after %2").arg(text, length);
+}
+
+} // namespace EtcdRegistry

@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "model/history/incidentlog.h"
+#include "model/history/ordinarychanges.h"
+
+#include <QCoreApplication>
+
+namespace EtcdRegistry {
+
+/// Words the summaries of a trace, which must outlive it. All results are plain lines in the user's
+/// language. Any thread.
+class SummaryTexts
+{
+    Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::Summaries)
+public:
+    SummaryTexts(const EventTrace &trace, std::optional<RegistryTitles> titles);
+
+    QString rollout(const Rollout &rollout) const;
+    QString ownAction(const EventIndexes &events) const;
+    QString departures(const EventIndexes &events) const; ///< "3 instances of web left within 2 s"
+
+    QString title(const PastIncident &incident) const;
+    /// "pay was down; 16 services were degraded"
+    QString effect(const HistorySummary &summary, int missing) const;
+    QString sentence(const PastIncident &incident) const;
+    QString currentCause(const Cause &cause) const;
+    /// Adds "; pay went down", or "; pay went down and came back after 20 s".
+    QString withOutages(QString text, const QList<AffectedService> &services) const;
+
+private:
+    QString nameOf(const ServiceId &service) const;
+    QString namesOf(const QList<ServiceId> &services, qsizetype maxNames) const;
+    QString instancesOf(const QList<ServiceId> &oneEach) const;
+    QString instancesOf(const EventIndexes &events) const;
+    QString lossesOf(const PastIncident &incident) const;
+    QString within(const QString &text, const EventIndexes &events) const;
+    bool followsDeploy(const PastIncident &loop) const;
+
+    const EventTrace &m_trace;
+    const std::optional<RegistryTitles> m_titles;
+};
+
+} // namespace EtcdRegistry

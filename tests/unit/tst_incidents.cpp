@@ -1,0 +1,260 @@
+// SPDX-License-Identifier: MIT
+#include "incidentstory.h"
+#include "model/base/markdown.h"
+#include "model/history/incidentreport.h"
+#include "seededrandom.h"
+#include "testmain.h"
+#include "volume.h"
+
+using namespace EtcdRegistry;
+using namespace Qt::StringLiterals;
+
+namespace IncidentsTests {
+
+using Named = IncidentStory::Named;
+
+QString describe(const Cause &cause)
+{
+    const std::set<QString> names = IncidentStory::namesOf(cause);
+    return u"%1 %2%3 at %4: %5"_s.arg(
+        cause.kindWord(), cause.where, cause.isElection ? u" election"_s : QString(),
+        cause.when().text(clockText), QStringList(names.begin(), names.end()).join(u' '));
+}
+
+bool isSameCause(const Cause &a, const Cause &b)
+{
+    return a.kind == b.kind && a.where == b.where && a.isElection == b.isElection
+           && a.isLoop() == b.isLoop();
+}
+
+bool shareALoss(const Cause &a, const Cause &b)
+{
+    return std::ranges::any_of(a.members, [&b](const Lifetime &each) {
+        return std::ranges::any_of(b.members, [&each](const Lifetime &other) {
+            return each.instance->key() == other.instance->key() && each.ended.revision != 0
+                   && each.ended.revision == other.ended.revision;
+        });
+    });
+}
+
+QStringList incidentsOf(const HistorySpan &span, const Cause *related = nullptr)
+{
+    QStringList texts;
+    for (const HistorySummary &each : span.summaries) {
+        if (each.isIncident && (!related || shareALoss(each.cause, *related)))
+            texts += describe(each.cause);
+    }
+    return texts;
+}
+
+enum class Agreement : quint8 { Same, AsLater, MadeUp, Differs };
+
+/// `index`: of the banner's state just before a recovery.
+Agreement agreementOf(const QList<Named> &banner, qsizetype index, const HistorySpan &span)
+{
+    const Cause &named = banner[index].cause;
+    std::set<QString> names = IncidentStory::namesOf(named);
+    bool isInIncident = false;
+    for (const HistorySummary &told : span.summaries) {
+        if (!told.isIncident || !shareALoss(named, told.cause))
+            continue;
+        isInIncident = true;
+        const std::set<QString> members = IncidentStory::namesOf(told.cause);
+        if (isSameCause(named, told.cause) && members == names)
+            return Agreement::Same;
+        // Further keys expired after the first recovery, and the banner named more or another
+        // cause.
+        std::set<QString> later = isSameCause(named, told.cause) ? names : std::set<QString>();
+        for (const Named &each : banner.sliced(index + 1)) {
+            if (!(each.hasNewLoss || (named.isElection && each.cause.kind < Cause::Kind::Etcd))
+                || !isSameCause(each.cause, told.cause) || !shareALoss(each.cause, told.cause))
+                continue;
+            later.merge(IncidentStory::namesOf(each.cause));
+            if (later == members || IncidentStory::namesOf(each.cause) == members)
+                return Agreement::AsLater;
+        }
+    }
+    return !isInIncident && named.kind == Cause::Kind::Service && named.down.isEmpty()
+                   && banner[index].lastedMs <= inMs(HealthRules::together)
+               ? Agreement::MadeUp
+               : Agreement::Differs;
+}
+
+/// The incidents of the past are those that the banner named at the time.
+class TestIncidents : public QObject
+{
+    Q_OBJECT
+private Q_SLOTS:
+    void agreesWithTheBanner()
+    {
+        QRandomGenerator random = seededRandom();
+        QMap<Agreement, int> counts;
+        const int stories = qEnvironmentVariableIsSet("STORIES")
+                                ? qEnvironmentVariableIntValue("STORIES")
+                                : volume(10, 100);
+        for (int number = 0; number < stories; ++number) {
+            IncidentStory story(random);
+            story.addRandomFaults();
+            story.run();
+            const HistorySpan span = story.span();
+            const QString report = markdownReport(span, {}, {});
+            for (const HistorySummary &each : span.summaries) {
+                const bool hasPlace = each.isIncident && each.cause.kind < Cause::Kind::Etcd;
+                QVERIFY(!each.isIncident || report.contains(markdownText(each.title)));
+                QVERIFY(!hasPlace
+                        || (each.title.contains(each.cause.where)
+                            && each.text.contains(each.cause.where)));
+            }
+            const QList<Named> &banner = story.banner();
+            for (qsizetype i = 0; i < banner.size(); ++i) {
+                if (!banner[i].wasLastBeforeRecovery
+                    || !shareALoss(banner[i].cause, banner[i].cause))
+                    continue;
+                const Agreement agreement = agreementOf(banner, i, span);
+                ++counts[agreement];
+                if (agreement == Agreement::Differs)
+                    qInfo().noquote()
+                        << "Story" << number << "\nBanner:" << describe(banner[i].cause)
+                        << "\nHistory:" << incidentsOf(span, &banner[i].cause).join(u"\n         ");
+            }
+        }
+        const int all = std::accumulate(counts.cbegin(), counts.cend(), 0);
+        qInfo("%d incidents: %d the same, %d as the banner named them after further losses, %d "
+              "made up for within 30 s, %d different",
+              all, counts[Agreement::Same], counts[Agreement::AsLater], counts[Agreement::MadeUp],
+              counts[Agreement::Differs]);
+        QVERIFY(counts[Agreement::Same] > stories);
+        // The banner can regroup faults that overlap while they recover, and History must not.
+        QVERIFY(counts[Agreement::Differs] <= 1 + all / 100);
+    }
+
+    void isTheSameForEveryPeriodAndFilter()
+    {
+        QRandomGenerator random = seededRandom();
+        for (int number = volume(3, 20); number > 0; --number) {
+            IncidentStory story(random);
+            story.addRandomFaults();
+            story.run();
+            for (const HistorySpan span = story.span();
+                 const HistorySummary &each : span.summaries) {
+                if (!each.isIncident || !each.ended.latest.isValid())
+                    continue;
+                const ServiceId service = each.services.constLast().service;
+                const HistorySpan part = story.span(
+                    {.from = {.time = each.ended.latest.addSecs(-1)},
+                     .isWanted = [&service](const ServiceId &id) { return id == service; }});
+                QVERIFY2(incidentsOf(part).contains(describe(each.cause)),
+                         qPrintable(describe(each.cause)));
+            }
+        }
+    }
+
+    void keepsAHostThatHasReturned_data()
+    {
+        QTest::addColumn<int>("absence");
+        QTest::addColumn<bool>("hasTtls");
+        QTest::newRow("after 26 minutes") << 1560 << true;
+        QTest::newRow("before its longest TTL") << 45 << true;
+        QTest::newRow("as 1.4.0 stored it") << 1560 << false;
+    }
+
+    void keepsAHostThatHasReturned()
+    {
+        QFETCH(int, absence);
+        QFETCH(bool, hasTtls);
+        QRandomGenerator random(7);
+        for (int host = 0; host < IncidentStory::hosts; ++host) {
+            IncidentStory story(random);
+            story.killHost(1000, host, absence);
+            story.run();
+            if (!hasTtls)
+                QVERIFY(story.store().read(
+                    [](Database &database) { return database.update("DROP TABLE ttls", {}); }));
+            const auto named = std::ranges::find_if(story.banner(), &Named::wasLastBeforeRecovery);
+            if (named == story.banner().end() || named->cause.kind != Cause::Kind::Host)
+                continue;
+            const HistorySpan span = story.span();
+            QCOMPARE(incidentsOf(span).size(), 1);
+            const HistorySummary &told = *SummaryGroups(span).incidents.constFirst();
+            QCOMPARE(told.cause.where, IncidentStory::hostName(host));
+            QVERIFY(IncidentStory::namesOf(told.cause) == IncidentStory::namesOf(named->cause));
+            QVERIFY(told.ended.latest >= story.timeOf(1000 + absence) && !told.isOngoing);
+            ++m_hosts;
+        }
+        QVERIFY(std::exchange(m_hosts, 0) > IncidentStory::hosts / 2);
+    }
+
+    void namesEachElection()
+    {
+        QRandomGenerator random(3);
+        IncidentStory story(random);
+        for (int i = 0; i < 10; ++i)
+            story.elect(1000 + 53 * i);
+        story.run();
+        const HistorySpan span = story.span();
+        const SummaryGroups groups(span);
+        QCOMPARE(groups.incidents.size(), 10);
+        qsizetype members = 0;
+        for (const HistorySummary *each : groups.incidents) {
+            QVERIFY2(each->title.startsWith("After etcd elected a new leader, "_L1),
+                     qPrintable(each->title));
+            members += each->cause.members.size();
+        }
+        QCOMPARE(members,
+                 std::ranges::count(span.events, Change::Kind::Expired, &HistoryEvent::kind));
+        for (const Named &each : story.banner())
+            QVERIFY2(!each.wasLastBeforeRecovery || each.cause.isElection,
+                     qPrintable(describe(each.cause)));
+    }
+
+    void namesAHostThatDiesAfterAnElection()
+    {
+        QRandomGenerator random(5);
+        for (int host = 0; host < IncidentStory::hosts; ++host) {
+            IncidentStory story(random);
+            story.elect(1000);
+            story.killHost(1003, host, 600);
+            story.run();
+            const HistorySpan span = story.span();
+            const auto isOnHost = [host](const HistoryEvent &each) {
+                return each.kind == Change::Kind::Expired
+                       && each.instance->hostname == IncidentStory::hostName(host);
+            };
+            if (std::ranges::count_if(span.events, isOnHost) < HealthRules::minCauseServices)
+                continue;
+            const auto isHost = [host](const Cause &cause) {
+                return cause.where == IncidentStory::hostName(host);
+            };
+            QVERIFY(std::ranges::any_of(story.banner(), isHost, &Named::cause));
+            QVERIFY2(std::ranges::count_if(span.summaries, isHost, &HistorySummary::cause) == 1,
+                     qPrintable(incidentsOf(span).join(u'\n')));
+            ++m_hosts;
+        }
+        QVERIFY(std::exchange(m_hosts, 0) > IncidentStory::hosts / 2);
+    }
+
+    void tellsTwoLoopsApart()
+    {
+        QRandomGenerator random(1);
+        IncidentStory story(random);
+        story.crashLoop(1000, 5);
+        story.crashLoop(5000, 5);
+        story.run();
+        const HistorySpan span = story.span();
+        const SummaryGroups groups(span);
+        QCOMPARE(groups.incidents.size(), 2);
+        const auto last = std::find_if(story.banner().rbegin(), story.banner().rend(),
+                                       [](const Named &each) { return each.cause.isLoop(); });
+        QCOMPARE(groups.incidents.first()->title,
+                 u"s5 restarted %1 times"_s.arg(last->cause.count));
+    }
+
+private:
+    int m_hosts = 0;
+};
+
+QTEST_GUILESS_MAIN(TestIncidents)
+
+} // namespace IncidentsTests
+
+#include "tst_incidents.moc"
