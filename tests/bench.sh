@@ -34,6 +34,8 @@
 #   history-1m     1,000,000 stored events: one service's history, against 100 ms, and a moment of
 #                  10,000 instances, against 300 ms
 #   history-growth  events and summaries of one service: 50,000 against 5,000, in 12 times the CPU
+#   history-week   opening History on a week of 2,000 instances and 60,000 events: the longest stall,
+#                  against 100 ms, and the time, against a tenth of the events
 #   history-start  `start` with those events in the history, against an empty one
 #   history-backfill  45,000 missed events, 1 and 100 to a revision: against 20,000 a second
 #   filter-100k, expand-100k, select-100k, palette-100k    until the window has painted it
@@ -93,6 +95,7 @@ names=("$@")
     select-100k palette-100k hold-10k-v3 hold-5k-v2 failover-list failover-write leases-10k
     status-follower first-verdict compacted-verdict distant-verdict no-quorum doctor-hung
     ten-clusters overview-5k idle-guest keys-1m history-1m history-start history-backfill list-1m
+    history-week
     shared-store history-growth large-document changing-document highlight-10k join-10k
 )
 
@@ -182,6 +185,10 @@ for name in "${names[@]}"; do
     history-1m | history-start | history-growth | history-backfill)
         build bench_history
         build/ci/bin/bench_history "$name"
+        ;;
+    history-week)
+        build bench_historyview
+        build/ci/bin/bench_historyview
         ;;
     leases-10k)
         build bench_leases

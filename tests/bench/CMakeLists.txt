@@ -85,6 +85,9 @@ if(ETCD_REGISTRY_GUI)
     add_executable(bench_views bench_views.cpp benchwindow.h)
     target_link_libraries(bench_views PRIVATE EtcdRegistry::Gui measure)
 
+    add_executable(bench_historyview bench_historyview.cpp)
+    target_link_libraries(bench_historyview PRIVATE EtcdRegistry::Gui measure testsupport)
+
     add_executable(bench_documents bench_documents.cpp benchwindow.h)
     target_link_libraries(bench_documents PRIVATE EtcdRegistry::Gui measure)
 endif()
