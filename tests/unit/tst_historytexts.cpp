@@ -219,6 +219,19 @@ private Q_SLOTS:
         QTEST(story.summaries().join(u'|'), "text");
     }
 
+    void aDeployWhoseKeysExpireFirstIsNoIncident()
+    {
+        QList<Layout::Record> former;
+        for (int i = 0; i < 6; ++i)
+            former += checkout(i, "v1");
+        Story story(former);
+        for (int i = 0; i < former.size(); ++i) {
+            story.happen(expired, former.at(i), 15s);
+            story.happen(joined, checkout(10 + i, "v2"), 5s);
+        }
+        QCOMPARE(story.summaries(), QStringList{u"checkout went from v1 to v2 in 1 min"_s});
+    }
+
     void namesAnOutageInARollout()
     {
         Story story({});

@@ -199,8 +199,23 @@ bool EventTrace::isLoss(qsizetype event) const
 bool EventTrace::isMadeUp(qsizetype event) const
 {
     const qsizetype replacement = events[event].replacedBy;
-    return replacement >= 0 && !events[replacement].isLooping
-           && pause(event, replacement) <= inMs(HealthRules::together);
+    if (replacement < 0 || events[replacement].isLooping)
+        return false;
+    if (pause(event, replacement) <= inMs(HealthRules::together))
+        return true;
+    // A deploy in which each key expires first passes its first loss on until its last step.
+    const EventIndexes &own = services[events[event].service].events;
+    qsizetype since = event;
+    int missing = 0;
+    for (auto i = std::ranges::lower_bound(own, event); i != own.end() && *i <= replacement; ++i) {
+        if (missing > 0 && pause(since, *i) > inMs(HealthRules::together))
+            return false;
+        if (isGone(events[*i].kind) && missing++ == 0)
+            since = *i;
+        else if (events[*i].kind == Change::Kind::Joined)
+            --missing;
+    }
+    return true;
 }
 
 EventTrace traceEvents(const QList<HistoryEvent> &events, const SummaryContext &context)
