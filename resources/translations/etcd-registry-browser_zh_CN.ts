@@ -1700,8 +1700,16 @@
         <translation>无法观察服务</translation>
     </message>
     <message>
-        <source>etcd node %1</source>
-        <translation>etcd 节点 %1</translation>
+        <source>etcd node %1 was elected leader</source>
+        <translation>etcd 节点 %1 当选为 Leader</translation>
+    </message>
+    <message>
+        <source>etcd node %1 became unreachable</source>
+        <translation>etcd 节点 %1 变得不可达</translation>
+    </message>
+    <message>
+        <source>At %1, %2.</source>
+        <translation>%1，%2。</translation>
     </message>
 </context>
 <context>
@@ -6111,6 +6119,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>%1 (and %2 earlier changes of the same fields)</source>
         <translation>%1（相同字段此前另有 %2 次变更）</translation>
     </message>
+    <message>
+        <source>%1 min %2 s</source>
+        <translation>%1 分 %2 秒</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::HistoryFile</name>
@@ -6351,6 +6363,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>%L1 gaps in which events may be missing</source>
         <translation>%L1 个可能缺少事件的缺口</translation>
+    </message>
+    <message>
+        <source>Reason: %1</source>
+        <translation>原因：%1</translation>
     </message>
 </context>
 <context>
@@ -14729,6 +14745,10 @@ This can&apos;t be undone.</source>
         <source>the moment before this began</source>
         <translation>此事开始之前</translation>
     </message>
+    <message>
+        <source>the moment before they were lost</source>
+        <translation>丢失之前</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Summaries</name>
@@ -14915,6 +14935,26 @@ This can&apos;t be undone.</source>
     <message>
         <source>%1; recovered after %2</source>
         <translation>%1；%2后恢复</translation>
+    </message>
+    <message>
+        <source>no restart since %1</source>
+        <translation>自 %1 起未再重启</translation>
+    </message>
+    <message>
+        <source>It was always the instance at %1.</source>
+        <translation>重启的始终是位于 %1 的实例。</translation>
+    </message>
+    <message>
+        <source>The host or its connection to etcd probably failed.</source>
+        <translation>很可能是该主机或其与 etcd 的连接发生了故障。</translation>
+    </message>
+    <message>
+        <source>Something that they share probably failed.</source>
+        <translation>很可能是它们共同依赖的部分发生了故障。</translation>
+    </message>
+    <message>
+        <source>The keys expired at different times, as their TTLs range from %1 to %2.</source>
+        <translation>各键的 TTL 从 %1到 %2不等，因此过期时间不同。</translation>
     </message>
 </context>
 <context>
@@ -15241,6 +15281,18 @@ This can&apos;t be undone.</source>
     <message>
         <source>Click for the instances of a moment, or drag for the events of a span.</source>
         <translation>单击查看某一时刻的实例，拖动查看某一时段的事件。</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>Count</source>
+        <translation>数量</translation>
+    </message>
+    <message>
+        <source>Down for %1, from %2 to %3</source>
+        <translation>不可用 %1，从 %2 到 %3</translation>
     </message>
 </context>
 <context>

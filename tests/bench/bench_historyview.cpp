@@ -140,7 +140,7 @@ Opening openWeek(const QString &folder)
 Opening medianOpening(qint64 events, bool expiresFirst)
 {
     const QTemporaryDir folder;
-    Week(folder.path(), events, expiresFirst);
+    const Week week(folder.path(), events, expiresFirst);
     std::array<Opening, 3> runs{};
     for (Opening &each : runs)
         each = openWeek(folder.path());

@@ -100,7 +100,7 @@ private Q_SLOTS:
         auto *incidents = child<QTreeView>(view, u"historyIncidents"_s);
         const QString loss = u"1 instance of <b>mail left or expired"_s;
         QTRY_COMPARE(columnOf(incidents, 3), (QStringList{loss, u"1 deploy"_s}));
-        QCOMPARE(lastColumnOf(incidents).first(), u"<b>mail is gone"_s);
+        QCOMPARE(lastColumnOf(incidents).constFirst(), u"<b>mail is gone"_s);
         incidents->setCurrentIndex(incidents->model()->index(1, 0));
         QTest::keyClick(incidents, Qt::Key_Right);
         QCOMPARE(columnOf(incidents, 3).value(2), u"checkout went from v1 to v2"_s);

@@ -194,10 +194,12 @@ private Q_SLOTS:
         const HistorySpan span = story.span();
         const SummaryGroups groups(span);
         QCOMPARE(groups.incidents.size(), 10);
+        QCOMPARE(groups.changes.size(), 0);
         qsizetype members = 0;
         for (const HistorySummary *each : groups.incidents) {
             QVERIFY2(each->title.startsWith("After etcd elected a new leader, "_L1),
                      qPrintable(each->title));
+            QVERIFY(each->background.value(0).contains("was elected leader"_L1));
             members += each->cause.members.size();
         }
         QCOMPARE(members,

@@ -167,7 +167,7 @@ void HistoryView::keyPressEvent(QKeyEvent *event)
 
 HistoryQuery HistoryView::query() const
 {
-    HistoryQuery query{.host = m_filter, .foldsChanges = true};
+    HistoryQuery query{.host = m_filter, .foldsChanges = true, .omitsOtherGaps = true};
     if (const qint64 seconds = m_period->currentData().toLongLong(); seconds > 0)
         query.from.time = QDateTime::currentDateTime().addSecs(-seconds);
     // A single word must not match every service by the title of its registry.

@@ -146,7 +146,7 @@ IncidentList::Line IncidentList::lineOf(const HistoryGap &gap)
                           std::chrono::milliseconds(when.earliest.msecsTo(when.latest)))
                                 : QString(),
             .title = gap.title(),
-            .effect = gap.reasonText(),
+            .effect = tr("Reason: %1").arg(gap.reasonText()),
             .details = gap.text()};
 }
 

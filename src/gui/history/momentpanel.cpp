@@ -195,10 +195,12 @@ void MomentPanel::setState(PastState state, const QString &moment, const Registr
     if (state.hasOlderDocuments)
         sentences += tr("The size limit has deleted changes, so documents may be older.");
     m_banner->setState(sentences.join(u' '));
+    constexpr qsizetype fewInstances = 30;
+    const bool areFew = state.instances.size() <= fewInstances;
     m_model->setInstances(std::move(state.instances), titles);
     for (int row = 0; row < m_model->rowCount({}); ++row) {
         const QModelIndex service = m_model->index(row, 0, {});
-        if (m_model->rowCount({}) > 1 && !expanded.contains(m_model->serviceAt(row)))
+        if (!areFew && m_model->rowCount({}) > 1 && !expanded.contains(m_model->serviceAt(row)))
             continue;
         m_tree->expand(service);
         for (int i = 0; i < m_model->rowCount(service); ++i) {

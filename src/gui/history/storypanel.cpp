@@ -40,6 +40,7 @@ StoryPanel::StoryPanel(History &history, QWidget *parent)
     , m_history(history)
     , m_title(new ElidedLabel)
     , m_times(new ElidedLabel)
+    , m_background(new QLabel)
     , m_problems(makeSmallButton(u"historyProblemsButton"_s, tr("Show in Problems")))
     , m_back(makeSmallButton(u"clearHistorySelectionButton"_s, tr("Clear selection")))
     , m_switch(new ViewSwitch(Qt::Horizontal))
@@ -99,7 +100,7 @@ void StoryPanel::setUpLayout()
     layout->addSpacing(Measures::gap());
     QBoxLayout *heading = makeControlRow();
     layout->addLayout(heading);
-    for (QLabel *label : {m_title, m_times})
+    for (QLabel *label : {m_title, m_times, m_background})
         label->setTextFormat(Qt::PlainText);
     heading->addWidget(m_title);
     heading->addWidget(m_times, 1);
@@ -108,6 +109,12 @@ void StoryPanel::setUpLayout()
         heading->addWidget(button);
     }
     heading->addWidget(m_switch);
+    m_background->setObjectName(u"storyBackground"_s);
+    m_background->setWordWrap(true);
+    m_background->setForegroundRole(QPalette::PlaceholderText);
+    m_background->setContentsMargins(Measures::dialogMargin(), 0, Measures::dialogMargin(),
+                                     Measures::narrowGap());
+    layout->addWidget(m_background);
     auto *pages = new QWidget;
     m_pages = new PageLayout(pages);
     for (QWidget *page : std::initializer_list<QWidget *>{m_timeline, m_events, m_instances})
@@ -209,7 +216,7 @@ HistoryQuery StoryPanel::query() const
         };
     }
     query.maxEvents = HistoryQuery::defaultMaxEvents;
-    query.foldsChanges = true;
+    query.foldsChanges = query.omitsOtherGaps = true;
     return query;
 }
 
@@ -259,6 +266,10 @@ void StoryPanel::showHeading()
     m_times->setText(m_timeline->hasSelection() ? periodText()
                      : summary                  ? summary->periodText()
                                                 : QString());
+    constexpr qsizetype maxSentences = 4;
+    m_background->setText(summary ? summary->background.mid(0, maxSentences).join(u' ')
+                                  : QString());
+    m_background->setVisible(!m_background->text().isEmpty() && !m_timeline->hasSelection());
     m_problems->setVisible(summary && summary->isOngoing && !summary->services.isEmpty()
                            && !hasSelection());
     m_back->setVisible(summary || hasSelection());
@@ -308,8 +319,12 @@ void StoryPanel::loadEvents()
         m_events->setPlaceholder(isKnown ? tr("No events") : tr("Events may be missing"),
                                  isKnown ? tr("No instance joined, changed or left in this period.")
                                          : QString());
-        m_events->setSpan(std::make_shared<const HistorySpan>(read ? *read : HistorySpan()),
-                          m_history.titles());
+        HistorySpan span = read ? *read : HistorySpan();
+        const std::optional<HistorySummary> &summary = m_subject.summary;
+        if (summary && summary->kind != HistorySummary::Kind::Cluster
+            && summary->cause.kind != Cause::Kind::Etcd && !m_timeline->hasSelection())
+            span.notes.removeIf([](const JournalEntry &each) { return !each.serviceId(); });
+        m_events->setSpan(std::make_shared<const HistorySpan>(std::move(span)), m_history.titles());
         setError(read ? QString() : read.error().message());
     });
 }
@@ -318,13 +333,20 @@ void StoryPanel::loadInstances()
 {
     const Moment at = moment();
     const bool isBefore = m_subject.summary && !hasSelection();
-    const QString text = at.isNull() ? tr("the end of the history")
-                         : isBefore  ? tr("the moment before this began")
-                                     : at.toString();
-    const auto showState = [this, text, wanted = query()](const Result<PastState> &read) {
+    QSet<InstanceId> lost;
+    if (isBefore && m_subject.summary->isIncident && !m_subject.summary->cause.isLoop()) {
+        for (const Lifetime &each : std::as_const(m_subject.summary->cause.members))
+            lost.insert(each.instance->id());
+    }
+    const QString text = at.isNull()       ? tr("the end of the history")
+                         : !lost.isEmpty() ? tr("the moment before they were lost")
+                         : isBefore        ? tr("the moment before this began")
+                                           : at.toString();
+    const auto showState = [this, text, lost, wanted = query()](const Result<PastState> &read) {
         PastState state = read ? *read : PastState{.unknown = {read.error().message()}};
         const auto isWanted = [&](const Instance &each) {
-            return !wanted.isWanted || wanted.isWanted(ServiceId::of(each));
+            return lost.isEmpty() ? !wanted.isWanted || wanted.isWanted(ServiceId::of(each))
+                                  : lost.contains(each.id());
         };
         const bool isByHost = !wanted.host.isEmpty()
                               && std::ranges::none_of(std::as_const(state.instances), isWanted);

@@ -71,6 +71,7 @@ private:
     Subject m_subject;
     QLabel *m_title;
     QLabel *m_times;
+    QLabel *m_background;
     QPushButton *m_problems;
     QPushButton *m_back;
     ViewSwitch *m_switch;

@@ -100,7 +100,7 @@ void TimelineChart::paintAxis(QPainter &painter) const
                 xOf(first + 1) + width * double(from.msecsTo(time)) / double(from.msecsTo(to));
             const double size = metrics.horizontalAdvance(label) + Measures::gap();
             const QRectF box(x - size / 2, top, size, height);
-            if (box.left() < free)
+            if (box.left() < free || box.right() > m_area.right() + Measures::gap())
                 continue;
             free = box.right();
             painter.setPen(Theme::color(Role::Dim, m_palette));
@@ -145,6 +145,10 @@ void TimelineChart::paintBar(QPainter &painter, const QRect &cell, ServiceState 
                                m_palette));
     else if (state == ServiceState::Unknown)
         painter.fillRect(band, shade(0.18F));
+    if (QColor tint = Theme::color(Role::Error, m_palette); state == ServiceState::Down) {
+        tint.setAlphaF(0.15F);
+        painter.fillRect(band, tint);
+    }
     if (share <= 0 && state == ServiceState::Healthy)
         return;
     const int height =
@@ -218,6 +222,8 @@ void TimelineChart::paintLegend(QPainter &painter, const QList<const Timeline::S
     addState(ServiceState::Down, tr("Down"));
     addState(ServiceState::Degraded, tr("Degraded"));
     addState(ServiceState::Unknown, tr("Gone"));
+    add(std::ranges::any_of(shown, [](const auto *each) { return each->counts.contains(-1); }),
+        tr("Unknown"), [&] { painter.fillRect(inner(), QBrush(shade(0.6F), Qt::Dense6Pattern)); });
     addLine(&Timeline::Column::hasElection, tr("Election"));
     addLine(&Timeline::Column::hasOutage, tr("etcd unavailable"));
     add(std::ranges::any_of(m_columns, &Timeline::Column::hasGap), tr("Gap"),

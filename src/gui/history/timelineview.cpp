@@ -160,7 +160,7 @@ TimelineChart TimelineView::chart() const
     const int rows = std::min(visibleRows(), int(m_lines.size()));
     return {m_timeline,
             QRect(names, Measures::rowHeight(),
-                  viewport()->width() - names - Measures::characters(8),
+                  viewport()->width() - names - Measures::characters(10),
                   rows * Measures::rowHeight()),
             palette()};
 }
@@ -203,6 +203,9 @@ void TimelineView::paintEvent(QPaintEvent *)
     const TimelineChart chart = this->chart();
     painter.setFont(Theme::smallFont(font()));
     chart.paintGround(painter);
+    painter.setPen(Theme::color(Role::Dim, palette()));
+    painter.drawText(0, 0, viewport()->width() - Measures::dialogMargin(), Measures::rowHeight(),
+                     Qt::AlignRight | Qt::AlignVCenter, tr("Count"));
     QList<const Timeline::Series *> shown;
     const qsizetype first = verticalScrollBar()->value();
     painter.setFont(font());
@@ -339,6 +342,26 @@ void TimelineView::keyPressEvent(QKeyEvent *event)
         Q_EMIT selectionChanged();
 }
 
+QStringList TimelineView::incidentsAt(const ServiceId &service, qsizetype column) const
+{
+    const QDateTime from =
+        column == 0 ? m_timeline.start.time : m_timeline.columns[column - 1].when.earliest;
+    const QDateTime to = m_timeline.columns[column].when.latest;
+    QStringList lines;
+    for (const HistorySummary &summary : m_timeline.span.summaries) {
+        const auto own = std::ranges::find(summary.services, service, &AffectedService::service);
+        if (!summary.isIncident || own == summary.services.end() || summary.when.earliest > to
+            || (!summary.isOngoing && std::max(summary.when.latest, summary.ended.latest) < from))
+            continue;
+        lines += summary.title;
+        if (const QString length = lengthText(own->wentDown.bounds(), own->cameBack.bounds());
+            !length.isEmpty())
+            lines += tr("Down for %1, from %2 to %3")
+                         .arg(length, own->wentDown.bounds().text(), own->cameBack.bounds().text());
+    }
+    return lines;
+}
+
 QString TimelineView::toolTipAt(QPoint position) const
 {
     const Timeline::Series *series = seriesAt(rowAt(position.y()));
@@ -353,6 +376,8 @@ QString TimelineView::toolTipAt(QPoint position) const
         lines += tr("%1: %2").arg(m_labels.titles().placeAndName(series->service),
                                   series->counts[index] < 0 ? tr("not known")
                                                             : instancesText(series->counts[index]));
+    if (series && series->states[index] != ServiceState::Healthy)
+        lines += incidentsAt(series->service, index);
     if (column.hasElection)
         lines += tr("A leader was elected.");
     if (column.hasOutage)

@@ -62,6 +62,7 @@ private:
     TimelineChart chart() const;
     qsizetype rowAt(int y) const; ///< -1: none
     const Timeline::Series *seriesAt(qsizetype row) const;
+    QStringList incidentsAt(const ServiceId &service, qsizetype column) const;
     QString toolTipAt(QPoint position) const;
     void arrange();
     bool toggle(qsizetype row); ///< false: it is no fold

@@ -97,12 +97,35 @@ QList<HistorySummary> clusterSummaries(const QList<JournalEntry> &notes)
                                           : ClusterNotesText::tr("Services could not be observed");
     }
     for (const JournalEntry &note : notes) {
-        if (note.kind == JournalEntry::Kind::Node && note.what != JournalEntry::What::Answers)
-            summaries +=
-                clusterSummary(ClusterNotesText::tr("etcd node %1").arg(plainLine(note.text())),
-                               note.time, note.time);
+        using enum JournalEntry::What;
+        if (note.what == Leads || note.what == NoAnswer)
+            summaries += clusterSummary(
+                (note.what == Leads ? ClusterNotesText::tr("etcd node %1 was elected leader")
+                                    : ClusterNotesText::tr("etcd node %1 became unreachable"))
+                    .arg(plainLine(note.instance)),
+                note.time, note.time);
     }
+    std::ranges::stable_sort(summaries, {},
+                             [](const HistorySummary &each) { return each.when.latest; });
     return summaries;
+}
+
+void explainByNotes(QList<HistorySummary> &summaries, QList<HistorySummary> &noted)
+{
+    for (HistorySummary &incident : summaries) {
+        if (!incident.isIncident || incident.cause.kind != Cause::Kind::Etcd)
+            continue;
+        noted.removeIf([&incident](const HistorySummary &each) {
+            const qint64 earlier = each.when.latest.msecsTo(incident.when.latest);
+            if (each.isIncident || earlier > inMs(HealthRules::together)
+                || earlier < -inMs(HealthRules::afterElection))
+                return false;
+            incident.background +=
+                ClusterNotesText::tr("At %1, %2.").arg(clockText(each.when.latest), each.title);
+            incident.before = {.time = std::min(incident.before.time, each.before.time)};
+            return true;
+        });
+    }
 }
 
 } // namespace EtcdRegistry

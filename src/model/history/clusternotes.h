@@ -13,6 +13,9 @@ EtcdOutages outagesIn(const QList<JournalEntry> &notes);
 /// for the brief ones, for elections and for nodes that failed.
 QList<HistorySummary> clusterSummaries(const QList<JournalEntry> &notes);
 
+/// Moves the ordinary ones that led to an incident of Cause::Kind::Etcd into its background.
+void explainByNotes(QList<HistorySummary> &summaries, QList<HistorySummary> &noted);
+
 /// Puts what the notes say among items that are in etcd's order, which their times need not be.
 template <typename Item, typename TimeOf>
 QList<Item> withNotesInPlace(const QList<Item> &items, QList<Item> noted, TimeOf timeOf)

@@ -87,24 +87,35 @@ std::optional<InstanceState> HistorySummary::sign() const
                        : InstanceState::Question;
 }
 
+QString lengthText(const TimeBounds &from, const TimeBounds &to)
+{
+    using namespace std::chrono_literals;
+    if (!from.isExact() || !to.isExact())
+        return {};
+    const std::chrono::seconds length(
+        std::max<qint64>(to.latest.toSecsSinceEpoch() - from.latest.toSecsSinceEpoch(), 1));
+    if (length < 1min || length >= 10min || length % 1min == 0s)
+        return wholeDurationText(length);
+    return HistoryEventText::tr("%1 min %2 s").arg(length / 1min).arg(length % 1min / 1s);
+}
+
 QString HistorySummary::lastedText(const QDateTime &now) const
 {
-    const auto between = [](const QDateTime &from, const QDateTime &to) {
-        const auto length =
-            std::chrono::ceil<std::chrono::seconds>(std::chrono::milliseconds(from.msecsTo(to)));
-        return wholeDurationText(std::max(length, std::chrono::seconds(1)));
-    };
     if (!isIncident)
         return {};
+    if (isOngoing && !when.isExact())
+        return HistoryEventText::tr("ongoing");
+    // A loop stays an alarm for some minutes after its last restart.
     if (isOngoing)
-        return when.isExact() ? HistoryEventText::tr("%1 so far").arg(between(when.latest, now))
-                              : HistoryEventText::tr("ongoing");
+        return HistoryEventText::tr("%1 so far")
+            .arg(lengthText(when, lastRestart.isExact() ? lastRestart : TimeBounds{now, now}));
     if (!ended.latest.isValid())
         return HistoryEventText::tr("no recovery seen");
     if (when.isExact() && ended.isExact())
-        return between(when.latest, ended.latest);
+        return lengthText(when, ended);
     return when.earliest.isValid()
-               ? HistoryEventText::tr("at most %1").arg(between(when.earliest, ended.latest))
+               ? HistoryEventText::tr("at most %1")
+                     .arg(lengthText({when.earliest, when.earliest}, {ended.latest, ended.latest}))
                : HistoryEventText::tr("unknown");
 }
 

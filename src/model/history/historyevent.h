@@ -58,6 +58,9 @@ struct AffectedService
     QList<Stamp> failures{};
 };
 
+/// "68 s" as "1 min 8 s", by the seconds that the times show. Empty unless both are exact.
+QString lengthText(const TimeBounds &from, const TimeBounds &to);
+
 /// Events that belong together: an incident, or an ordinary change. Its texts are plain lines.
 struct HistorySummary
 {
@@ -71,9 +74,11 @@ struct HistorySummary
     bool isCurrentCause = false; ///< `text` is that of the banner
     QString title{};
     QString effect{};
-    QString text{}; ///< both in one sentence, as `history` prints it
+    QStringList background{}; ///< sentences that help to understand the cause
+    QString text{};           ///< both in one sentence, as `history` prints it
     TimeBounds when{};
     TimeBounds ended{};                ///< invalid: no recovery is known
+    TimeBounds lastRestart{};          ///< of an ongoing loop whose processes are running
     Moment before{};                   ///< just before its first event
     Moment last{};                     ///< of its last event; null if it has not ended
     Cause cause{};                     ///< of an incident, with all its members

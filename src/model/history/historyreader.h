@@ -20,6 +20,7 @@ struct HistoryQuery
     qsizetype maxSummarized = 0;            ///< the same for the summaries, if it is more
     /// Leaves out noise, and all but the last of many changes to the same fields of an instance.
     bool foldsChanges = false;
+    bool omitsOtherGaps = false; ///< those of registries without a wanted service, if any has one
     bool withSummaries = true;
     /// To be returned instead of new ones, as those of a longer period know how incidents ended.
     std::optional<QList<HistorySummary>> summaries{};

@@ -92,16 +92,18 @@ QString incidentDetails(const HistorySummary &incident)
                                   : (each.wasDown ? IncidentReportText::tr("gone")
                                                   : IncidentReportText::tr("smaller"));
         const Stamp &until = each.wasDown ? each.cameBack : each.restored;
-        table += tableRow({markdownText(plainLine(servicePath(each.service))), state,
-                           stampText(each.wentDown.isNull() ? each.began : each.wentDown),
-                           until.isNull() && each.isOngoing ? IncidentReportText::tr("ongoing")
-                                                            : stampText(until),
-                           text});
+        const Stamp &from = each.wentDown.isNull() ? each.began : each.wentDown;
+        table +=
+            tableRow({markdownText(plainLine(servicePath(each.service))), state, stampText(from),
+                      until.isNull() && each.isOngoing ? IncidentReportText::tr("ongoing")
+                                                       : stampText(until),
+                      lengthText(from.bounds(), until.bounds()), text});
     }
+    const QString time =
+        withFullStop(IncidentReportText::tr("Time: %1").arg(incident.periodText(dateTimeText)));
     return u"### %1\n\n%2\n\n%3"_s.arg(
         markdownText(incident.title),
-        withFullStop(IncidentReportText::tr("Time: %1").arg(incident.periodText(dateTimeText))),
-        table);
+        markdownText((QStringList{time} + incident.background).join(u' ')), table);
 }
 
 QString incidentsSection(const HistorySpan &span, const SummaryGroups &groups)
@@ -157,10 +159,9 @@ QString eventsSection(const HistorySpan &span)
 
 SummaryGroups::SummaryGroups(const HistorySpan &span)
 {
-    for (auto each = span.summaries.crbegin(); each != span.summaries.crend(); ++each) {
-        (!each->isIncident             ? changes
-         : each->isUnobservedAbsence() ? absences
-                                       : incidents) += &*each;
+    for (qsizetype i = span.summaries.size() - 1; i >= 0; --i) {
+        const HistorySummary *each = &span.summaries[i];
+        (!each->isIncident ? changes : each->isUnobservedAbsence() ? absences : incidents) += each;
         deploys += !each->isIncident && each->kind == HistorySummary::Kind::Rollout ? 1 : 0;
     }
 }

@@ -13,14 +13,15 @@ static std::optional<TimeBounds> keepLatest(StoredEvents &stored, const EventLim
     std::optional<TimeBounds> cutAt;
     QHash<ChangeWeight, qsizetype> counts;
     QList<HistoryEvent> &events = stored.events;
-    for (auto each = events.rbegin(); each != events.rend(); ++each) {
-        const bool isMajor = each->weight == ChangeWeight::Major;
-        if (!cutAt && ++counts[each->weight] <= (isMajor ? limits.major : limits.other))
+    for (qsizetype i = events.size() - 1; i >= 0; --i) {
+        HistoryEvent &each = events[i];
+        const bool isMajor = each.weight == ChangeWeight::Major;
+        if (!cutAt && ++counts[each.weight] <= (isMajor ? limits.major : limits.other))
             continue;
         if (!cutAt && isMajor)
-            cutAt = each->when;
+            cutAt = each.when;
         stored.omittedChanges += cutAt ? 0 : 1;
-        each->instance.reset();
+        each.instance.reset();
     }
     events.removeIf([](const HistoryEvent &each) { return !each.instance; });
     return cutAt;
@@ -41,6 +42,8 @@ public:
     {
         HistorySpan span{.gaps = m_reader.gaps(m_query),
                          .summaries = m_query.summaries.value_or(QList<HistorySummary>())};
+        if (m_query.omitsOtherGaps)
+            dropOtherGaps(span.gaps);
         if (m_query.maxEvents == 0)
             return span;
         const bool isFiltered = bool(m_query.isWanted);
@@ -71,6 +74,19 @@ private:
     bool isShown(const Instance &instance) const
     {
         return m_host.isEmpty() || isOnHost(instance, m_host);
+    }
+
+    void dropOtherGaps(QList<HistoryGap> &gaps) const
+    {
+        QSet<RegistryId> registries;
+        for (qsizetype i = 0; i < m_wanted.size() && m_query.isWanted; ++i) {
+            if (!m_wanted[i].isEmpty())
+                registries.insert(m_reader.feeds()[i].source.registry);
+        }
+        gaps.removeIf([&registries](const HistoryGap &gap) {
+            return !registries.isEmpty()
+                   && !registries.intersects({gap.registries.begin(), gap.registries.end()});
+        });
     }
 
     bool isWanted(const HistorySummary &summary) const
@@ -203,6 +219,7 @@ private:
         if (isFiltered)
             summaries.removeIf([this](const HistorySummary &each) { return !isWanted(each); });
         QList<HistorySummary> noted = clusterSummaries(notes);
+        explainByNotes(summaries, noted);
         for (HistorySummary &each : noted)
             each.isOngoing &= m_query.verdict.isCutOff;
         noted.removeIf([&](const HistorySummary &each) {

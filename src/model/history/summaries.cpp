@@ -165,6 +165,11 @@ private:
             summary.before.time = summary.when.earliest.addMSecs(-1);
         }
         setEnd(found, incident.end);
+        if (incident.cause.isLoop() && incident.present && incident.missing == 0
+            && !incident.events.isEmpty())
+            summary.lastRestart =
+                m_trace.events[m_trace.events[incident.events.last()].replacedBy].when.bounds();
+        summary.background = m_texts.background(incident);
         markIncident(summary, incident);
         summary.title = m_texts.title(incident);
         // The banner's text omits the services that have recovered.

@@ -6,6 +6,8 @@
 #include "model/base/durationtext.h"
 #include "model/rows/headline.h"
 
+#include <set>
+
 namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
@@ -200,7 +202,36 @@ QString SummaryTexts::effect(const HistorySummary &summary, int missing) const
     if (missing > 0 && !summary.isOngoing && !services.contains(StayedDown))
         parts += missing == 1 ? tr("1 instance was not replaced")
                               : tr("%1 instances were not replaced").arg(missing);
+    if (summary.lastRestart.isExact())
+        parts += tr("no restart since %1").arg(summary.lastRestart.text());
     return parts.join(tr("; "));
+}
+
+QStringList SummaryTexts::background(const PastIncident &incident) const
+{
+    const Cause &cause = incident.cause;
+    if (cause.kind == Cause::Kind::Restarts) {
+        QSet<QString> addresses;
+        for (const Lifetime &each : cause.members)
+            addresses.insert(each.instance->host());
+        return addresses.size() == 1 ? QStringList{tr("It was always the instance at %1.")
+                                                       .arg(plainLine(*addresses.cbegin()))}
+                                     : QStringList();
+    }
+    if (cause.kind >= Cause::Kind::Etcd || !cause.isConfirmed)
+        return {};
+    QStringList sentences{cause.kind == Cause::Kind::Host
+                              ? tr("The host or its connection to etcd probably failed.")
+                              : tr("Something that they share probably failed.")};
+    std::set<std::chrono::milliseconds> ttls;
+    for (const qsizetype i : incident.events) {
+        if (const auto &ttl = m_trace.services[m_trace.events[i].service].ttl)
+            ttls.insert(*ttl);
+    }
+    if (ttls.size() > 1 && *ttls.rbegin() - *ttls.begin() >= 5s)
+        sentences += tr("The keys expired at different times, as their TTLs range from %1 to %2.")
+                         .arg(wholeDurationText(*ttls.begin()), wholeDurationText(*ttls.rbegin()));
+    return sentences;
 }
 
 QString SummaryTexts::withOutages(QString text, const QList<AffectedService> &services) const

@@ -23,6 +23,7 @@ public:
     QString title(const PastIncident &incident) const;
     /// "pay was down; 16 services were degraded"
     QString effect(const HistorySummary &summary, int missing) const;
+    QStringList background(const PastIncident &incident) const;
     QString sentence(const PastIncident &incident) const;
     QString currentCause(const Cause &cause) const;
     /// Adds "; pay went down", or "; pay went down and came back after 20 s".

@@ -356,8 +356,12 @@ Timeline readTimeline(Database &database, const QList<HistorySource> &sources,
         feeds.push_back(
             addCounts(timeline, database, reader.feeds().at(std::ssize(feeds)), services, all));
     const SummaryMarker marker(timeline, feeds, until == openEnd);
+    QHash<ServiceId, qsizetype> places; // so that the first rows show every incident
     for (const HistorySummary &summary : std::as_const(timeline.span.summaries)) {
-        for (const AffectedService &each : summary.services) {
+        for (qsizetype place = 0; const AffectedService &each : summary.services) {
+            if (summary.isIncident)
+                places.insert(each.service, std::min(place, places.value(each.service, place)));
+            ++place;
             if (const auto found = all.find(each.service); found != all.end())
                 marker.mark(found->second, summary, each);
         }
@@ -371,9 +375,11 @@ Timeline readTimeline(Database &database, const QList<HistorySource> &sources,
         timeline.series.append(std::move(series));
     }
     std::ranges::sort(timeline.series, isNaturallyBefore, &Timeline::Series::service);
-    std::ranges::stable_sort(timeline.series, std::greater(), [](const Timeline::Series &each) {
-        return std::pair(each.worst, std::ranges::max(each.marks));
-    });
+    std::ranges::stable_sort(timeline.series, std::greater(),
+                             [&places](const Timeline::Series &each) {
+                                 return std::tuple(each.worst, -places.value(each.service),
+                                                   std::ranges::max(each.marks));
+                             });
     const Stretch &first = stretches.first();
     addNotes(timeline, JournalTable::notes(database, first.isObserved ? first.began : first.ended,
                                            until, HistoryQuery::defaultMaxEvents));
