@@ -12696,10 +12696,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>至</translation>
     </message>
     <message>
-        <source>Instances</source>
-        <translation>实例</translation>
-    </message>
-    <message>
         <source>%1 and %2 more</source>
         <translation>%1 及另外 %2 个</translation>
     </message>
@@ -12802,6 +12798,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Events</source>
         <translation>事件</translation>
+    </message>
+    <message>
+        <source>Instances lost</source>
+        <translation>丢失的实例</translation>
     </message>
 </context>
 <context>
@@ -14749,6 +14749,18 @@ This can&apos;t be undone.</source>
         <source>the moment before they were lost</source>
         <translation>丢失之前</translation>
     </message>
+    <message>
+        <source>%1, only for %2</source>
+        <translation>%1，仅限 %2</translation>
+    </message>
+    <message>
+        <source>Only the services of one incident or change, %1</source>
+        <translation>仅含一起故障或一项变更涉及的服务，%1</translation>
+    </message>
+    <message>
+        <source>At %1</source>
+        <translation>%1</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Summaries</name>
@@ -14937,10 +14949,6 @@ This can&apos;t be undone.</source>
         <translation>%1；%2后恢复</translation>
     </message>
     <message>
-        <source>no restart since %1</source>
-        <translation>自 %1 起未再重启</translation>
-    </message>
-    <message>
         <source>It was always the instance at %1.</source>
         <translation>重启的始终是位于 %1 的实例。</translation>
     </message>
@@ -14955,6 +14963,10 @@ This can&apos;t be undone.</source>
     <message>
         <source>The keys expired at different times, as their TTLs range from %1 to %2.</source>
         <translation>各键的 TTL 从 %1到 %2不等，因此过期时间不同。</translation>
+    </message>
+    <message>
+        <source>No restart since %1; the alarm ends within %2</source>
+        <translation>自 %1 起未再重启；告警将在 %2内结束</translation>
     </message>
 </context>
 <context>
@@ -15287,12 +15299,20 @@ This can&apos;t be undone.</source>
         <translation>未知</translation>
     </message>
     <message>
-        <source>Count</source>
-        <translation>数量</translation>
+        <source>Then</source>
+        <translation>当时</translation>
     </message>
     <message>
-        <source>Down for %1, from %2 to %3</source>
-        <translation>不可用 %1，从 %2 到 %3</translation>
+        <source>At end</source>
+        <translation>结束时</translation>
+    </message>
+    <message>
+        <source>Down for %1, from %2 to %3.</source>
+        <translation>不可用 %1，从 %2 到 %3。</translation>
+    </message>
+    <message>
+        <source>Instances at the end of the timeline, or at the selected moment</source>
+        <translation>时间线末尾或所选时刻的实例数</translation>
     </message>
 </context>
 <context>

@@ -49,11 +49,10 @@ private Q_SLOTS:
             return list.selected() ? *list.selected() : HistorySummary();
         };
         QTRY_COMPARE(selected().title, title);
-        QCOMPARE(selected().effect, u"Kratos / settlement is down; 16 services are degraded"_s);
+        QCOMPARE(selected().effect, u"settlement is down; 16 services are degraded"_s);
 
         QVERIFY(past.returnHost());
-        QTRY_COMPARE(selected().effect,
-                     u"Kratos / settlement was down; 16 services were degraded"_s);
+        QTRY_COMPARE(selected().effect, u"settlement was down; 16 services were degraded"_s);
         QCOMPARE(selected().title, title);
         QVERIFY(!selected().isOngoing && selected().ended.isExact());
         QCOMPARE(list.model()->index(0, 3).data().toString(), title);

@@ -47,6 +47,17 @@ QStringList incidentsOf(const HistorySpan &span, const Cause *related = nullptr)
     return texts;
 }
 
+bool hasEvenTables(const QString &report)
+{
+    const QStringList lines = report.split(u'\n');
+    return std::ranges::adjacent_find(lines,
+                                      [](const QString &a, const QString &b) {
+                                          return a.startsWith(u'|') && b.startsWith(u'|')
+                                                 && a.count(u'|') != b.count(u'|');
+                                      })
+           == lines.end();
+}
+
 enum class Agreement : quint8 { Same, AsLater, MadeUp, Differs };
 
 /// `index`: of the banner's state just before a recovery.
@@ -98,6 +109,7 @@ private Q_SLOTS:
             story.run();
             const HistorySpan span = story.span();
             const QString report = markdownReport(span, {}, {});
+            QVERIFY2(hasEvenTables(report), qPrintable(report));
             for (const HistorySummary &each : span.summaries) {
                 const bool hasPlace = each.isIncident && each.cause.kind < Cause::Kind::Etcd;
                 QVERIFY(!each.isIncident || report.contains(markdownText(each.title)));

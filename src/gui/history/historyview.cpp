@@ -27,6 +27,7 @@ using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
 constexpr qsizetype maxSummarizedEvents = 100'000;
+constexpr int idleReadings = 25;
 
 HistoryView::HistoryView(History &history, std::function<QString()> clusterName, QWidget *parent)
     : QWidget(parent)
@@ -45,8 +46,9 @@ HistoryView::HistoryView(History &history, std::function<QString()> clusterName,
     setUpPeriods();
     m_reloadTimer.setSingleShot(true);
     connect(&m_reloadTimer, &QTimer::timeout, this, &HistoryView::reload);
-    connect(&history, &History::eventsWritten, this, &HistoryView::reloadLater);
-    connect(&history, &History::statusChanged, this, &HistoryView::reloadLater);
+    connect(&history, &History::eventsWritten, this, [this] { reloadWithin(10); });
+    for (const auto changed : {&History::statusChanged, &History::verdictChanged})
+        connect(&history, changed, this, [this] { reloadWithin(2); });
     connect(&history, &History::statusChanged, this, &HistoryView::showStatus);
     connect(m_incidents, &IncidentList::summarySelected, this,
             [this] { m_story->setSubject(subject()); });
@@ -201,12 +203,15 @@ void HistoryView::restart()
     m_story->setSubject(subject());
 }
 
-void HistoryView::reloadLater()
+/// The recorder shares the history's thread, so the pause is a multiple of the last reading's time.
+void HistoryView::reloadWithin(int readings)
 {
-    m_isOutdated = true;
+    m_urgency = std::min(m_urgency, readings);
+    const std::chrono::milliseconds pause =
+        m_urgency * std::max<std::chrono::milliseconds>(m_readingTime, 200ms);
     if (isVisible() && !m_request
-        && (!m_reloadTimer.isActive() || m_reloadTimer.remainingTimeAsDuration() > m_pause))
-        m_reloadTimer.start(m_pause);
+        && (!m_reloadTimer.isActive() || m_reloadTimer.remainingTimeAsDuration() > pause))
+        m_reloadTimer.start(pause);
 }
 
 void HistoryView::reload()
@@ -218,21 +223,19 @@ void HistoryView::reload()
     summaries.maxEvents = 1;
     summaries.maxSummarized = m_isDeep ? maxSummarizedEvents : HistoryQuery::defaultMaxEvents;
     summaries.titles = m_history.titles();
-    m_isOutdated = false;
+    m_urgency = idleReadings;
     m_request = std::make_unique<QObject>();
     QElapsedTimer timer;
     timer.start();
     m_history.span(summaries)
         | then(m_request.get(), [this, timer](const Result<HistorySpan> &span) {
-              // The recorder shares the history's thread.
-              m_pause = std::max<std::chrono::milliseconds>(2s, 10ms * timer.elapsed());
+              m_readingTime = std::chrono::milliseconds(timer.elapsed());
               m_request.reset();
               showSpan(span);
               if (span && span->cutAt && !std::exchange(m_isDeep, true))
                   reload();
-              else if (!m_reloadTimer.isActive()) // time passes without events too
-                  m_reloadTimer.start(
-                      m_isOutdated ? m_pause : std::max<std::chrono::milliseconds>(m_pause, 10s));
+              else // time passes without events too
+                  reloadWithin(idleReadings);
               showStatus();
           });
 }
@@ -333,18 +336,16 @@ void HistoryView::chooseFile()
 
 void HistoryView::exportTo(const QString &path)
 {
-    const bool isWhole = !m_incidents->selected() && !m_story->hasSelection();
-    HistoryQuery exported = isWhole ? query() : m_story->query();
+    QString whole =
+        tr("%1, up to %2").arg(m_period->currentText(), dateTimeText(QDateTime::currentDateTime()));
+    if (!m_filter.isEmpty())
+        whole = tr("%1, only for %2").arg(whole, m_filter);
+    auto [exported, period] = m_story->exported().value_or(std::pair(query(), whole));
     exported.foldsChanges = !isEventExport(path);
     exported.withSummaries = !isEventExport(path);
     exported.maxSummarized = maxSummarizedEvents;
-    const QString now = dateTimeText(QDateTime::currentDateTime());
-    const QString period =
-        isWhole ? tr("%1, up to %2").arg(m_period->currentText(), now) : m_story->periodText();
     const auto save = [this, path, cluster = m_clusterName(),
-                       period = isWhole && !m_filter.isEmpty()
-                                    ? tr("%1, only for %2").arg(period, m_filter)
-                                    : period](const Result<HistorySpan> &span) {
+                       period = period](const Result<HistorySpan> &span) {
         return m_exporter.run([=] {
             return span ? exportHistory(path, *span, cluster, period) : span.error().message();
         });

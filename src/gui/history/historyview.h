@@ -56,7 +56,7 @@ private:
     StoryPanel::Subject subject() const;
     void restart();
     void reload();
-    void reloadLater();
+    void reloadWithin(int readings);
     void showSpan(const Result<HistorySpan> &read);
     void selectWanted();
     void fitList();
@@ -76,9 +76,9 @@ private:
     QList<ServiceId> m_wanted;                 ///< see showStoryOf()
     std::unique_ptr<QObject> m_request;        ///< replacing it abandons the request in flight
     bool m_isDeep = false; ///< the period has more events than a first reading covers
-    bool m_isOutdated = false;
     bool m_isSplitByUser = false;
-    std::chrono::milliseconds m_pause{};
+    int m_urgency = 1; ///< the least that reloadWithin() was given since the last reading
+    std::chrono::milliseconds m_readingTime{};
     QTimer m_reloadTimer;
     Workers m_exporter{1};
     QString m_readError;

@@ -185,7 +185,7 @@ QList<ServiceId> StoryPanel::affected() const
     return services;
 }
 
-HistoryQuery StoryPanel::query() const
+HistoryQuery StoryPanel::query(bool usesTimeline) const
 {
     HistoryQuery query = m_subject.period;
     QList<ServiceId> services = affected();
@@ -194,7 +194,8 @@ HistoryQuery StoryPanel::query() const
         if (query.from.isNull())
             query.from = m_subject.period.from;
     }
-    if (const auto [first, last] = m_timeline->selection(); m_timeline->hasSelection()) {
+    if (const auto [first, last] = m_timeline->selection();
+        usesTimeline && m_timeline->hasSelection()) {
         const Timeline &timeline = m_timeline->timeline();
         // A single column is a moment, up to which the events are shown.
         query.from = first > 0 && first < last ? timeline.columns[first - 1].end : query.from;
@@ -218,6 +219,22 @@ HistoryQuery StoryPanel::query() const
     query.maxEvents = HistoryQuery::defaultMaxEvents;
     query.foldsChanges = query.omitsOtherGaps = true;
     return query;
+}
+
+std::optional<std::pair<HistoryQuery, QString>> StoryPanel::exported() const
+{
+    if (const auto [first, last] = m_timeline->selection(); first < last) {
+        const std::optional<ServiceId> service = m_timeline->selectedService();
+        return std::pair(
+            query(),
+            service
+                ? tr("%1, only for %2").arg(periodText(), m_history.titles().placeAndName(*service))
+                : periodText());
+    }
+    if (!m_subject.summary)
+        return std::nullopt;
+    return std::pair(query(false), tr("Only the services of one incident or change, %1")
+                                       .arg(m_subject.summary->periodText(dateTimeText)));
 }
 
 Moment StoryPanel::moment() const
@@ -246,14 +263,11 @@ Moment StoryPanel::momentToCompare() const
 
 QString StoryPanel::periodText() const
 {
-    if (!m_timeline->hasSelection())
-        return m_subject.summary ? m_subject.summary->periodText(dateTimeText)
-                                 : m_subject.periodText;
     const HistoryQuery span = query();
     const auto [first, last] = m_timeline->selection();
     return first > 0 && first < last
                ? tr("From %1 to %2").arg(span.from.toString(), span.to.toString())
-               : tr("Up to %1").arg(span.to.toString());
+               : (first < last ? tr("Up to %1") : tr("At %1")).arg(span.to.toString());
 }
 
 void StoryPanel::showHeading()
@@ -267,9 +281,12 @@ void StoryPanel::showHeading()
                      : summary                  ? summary->periodText()
                                                 : QString());
     constexpr qsizetype maxSentences = 4;
-    m_background->setText(summary ? summary->background.mid(0, maxSentences).join(u' ')
-                                  : QString());
-    m_background->setVisible(!m_background->text().isEmpty() && !m_timeline->hasSelection());
+    const QStringList background =
+        service ? m_timeline->incidentsAt(*service, m_timeline->selection().second)
+        : summary && !m_timeline->hasSelection() ? summary->background
+                                                 : QStringList();
+    m_background->setText(background.mid(0, maxSentences).join(u' '));
+    m_background->setVisible(!background.isEmpty());
     m_problems->setVisible(summary && summary->isOngoing && !summary->services.isEmpty()
                            && !hasSelection());
     m_back->setVisible(summary || hasSelection());

@@ -45,9 +45,8 @@ public:
     void clearSelection();
     /// That of the selection, but just before a departure or a summary. Null: the present.
     Moment momentToCompare() const;
-    /// Of the events that it covers, with their summaries.
-    HistoryQuery query() const;
-    QString periodText() const;
+    /// For an export, which a single selected moment does not narrow. No value: the whole period.
+    std::optional<std::pair<HistoryQuery, QString>> exported() const; ///< with its title
     const QString &error() const { return m_error; }
 
 Q_SIGNALS:
@@ -59,6 +58,8 @@ Q_SIGNALS:
 private:
     void setUpLayout();
     QList<ServiceId> affected() const;
+    HistoryQuery query(bool usesTimeline = true) const; ///< of the events, with their summaries
+    QString periodText() const;
     Moment moment() const;
     void showHeading();
     void load();

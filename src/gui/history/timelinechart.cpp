@@ -100,7 +100,7 @@ void TimelineChart::paintAxis(QPainter &painter) const
                 xOf(first + 1) + width * double(from.msecsTo(time)) / double(from.msecsTo(to));
             const double size = metrics.horizontalAdvance(label) + Measures::gap();
             const QRectF box(x - size / 2, top, size, height);
-            if (box.left() < free || box.right() > m_area.right() + Measures::gap())
+            if (box.left() < free || box.right() > m_area.right())
                 continue;
             free = box.right();
             painter.setPen(Theme::color(Role::Dim, m_palette));

@@ -2,6 +2,7 @@
 #include "gui/history/timelineview.h"
 
 #include "base/plaintext.h"
+#include "base/sentence.h"
 #include "gui/style/colors.h"
 #include "gui/style/fonts.h"
 #include "gui/style/keyboardcues.h"
@@ -205,7 +206,7 @@ void TimelineView::paintEvent(QPaintEvent *)
     chart.paintGround(painter);
     painter.setPen(Theme::color(Role::Dim, palette()));
     painter.drawText(0, 0, viewport()->width() - Measures::dialogMargin(), Measures::rowHeight(),
-                     Qt::AlignRight | Qt::AlignVCenter, tr("Count"));
+                     Qt::AlignRight | Qt::AlignVCenter, hasSelection() ? tr("Then") : tr("At end"));
     QList<const Timeline::Series *> shown;
     const qsizetype first = verticalScrollBar()->value();
     painter.setFont(font());
@@ -353,10 +354,10 @@ QStringList TimelineView::incidentsAt(const ServiceId &service, qsizetype column
         if (!summary.isIncident || own == summary.services.end() || summary.when.earliest > to
             || (!summary.isOngoing && std::max(summary.when.latest, summary.ended.latest) < from))
             continue;
-        lines += summary.title;
+        lines += withFullStop(summary.title);
         if (const QString length = lengthText(own->wentDown.bounds(), own->cameBack.bounds());
             !length.isEmpty())
-            lines += tr("Down for %1, from %2 to %3")
+            lines += tr("Down for %1, from %2 to %3.")
                          .arg(length, own->wentDown.bounds().text(), own->cameBack.bounds().text());
     }
     return lines;
@@ -367,6 +368,8 @@ QString TimelineView::toolTipAt(QPoint position) const
     const Timeline::Series *series = seriesAt(rowAt(position.y()));
     if (m_timeline.columns.isEmpty() || position.x() < chart().area().left())
         return series ? m_labels.titles().placeAndName(series->service) : QString();
+    if (position.x() > chart().area().right())
+        return tr("Instances at the end of the timeline, or at the selected moment");
     const qsizetype index = chart().columnAt(position.x());
     const Timeline::Column &column = m_timeline.columns[index];
     QStringList lines{column.end.revision > 0

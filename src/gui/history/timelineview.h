@@ -33,6 +33,7 @@ public:
         return {std::min(m_anchor, m_cursor), std::max(m_anchor, m_cursor)};
     }
     std::optional<ServiceId> selectedService() const; ///< no value: the selection is of all
+    QStringList incidentsAt(const ServiceId &service, qsizetype column) const; ///< sentences
 
     QSize minimumSizeHint() const override;
 
@@ -62,7 +63,6 @@ private:
     TimelineChart chart() const;
     qsizetype rowAt(int y) const; ///< -1: none
     const Timeline::Series *seriesAt(qsizetype row) const;
-    QStringList incidentsAt(const ServiceId &service, qsizetype column) const;
     QString toolTipAt(QPoint position) const;
     void arrange();
     bool toggle(qsizetype row); ///< false: it is no fold

@@ -100,7 +100,9 @@ void SummaryDelegate::paintCell(QPainter &painter, const QRect &rect,
             paintCountChart(painter, rect, counts, ink, option.palette.color(QPalette::Dark));
         return;
     default:
-        const bool isLink = option.state.testFlag(QStyle::State_MouseOver) && m_model.isLink(index);
+        const bool isLink = m_model.isLink(index)
+                            && (option.state.testFlag(QStyle::State_MouseOver)
+                                || m_model.isLink(index.siblingAtColumn(Summary::LastHour)));
         paintText(painter, rect, option, index, isLink ? Theme::Role::Link : Theme::Role::Dim);
     }
 }

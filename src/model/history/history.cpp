@@ -397,7 +397,7 @@ void History::setVerdict(const RowsUpdate &update)
     if (before.alarms != m_verdict.alarms || before.expectations != m_verdict.expectations
         || before.isDevelopment != update.isDevelopment
         || !std::ranges::equal(before.incidents, update.incidents, {}, shapeOf, shapeOf))
-        Q_EMIT eventsWritten();
+        Q_EMIT verdictChanged();
 }
 
 void History::complete(HistoryQuery &query) const

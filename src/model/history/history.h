@@ -60,6 +60,7 @@ public:
 Q_SIGNALS:
     void statusChanged();
     void eventsWritten();
+    void verdictChanged(); ///< in a way that queries show
     /// Those that had instances in an earlier session. They may have no keys now to be found by.
     void registriesFound(const EtcdRegistry::RegistryMoves &registries);
 

@@ -105,10 +105,11 @@ QString HistorySummary::lastedText(const QDateTime &now) const
         return {};
     if (isOngoing && !when.isExact())
         return HistoryEventText::tr("ongoing");
-    // A loop stays an alarm for some minutes after its last restart.
+    if (lastRestart.isExact())
+        return lengthText(when, lastRestart);
     if (isOngoing)
         return HistoryEventText::tr("%1 so far")
-            .arg(lengthText(when, lastRestart.isExact() ? lastRestart : TimeBounds{now, now}));
+            .arg(wholeDurationText(std::chrono::milliseconds(when.latest.msecsTo(now))));
     if (!ended.latest.isValid())
         return HistoryEventText::tr("no recovery seen");
     if (when.isExact() && ended.isExact())

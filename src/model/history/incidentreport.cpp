@@ -76,9 +76,10 @@ QString incidentDetails(const HistorySummary &incident)
     QHash<ServiceId, QStringList> addresses;
     for (const Lifetime &each : incident.cause.members)
         addresses[ServiceId::of(*each.instance)] += addressText(*each.instance);
-    QString table = tableHead({IncidentReportText::tr("Service"), IncidentReportText::tr("State"),
-                               IncidentReportText::tr("From"), IncidentReportText::tr("Until"),
-                               IncidentReportText::tr("Instances")});
+    QString table =
+        tableHead({IncidentReportText::tr("Service"), IncidentReportText::tr("State"),
+                   IncidentReportText::tr("From"), IncidentReportText::tr("Until"),
+                   IncidentReportText::tr("Lasted"), IncidentReportText::tr("Instances lost")});
     for (const AffectedService &each : incident.services) {
         QStringList own = addresses.value(each.service);
         own.removeDuplicates();

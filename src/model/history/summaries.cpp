@@ -14,7 +14,7 @@ public:
     Summarizer(const QList<HistoryEvent> &events, const SummaryContext &context)
         : m_context(context)
         , m_trace(traceEvents(events, context))
-        , m_texts(m_trace, context.titles)
+        , m_texts(m_trace, context)
         , m_isExplained(m_trace.events.size())
     {}
 

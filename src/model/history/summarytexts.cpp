@@ -34,14 +34,32 @@ static QString departedText(const QString &subject, const QSet<Change::Kind> &ki
         .arg(subject);
 }
 
-SummaryTexts::SummaryTexts(const EventTrace &trace, std::optional<RegistryTitles> titles)
+SummaryTexts::SummaryTexts(const EventTrace &trace, const SummaryContext &context)
     : m_trace(trace)
-    , m_titles(std::move(titles))
-{}
+    , m_titles(context.titles)
+{
+    if (!m_titles)
+        return;
+    const auto add = [this](const ServiceId &service) {
+        const std::pair path(service.nameSpace, service.name);
+        const bool isOnlyHome = m_homes.value(path, service.registry) == service.registry;
+        m_homes.insert(path, isOnlyHome ? service.registry : RegistryId());
+    };
+    for (const TracedService &each : trace.services)
+        add(each.id);
+    for (const Row &row : context.verdict.rows)
+        add(ServiceId::of(*row.instance));
+}
 
+/// The rows of the window are narrow, so they name a registry only where it is needed.
 QString SummaryTexts::nameOf(const ServiceId &service) const
 {
-    return m_titles ? m_titles->placeAndName(service) : plainLine(servicePath(service));
+    if (!m_titles)
+        return plainLine(servicePath(service));
+    if (m_homes.value({service.nameSpace, service.name}) != service.registry)
+        return m_titles->placeAndName(service);
+    return plainLine(
+        (service.nameSpace.split(u'/', Qt::SkipEmptyParts) << service.name).join(placeSeparator));
 }
 
 QString SummaryTexts::namesOf(const QList<ServiceId> &services, qsizetype maxNames) const
@@ -165,6 +183,9 @@ QString SummaryTexts::title(const PastIncident &incident) const
 
 QString SummaryTexts::effect(const HistorySummary &summary, int missing) const
 {
+    if (summary.lastRestart.isExact())
+        return tr("No restart since %1; the alarm ends within %2")
+            .arg(summary.lastRestart.text(), wholeDurationText(HealthRules::restartWindow));
     enum Effect : quint8 { IsDown, StayedDown, WasDown, IsShort, WasShort };
     QMap<Effect, QList<ServiceId>> services;
     for (const AffectedService &each : summary.services) {
@@ -202,8 +223,6 @@ QString SummaryTexts::effect(const HistorySummary &summary, int missing) const
     if (missing > 0 && !summary.isOngoing && !services.contains(StayedDown))
         parts += missing == 1 ? tr("1 instance was not replaced")
                               : tr("%1 instances were not replaced").arg(missing);
-    if (summary.lastRestart.isExact())
-        parts += tr("no restart since %1").arg(summary.lastRestart.text());
     return parts.join(tr("; "));
 }
 

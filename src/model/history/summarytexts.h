@@ -14,7 +14,7 @@ class SummaryTexts
 {
     Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::Summaries)
 public:
-    SummaryTexts(const EventTrace &trace, std::optional<RegistryTitles> titles);
+    SummaryTexts(const EventTrace &trace, const SummaryContext &context);
 
     QString rollout(const Rollout &rollout) const;
     QString ownAction(const EventIndexes &events) const;
@@ -40,6 +40,7 @@ private:
 
     const EventTrace &m_trace;
     const std::optional<RegistryTitles> m_titles;
+    QHash<std::pair<QString, QString>, RegistryId> m_homes; ///< of each path; null: it has several
 };
 
 } // namespace EtcdRegistry

@@ -280,7 +280,10 @@ public:
                                                 summary.isTrouble ? state : ServiceState::Unknown);
             }
         };
-        addState(service.began, service.restored, ServiceState::Degraded);
+        addState(service.began,
+                 summary.lastRestart.isExact() ? Stamp::of(0, summary.lastRestart)
+                                               : service.restored,
+                 ServiceState::Degraded);
         if (service.wasDown)
             addState(service.wentDown.isNull() ? service.began : service.wentDown, service.cameBack,
                      ServiceState::Down);

@@ -219,8 +219,11 @@ QString SummaryModel::lastChangeText(const Summary &summary) const
 
 bool SummaryModel::isLink(const QModelIndex &index) const
 {
-    return m_kind != Summary::Kind::Host && index.column() == Summary::LastChange
-           && !lastChangeText(at(index.row())).isEmpty();
+    if (m_kind == Summary::Kind::Host || !index.isValid())
+        return false;
+    return index.column() == Summary::LastHour ? !chart(at(index.row())).isEmpty()
+                                               : index.column() == Summary::LastChange
+                                                     && !lastChangeText(at(index.row())).isEmpty();
 }
 
 QString SummaryModel::spokenRow(int row) const

@@ -29,8 +29,9 @@ public:
     QList<int> chart(const Summary &summary) const; ///< its end; empty: the count has not changed
     int chartMinutes() const; ///< fewer than 60 at first, when most of the hour would be empty
 
-    void sort(int, Qt::SortOrder) override {}    ///< summarize() sorts, in another thread
-    bool isLink(const QModelIndex &index) const; ///< a service's last change leads to History
+    void sort(int, Qt::SortOrder) override {} ///< summarize() sorts, in another thread
+    bool
+    isLink(const QModelIndex &index) const; ///< a service's chart and last change lead to History
 
 private:
     static QList<ColumnSpec> columns(SummaryModel *model, bool areHosts);
