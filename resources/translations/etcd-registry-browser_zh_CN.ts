@@ -14761,6 +14761,10 @@ This can&apos;t be undone.</source>
         <source>At %1</source>
         <translation>%1</translation>
     </message>
+    <message>
+        <source>Loading...</source>
+        <translation>正在加载...</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Summaries</name>

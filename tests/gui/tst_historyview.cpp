@@ -110,6 +110,7 @@ private Q_SLOTS:
 
         // The loss of mail is revision 6, so a comparison from revision 5 shows it.
         incidents->setCurrentIndex(incidents->model()->index(0, 0));
+        QCOMPARE(events->model()->rowCount(), 0); // those of the whole period are gone at once
         QCOMPARE(view.momentToCompare().revision, 5);
         QTRY_COMPARE(lastColumnOf(events), QStringList{u"a:80 left or expired"_s});
         QTest::keyClick(incidents, Qt::Key_Escape);

@@ -80,6 +80,7 @@ StoryPanel::StoryPanel(History &history, QWidget *parent)
     });
     connect(m_problems, &QPushButton::clicked, this,
             [this] { Q_EMIT problemsRequested(affected()); });
+    showLoading();
     showHeading();
 }
 
@@ -128,7 +129,17 @@ void StoryPanel::setSubject(const Subject &subject)
     m_timeline->resetFolds();
     m_events->clearSelection();
     m_loaded.clear();
+    showLoading();
     refresh(subject);
+}
+
+void StoryPanel::showLoading()
+{
+    const QString text = tr("Loading...");
+    m_timeline->setPlaceholder(text);
+    m_events->setPlaceholder(text, {});
+    m_events->setSpan(std::make_shared<const HistorySpan>(), m_history.titles());
+    m_instances->setState({.unknown = {text}}, {}, m_history.titles());
 }
 
 void StoryPanel::refresh(const Subject &subject)

@@ -62,6 +62,7 @@ private:
     QString periodText() const;
     Moment moment() const;
     void showHeading();
+    void showLoading(); ///< so that the rows of one story never stand under the title of another
     void load();
     void loadTimeline();
     void loadEvents();
