@@ -15263,10 +15263,6 @@ This can&apos;t be undone.</source>
         <translation>降级</translation>
     </message>
     <message>
-        <source>Gone</source>
-        <translation>已消失</translation>
-    </message>
-    <message>
         <source>Election</source>
         <translation>选举</translation>
     </message>
@@ -15317,6 +15313,10 @@ This can&apos;t be undone.</source>
     <message>
         <source>Instances at the end of the timeline, or at the selected moment</source>
         <translation>时间线末尾或所选时刻的实例数</translation>
+    </message>
+    <message>
+        <source>Not confirmed</source>
+        <translation>未确认</translation>
     </message>
 </context>
 <context>

@@ -221,7 +221,7 @@ void TimelineChart::paintLegend(QPainter &painter, const QList<const Timeline::S
     addMark(Timeline::Mark::Deploy, tr("Deploy"));
     addState(ServiceState::Down, tr("Down"));
     addState(ServiceState::Degraded, tr("Degraded"));
-    addState(ServiceState::Unknown, tr("Gone"));
+    addState(ServiceState::Unknown, tr("Not confirmed"));
     add(std::ranges::any_of(shown, [](const auto *each) { return each->counts.contains(-1); }),
         tr("Unknown"), [&] { painter.fillRect(inner(), QBrush(shade(0.6F), Qt::Dense6Pattern)); });
     addLine(&Timeline::Column::hasElection, tr("Election"));
