@@ -79,6 +79,7 @@ private Q_SLOTS:
     void hasALargeTitleInEveryView()
     {
         using enum Browser::Page;
+        QTRY_VERIFY(session().history().isSettled());
         for (const Browser::Page page : {Problems, History, Keys, Leases, Nodes}) {
             browser().setPage(page);
             auto lines = browser().findChildren<TitleLine *>();
@@ -88,12 +89,17 @@ private Q_SLOTS:
                      Theme::titleFont(QApplication::font()).pointSizeF());
             QTRY_COMPARE(title->x(), Measures::dialogMargin());
             const auto *summary = child<QLabel>(*lines.at(0), u"pageSummary"_s);
-            // Without any row, Problems says so in place of its table, and not twice.
-            const auto saysNoProblems = [&] {
-                return page == Problems
-                       && labelsIn(*lines.at(0)->parentWidget()).contains(u"No problems found"_s);
+            // Without any row, Problems and History say so in place of their rows, and not twice.
+            const auto saysItIsEmpty = [&] {
+                const QWidget &view = *lines.at(0)->parentWidget();
+                if (page == History) {
+                    const auto *list = child<TableView>(view, u"historyIncidents"_s);
+                    const QString notice = list->model()->index(0, 3).data().toString();
+                    return notice.startsWith("No incident"_L1);
+                }
+                return page == Problems && labelsIn(view).contains(u"No problems found"_s);
             };
-            QTRY_VERIFY(!summary->text().isEmpty() || saysNoProblems());
+            QTRY_VERIFY(!summary->text().isEmpty() || saysItIsEmpty());
         }
     }
 
