@@ -321,7 +321,7 @@ void StoryPanel::load()
 void StoryPanel::loadTimeline()
 {
     HistoryQuery query = m_subject.period;
-    if (m_subject.summary) { // it is told whole, whatever the filter
+    if (m_subject.summary) { // an incident ignores the filter
         query = {.summaries = query.summaries};
         std::tie(query.from, query.to) = surroundingsOf(*m_subject.summary, m_subject.period.from);
     }

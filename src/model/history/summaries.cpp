@@ -125,7 +125,7 @@ private:
         summary.effect = m_texts.effect(summary, incident.missing);
     }
 
-    /// An outage that a deploy or an action of ours has caused is told as that.
+    /// Merges an outage into the deploy or action of ours that caused it.
     bool joinsChange(const PastIncident &incident)
     {
         const qsizetype index = incident.cause.kind == Cause::Kind::Service
