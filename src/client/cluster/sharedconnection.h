@@ -4,6 +4,7 @@
 #include "base/connectionstring.h"
 #include "base/waiters.h"
 #include "cluster/cluster.h"
+#include "etcd/store.h"
 #include "http/transport.h"
 
 #include <QDeadlineTimer>

@@ -4,7 +4,9 @@
 
 #include "base/address.h"
 #include "base/jsonpath.h"
+#include "base/secrets.h"
 #include "layout/addresssearch.h"
+#include "layout/contradiction.h"
 #include "layout/entryreader.h"
 #include "layout/fieldtype.h"
 #include "layout/layouts.h"

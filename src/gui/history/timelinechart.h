@@ -3,6 +3,7 @@
 
 #include "model/history/timeline.h"
 
+#include <QCoreApplication>
 #include <QRect>
 
 class QPainter;
