@@ -72,12 +72,14 @@ etcd_registry_library(model
         health/incidents.cpp health/incidents.h
         health/incidenttracker.cpp health/incidenttracker.h
         health/judgement.cpp health/judgement.h
+        health/loopcauses.cpp health/loopcauses.h
         health/ownership.cpp health/ownership.h
         health/processes.cpp health/processes.h
         health/review.cpp health/review.h
         health/rowkeeper.cpp health/rowkeeper.h
         health/rules.h
         health/samples.cpp health/samples.h
+        health/traits.cpp health/traits.h
         history/backfill.cpp history/backfill.h
         history/changerater.cpp history/changerater.h
         history/clusternotes.cpp history/clusternotes.h

@@ -1,10 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/health/causes.h"
 
-#include "base/jsonpath.h"
-#include "layout/semantics.h"
-
-#include <QHostAddress>
+#include "model/health/traits.h"
 
 #include <set>
 #include <span>
@@ -16,63 +13,6 @@ using namespace Qt::StringLiterals;
 namespace {
 
 using ProcessGroup = std::vector<const Process *>;
-
-/// Something that processes can share. A field is named by the last part of its path, as frameworks
-/// nest the same zone differently.
-struct Trait
-{
-    Cause::Kind kind = Cause::Kind::Host;
-    QString name{};
-    QString value{};
-    QString path{};
-
-    bool operator<(const Trait &other) const
-    {
-        return std::tie(kind, name, value) < std::tie(other.kind, other.name, other.value);
-    }
-};
-
-/// The narrowest first; -1: the field is not a location.
-qsizetype locationRank(const QString &field)
-{
-    static const QStringList locations{u"node"_s,       u"nodename"_s, u"node_name"_s, u"rack"_s,
-                                       u"zone"_s,       u"az"_s,       u"dc"_s,        u"idc"_s,
-                                       u"datacenter"_s, u"region"_s};
-    return locations.indexOf(field);
-}
-
-QString subnetOf(const QString &hostname)
-{
-    const QString bare =
-        hostname.startsWith(u'[') ? hostname.mid(1, hostname.size() - 2) : hostname;
-    const QHostAddress address(bare);
-    if (address.isNull())
-        return {};
-    if (address.protocol() == QHostAddress::IPv4Protocol)
-        return QHostAddress(address.toIPv4Address() & ~0xffU).toString() + "/24"_L1;
-    return QHostAddress::parseSubnet(bare + "/64"_L1).first.toString() + "/64"_L1;
-}
-
-std::set<Trait> traitsOf(const PackedInstance &instance, Cause::Kind kind)
-{
-    std::set<Trait> traits;
-    if (kind != Cause::Kind::Field) {
-        const QString value =
-            kind == Cause::Kind::Host ? instance.hostname() : subnetOf(instance.hostname());
-        if (!value.isEmpty())
-            traits.insert({kind, {}, value});
-    } else if (const Result<Json::Fields> fields = Json::flattened(fieldsOf(instance))) {
-        const QStringList columns = defaultColumns(instance.registry);
-        for (const auto &[path, json] : *fields) {
-            const QString name = path.sliced(path.lastIndexOf(u'.') + 1).toLower();
-            const bool isKnown = locationRank(name) >= 0 || name == "version"_L1
-                                 || columns.contains(path, Qt::CaseInsensitive);
-            if (isKnown && json != "null" && json != "\"\"" && json != "{}")
-                traits.insert({kind, name, Json::text(json), path});
-        }
-    }
-    return traits;
-}
 
 QHash<ServiceId, qsizetype> countsByService(const ProcessGroup &group)
 {
@@ -467,69 +407,6 @@ Explanation explain(const Fleet &fleet)
 {
     return std::ranges::any_of(fleet.troubled, needsCause) ? CauseFinder(fleet).run()
                                                            : Explanation();
-}
-
-Cause restartCause(const Processes &processes, int restarts)
-{
-    Cause cause{.kind = Cause::Kind::Restarts, .count = restarts};
-    QSet<QString> versions;
-    for (const Process &each : processes) {
-        if (each.isLooping) {
-            cause.members.append(each);
-            versions.insert(versionOf(*each.instance));
-        }
-    }
-    if (versions.size() == 1)
-        cause.where = *versions.cbegin();
-    return cause;
-}
-
-QList<Cause> mergeLoops(const QList<Cause> &loops)
-{
-    struct Loop
-    {
-        const Cause *cause = nullptr;
-        EpochMs lastEnd = 0;
-        int dropouts = 0;
-    };
-    QList<Cause> merged;
-    std::map<QString, std::vector<Loop>> byHost;
-    for (const Cause &cause : loops) {
-        Loop loop{&cause};
-        QSet<QString> hosts;
-        QHash<size_t, int> ends;
-        for (const Lifetime &each : cause.members) {
-            hosts.insert(each.instance->hostname());
-            loop.lastEnd = std::max(loop.lastEnd, each.ended.latest);
-            if (each.hasFailed())
-                loop.dropouts = std::max(loop.dropouts, ++ends[addressHash(*each.instance)]);
-        }
-        if (cause.isConfirmed && loop.dropouts > 1 && hosts.size() == 1
-            && !hosts.contains(QString()))
-            byHost[*hosts.cbegin()].push_back(loop);
-        else
-            merged += cause;
-    }
-    for (const auto &[host, own] : byHost) {
-        const Loop latest = std::ranges::max(own, {}, &Loop::lastEnd);
-        const auto isTogether = [&](const Loop &each) {
-            return latest.lastEnd - each.lastEnd
-                       <= inMs(HealthRules::together + HealthRules::assumedTtl)
-                   && std::abs(latest.dropouts - each.dropouts) <= 1;
-        };
-        const bool isShared =
-            std::ranges::count_if(own, isTogether) >= HealthRules::minCauseServices;
-        Cause shared{.kind = Cause::Kind::Host, .where = host, .count = latest.dropouts};
-        for (const Loop &each : own) {
-            if (isShared && isTogether(each))
-                shared.members += each.cause->members;
-            else
-                merged += *each.cause;
-        }
-        if (isShared)
-            merged.prepend(shared);
-    }
-    return merged;
 }
 
 } // namespace EtcdRegistry

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/health/incidents.h"
 
+#include "model/health/loopcauses.h"
 #include "model/rows/servicestate.h"
 
 #include <set>
