@@ -48,14 +48,16 @@ paths=(src/\*.{cpp,h} tests/\*.{cpp,h} ':!tests/unit/data' ':!tests/compat/*/*')
 # Most of the time goes into Qt's headers, so the files of a library or test folder share a unit.
 salt=$({ echo "$base" && cat .clang-tidy tests/lint.sh && clang-tidy --version; } | sha1sum)
 for file in $(cut -d' ' -f1 $work/changed | uniq); do
-    stamp=$cache/lint/$({ echo "$salt $file" && cat "$file"; } | sha1sum | cut -d' ' -f1)
-    [ ! -e "$stamp" ] || continue
     unit=$(cut -d/ -f1,2 <<<"$file")
     if [[ $file == *_none.cpp ]] || grep -qE '^int main\(|int LLVMFuzzerTestOneInput' "$file"; then
         unit=${file%.*}
     fi
-    echo "#include \"$PWD/$file\"" >>"$work/${unit//\//-}.cpp"
-    echo "$file $stamp" >>"$work/${unit//\//-}.stamps"
+    unit=$work/${unit//\//-}
+    echo "#include \"$PWD/$file\"" >>"$unit.all"
+    stamp=$cache/lint/$({ echo "$salt $file" && cat "$file"; } | sha1sum | cut -d' ' -f1)
+    [ ! -e "$stamp" ] || continue
+    tail -n 1 "$unit.all" >>"$unit.cpp"
+    echo "$file $stamp" >>"$unit.stamps"
 done
 
 # The include paths and definitions of all targets together, one word a line
@@ -72,7 +74,12 @@ check() {
     clang-tidy --quiet --warnings-as-errors='-*' "$1" -- "${flags[@]}" &>"$unit.log" || status=1
     clazy-standalone -checks=level1 -ignore-dirs='(.*_autogen|/usr)/.*' "$1" -- "${flags[@]}" \
         &>>"$unit.log" || status=1
-    if [ $status -ne 0 ]; then
+    if [ $status -ne 0 ] && ! cmp -s "$unit.all" "$1"; then
+        # A file may rely on the includes of one that is remembered. The cache must not decide.
+        cp "$unit.all" "$1"
+        check "$1"
+        return
+    elif [ $status -ne 0 ]; then
         echo "$1 could not be checked; see $unit.log"
         grep -m 10 'error:' "$unit.log"
         return 1
