@@ -12803,6 +12803,14 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Instances lost</source>
         <translation>丢失的实例</translation>
     </message>
+    <message>
+        <source>%1 brief losses, each replaced within %2 while its service stayed up</source>
+        <translation>%1 次短暂丢失，均在 %2内得到补充，服务始终可用</translation>
+    </message>
+    <message>
+        <source>Brief losses</source>
+        <translation>短暂丢失</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Resolver</name>

@@ -24,13 +24,18 @@ constexpr int weekServices = 200;
 constexpr int weekInstances = 2000;
 constexpr int weekHosts = 101;
 
-/// Writes a week of rolling deploys, in which a host dies and returns after every 3,000 events.
+/// How instances are replaced. A crash is an incident, as the same version comes back.
+enum class Churn : quint8 { StartFirst, ExpireFirst, Crashes };
+
+/// Writes a week of replacements, in which a host dies and returns after every 3,000 events.
 class Week
 {
 public:
-    Week(const QString &folder, qint64 events, bool expiresFirst)
-        : m_pause(inMs(std::chrono::days(7) - 1h) / events)
+    Week(const QString &folder, qint64 events, Churn churn)
+        : m_churn(churn)
+        , m_pause(inMs(std::chrono::days(7) - 1h) / events)
     {
+        const bool expiresFirst = churn != Churn::StartFirst;
         m_store.open({.folder = folder}, {});
         Baseline baseline{.revision = 1};
         for (int slot = 0; slot < weekInstances; ++slot)
@@ -58,7 +63,8 @@ private:
         const int generation = m_generations.at(slot);
         return *nativeLayout().encode(
             {.name = u"service-%1"_s.arg(slot / (weekInstances / weekServices)),
-             .document = R"({"version":"v)" + QByteArray::number(generation) + "\"}",
+             .document = R"({"version":"v)"
+                         + QByteArray::number(m_churn == Churn::Crashes ? 0 : generation) + "\"}",
              .hostname = u"10.0.%1.%2"_s.arg(slot % weekHosts % 4).arg(slot % weekHosts),
              .port = 1000 + generation});
     }
@@ -77,6 +83,7 @@ private:
         }
     }
 
+    const Churn m_churn;
     const qint64 m_pause;
     const qint64 m_start =
         QDateTime::currentDateTime().addDays(-7).addSecs(1800).toMSecsSinceEpoch();
@@ -137,10 +144,10 @@ Opening openWeek(const QString &folder)
     return opening;
 }
 
-Opening medianOpening(qint64 events, bool expiresFirst)
+Opening medianOpening(qint64 events, Churn churn)
 {
     const QTemporaryDir folder;
-    const Week week(folder.path(), events, expiresFirst);
+    const Week week(folder.path(), events, churn);
     std::array<Opening, 3> runs{};
     for (Opening &each : runs)
         each = openWeek(folder.path());
@@ -155,11 +162,12 @@ int main(int argc, char **argv)
 {
     QApplication application(argc, argv);
     Theme::apply(application, Theme::Scheme::Light);
-    for (const bool expiresFirst : {false, true}) {
-        const QString deploys = expiresFirst ? u"expire first"_s : u"start first"_s;
-        const Opening tenth = medianOpening(6000, expiresFirst);
-        const Opening week = medianOpening(60'000, expiresFirst);
-        const Opening tenfold = medianOpening(600'000, expiresFirst);
+    for (const auto &[churn, deploys] : {std::pair(Churn::StartFirst, u"start first"_s),
+                                         std::pair(Churn::ExpireFirst, u"expire first"_s),
+                                         std::pair(Churn::Crashes, u"none, but crashes"_s)}) {
+        const Opening tenth = medianOpening(6000, churn);
+        const Opening week = medianOpening(60'000, churn);
+        const Opening tenfold = medianOpening(600'000, churn);
         Line(u"history-week-stall"_s)
             .value(week.stallMs, "ms", u"target"_s, 100)
             .add("deploys", deploys)

@@ -244,10 +244,8 @@ void IncidentStory::beat(Process &process, bool isRestart)
                                 || named.cause.where == host.section(u'.', 0, 2) + ".0/24"_L1;
         if (!isAffected)
             continue;
-        if (std::ranges::none_of(named.cause.members, isRecovering)) {
+        if (std::ranges::none_of(named.cause.members, isRecovering))
             named.wasLastBeforeRecovery = true;
-            named.lastedMs = named.cause.when().latest.msecsTo(timeOf(m_now));
-        }
         for (const Lifetime &each : std::as_const(named.cause.members))
             m_recovering.insert(lossOf(each));
     }

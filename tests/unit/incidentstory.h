@@ -25,7 +25,6 @@ public:
         Cause cause;
         bool hasNewLoss = false;
         bool wasLastBeforeRecovery = false;
-        EpochMs lastedMs = 0; ///< from its first loss until then
     };
 
     explicit IncidentStory(QRandomGenerator &random);

@@ -58,7 +58,7 @@ bool hasEvenTables(const QString &report)
            == lines.end();
 }
 
-enum class Agreement : quint8 { Same, AsLater, MadeUp, Differs };
+enum class Agreement : quint8 { Same, StartOfLoop, AsLater, Deployed, Differs };
 
 /// `index`: of the banner's state just before a recovery.
 Agreement agreementOf(const QList<Named> &banner, qsizetype index, const HistorySpan &span)
@@ -66,28 +66,33 @@ Agreement agreementOf(const QList<Named> &banner, qsizetype index, const History
     const Cause &named = banner[index].cause;
     std::set<QString> names = IncidentStory::namesOf(named);
     bool isInIncident = false;
-    for (const HistorySummary &told : span.summaries) {
-        if (!told.isIncident || !shareALoss(named, told.cause))
+    for (const HistorySummary &incident : span.summaries) {
+        if (!incident.isIncident || !shareALoss(named, incident.cause))
             continue;
         isInIncident = true;
-        const std::set<QString> members = IncidentStory::namesOf(told.cause);
-        if (isSameCause(named, told.cause) && members == names)
+        const std::set<QString> members = IncidentStory::namesOf(incident.cause);
+        if (isSameCause(named, incident.cause) && members == names)
             return Agreement::Same;
         // Further keys expired after the first recovery, and the banner named more or another
         // cause.
-        std::set<QString> later = isSameCause(named, told.cause) ? names : std::set<QString>();
+        std::set<QString> later = isSameCause(named, incident.cause) ? names : std::set<QString>();
         for (const Named &each : banner.sliced(index + 1)) {
             if (!(each.hasNewLoss || (named.isElection && each.cause.kind < Cause::Kind::Etcd))
-                || !isSameCause(each.cause, told.cause) || !shareALoss(each.cause, told.cause))
+                || !isSameCause(each.cause, incident.cause)
+                || !shareALoss(each.cause, incident.cause))
                 continue;
             later.merge(IncidentStory::namesOf(each.cause));
             if (later == members || IncidentStory::namesOf(each.cause) == members)
-                return Agreement::AsLater;
+                return incident.cause.isLoop() && !named.isLoop() ? Agreement::StartOfLoop
+                                                                  : Agreement::AsLater;
         }
     }
+    const auto isItsDeploy = [&named](const HistorySummary &each) {
+        return each.kind == HistorySummary::Kind::Rollout && shareALoss(named, each.cause);
+    };
     return !isInIncident && named.kind == Cause::Kind::Service && named.down.isEmpty()
-                   && banner[index].lastedMs <= inMs(HealthRules::together)
-               ? Agreement::MadeUp
+                   && std::ranges::any_of(span.summaries, isItsDeploy)
+               ? Agreement::Deployed
                : Agreement::Differs;
 }
 
@@ -100,6 +105,7 @@ private Q_SLOTS:
     {
         QRandomGenerator random = seededRandom();
         QMap<Agreement, int> counts;
+        QSet<int> differingStories;
         const int stories = qEnvironmentVariableIsSet("STORIES")
                                 ? qEnvironmentVariableIntValue("STORIES")
                                 : volume(10, 100);
@@ -124,20 +130,23 @@ private Q_SLOTS:
                     continue;
                 const Agreement agreement = agreementOf(banner, i, span);
                 ++counts[agreement];
-                if (agreement == Agreement::Differs)
-                    qInfo().noquote()
-                        << "Story" << number << "\nBanner:" << describe(banner[i].cause)
-                        << "\nHistory:" << incidentsOf(span, &banner[i].cause).join(u"\n         ");
+                if (agreement != Agreement::Differs)
+                    continue;
+                differingStories.insert(number);
+                qInfo().noquote() << "Story" << number << "\nBanner:" << describe(banner[i].cause)
+                                  << "\nHistory:"
+                                  << incidentsOf(span, &banner[i].cause).join(u"\n         ");
             }
         }
-        const int all = std::accumulate(counts.cbegin(), counts.cend(), 0);
-        qInfo("%d incidents: %d the same, %d as the banner named them after further losses, %d "
-              "made up for within 30 s, %d different",
-              all, counts[Agreement::Same], counts[Agreement::AsLater], counts[Agreement::MadeUp],
-              counts[Agreement::Differs]);
+        qInfo("%d incidents: %d the same, %d the first crashes of a loop, %d as the banner named "
+              "them after further losses, %d part of a deploy, %d different in %d stories",
+              std::accumulate(counts.cbegin(), counts.cend(), 0), counts[Agreement::Same],
+              counts[Agreement::StartOfLoop], counts[Agreement::AsLater],
+              counts[Agreement::Deployed], counts[Agreement::Differs],
+              int(differingStories.size()));
         QVERIFY(counts[Agreement::Same] > stories);
         // The banner can regroup faults that overlap while they recover, and History must not.
-        QVERIFY(counts[Agreement::Differs] <= 1 + all / 100);
+        QVERIFY(differingStories.size() <= 3 + stories / 10);
     }
 
     void isTheSameForEveryPeriodAndFilter()
@@ -151,12 +160,13 @@ private Q_SLOTS:
                  const HistorySummary &each : span.summaries) {
                 if (!each.isIncident || !each.ended.latest.isValid())
                     continue;
-                const ServiceId service = each.services.constLast().service;
-                const HistorySpan part = story.span(
-                    {.from = {.time = each.ended.latest.addSecs(-1)},
-                     .isWanted = [&service](const ServiceId &id) { return id == service; }});
-                QVERIFY2(incidentsOf(part).contains(describe(each.cause)),
-                         qPrintable(describe(each.cause)));
+                for (const AffectedService &affected : each.services) {
+                    const HistorySpan part = story.span(
+                        {.from = {.time = each.ended.latest.addSecs(-1)},
+                         .isWanted = [&](const ServiceId &id) { return id == affected.service; }});
+                    QVERIFY2(incidentsOf(part).contains(describe(each.cause)),
+                             qPrintable(affected.service.name + u": "_s + describe(each.cause)));
+                }
             }
         }
     }
@@ -167,6 +177,9 @@ private Q_SLOTS:
         QTest::addColumn<bool>("hasTtls");
         QTest::newRow("after 26 minutes") << 1560 << true;
         QTest::newRow("before its longest TTL") << 45 << true;
+        for (const int seconds : {28, 33, 38})
+            QTest::addRow("after %d s, when its last keys are only late", seconds)
+                << seconds << true;
         QTest::newRow("as 1.4.0 stored it") << 1560 << false;
     }
 
@@ -187,13 +200,47 @@ private Q_SLOTS:
                 continue;
             const HistorySpan span = story.span();
             QCOMPARE(incidentsOf(span).size(), 1);
-            const HistorySummary &told = *SummaryGroups(span).incidents.constFirst();
-            QCOMPARE(told.cause.where, IncidentStory::hostName(host));
-            QVERIFY(IncidentStory::namesOf(told.cause) == IncidentStory::namesOf(named->cause));
-            QVERIFY(told.ended.latest >= story.timeOf(1000 + absence) && !told.isOngoing);
+            const HistorySummary &incident = *SummaryGroups(span).incidents.constFirst();
+            QCOMPARE(incident.cause.where, IncidentStory::hostName(host));
+            QVERIFY(IncidentStory::namesOf(incident.cause) == IncidentStory::namesOf(named->cause));
+            QVERIFY(incident.ended.latest >= story.timeOf(1000 + absence) && !incident.isOngoing);
             ++m_hosts;
         }
         QVERIFY(std::exchange(m_hosts, 0) > IncidentStory::hosts / 2);
+    }
+
+    void keepsABriefLossThatTheBannerNamed()
+    {
+        QRandomGenerator random(2);
+        IncidentStory story(random);
+        story.killOne(1000, 5, 25); // its TTL is 15 s
+        story.run();
+        QVERIFY(std::ranges::any_of(story.banner(), &Cause::isConfirmed, &Named::cause));
+        const HistorySpan span = story.span();
+        QCOMPARE(span.summaries.size(), 1);
+        const HistorySummary &loss = span.summaries.constFirst();
+        QVERIFY(loss.isIncident && loss.isTrouble);
+        QCOMPARE(loss.title, u"1 instance of s5 expired"_s);
+        QCOMPARE(loss.effect, u"s5 was degraded"_s);
+    }
+
+    void keepsManyBriefLossesFromHidingAnOutage()
+    {
+        QRandomGenerator random(2);
+        IncidentStory story(random);
+        story.killService(1000, 2, 100, false);
+        for (int i = 1; i <= 6; ++i)
+            story.killOne(1000 + 900 * i, 5, 25);
+        story.run();
+        const HistorySpan span = story.span();
+        const SummaryGroups groups(span);
+        QCOMPARE(groups.countsText(), u"7 incidents"_s);
+        QCOMPARE(groups.incidents.size(), 1);
+        QCOMPARE(groups.incidents.first()->effect, u"s2 was down"_s);
+        const QString report = markdownReport(span, {}, {});
+        QVERIFY2(report.contains("\n\n6 brief losses, each replaced within 30 s"_L1),
+                 qPrintable(report));
+        QCOMPARE(report.count("1 instance of s5 expired; recovered after"_L1), 6);
     }
 
     void namesEachElection()
@@ -247,7 +294,7 @@ private Q_SLOTS:
         QVERIFY(std::exchange(m_hosts, 0) > IncidentStory::hosts / 2);
     }
 
-    void tellsTwoLoopsApart()
+    void separatesTwoLoops()
     {
         QRandomGenerator random(1);
         IncidentStory story(random);

@@ -166,10 +166,12 @@ void IncidentList::showRows()
 {
     const SummaryGroups groups(*m_span);
     QList<Line> lines;
-    if (groups.incidents.isEmpty() && groups.absences.isEmpty())
+    if (groups.incidents.isEmpty() && groups.briefLosses.isEmpty() && groups.absences.isEmpty())
         lines += Line{.id = u"notice"_s, .isWide = true, .title = m_notice};
     for (const HistorySummary *each : groups.incidents)
         lines += lineOf(*each);
+    addFolded(lines, Fold::BriefLosses, groups.briefLossesText(), groups.briefLosses.size(),
+              [&](qsizetype i) { return lineOf(*groups.briefLosses.at(i)); });
     addFolded(lines, Fold::Absences,
               tr("%L1 times, a service was gone and came back while nothing was recording")
                   .arg(groups.absences.size()),
@@ -245,7 +247,10 @@ void IncidentList::select(const HistorySummary *summary)
     if (!summary)
         return clearSelection();
     if (m_model.find(summary, &Line::summary) < 0)
-        setOpen(summary->isIncident ? Fold::Absences : Fold::Changes, true);
+        setOpen(!summary->isIncident     ? Fold::Changes
+                : summary->isBriefLoss() ? Fold::BriefLosses
+                                         : Fold::Absences,
+                true);
     setCurrentIndex(m_model.index(m_model.find(summary, &Line::summary), Title));
     scrollTo(currentIndex());
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/history/eventtrace.h"
 
+#include "layout/semantics.h"
 #include "live/observation.h"
 #include "model/health/ownership.h"
 #include "model/health/review.h"
@@ -196,7 +197,7 @@ bool EventTrace::isLoss(qsizetype event) const
                || events[each.replacedBy].when.latest - each.when.latest >= minMs);
 }
 
-bool EventTrace::isMadeUp(qsizetype event) const
+bool EventTrace::isSoonReplaced(qsizetype event) const
 {
     const qsizetype replacement = events[event].replacedBy;
     if (replacement < 0 || events[replacement].isLooping)
@@ -216,6 +217,14 @@ bool EventTrace::isMadeUp(qsizetype event) const
             --missing;
     }
     return true;
+}
+
+bool EventTrace::mayBeDeploy(qsizetype event) const
+{
+    const TracedEvent &each = events[event];
+    return isSoonReplaced(event)
+           && (!isLoss(event) || !each.when.isExact()
+               || versionOf(*each.instance) != versionOf(*events[each.replacedBy].instance));
 }
 
 EventTrace traceEvents(const QList<HistoryEvent> &events, const SummaryContext &context)

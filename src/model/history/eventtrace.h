@@ -53,7 +53,9 @@ struct EventTrace
     bool isLoss(qsizetype event) const;
     /// A failure whose replacement had started or came at once, as in the deploys of clients that
     /// never deregister. The start of a crash loop is no such replacement.
-    bool isMadeUp(qsizetype event) const;
+    bool isSoonReplaced(qsizetype event) const;
+    /// Such a failure, unless the same version was seen to replace it: that is a crash.
+    bool mayBeDeploy(qsizetype event) const;
 };
 
 EventTrace traceEvents(const QList<HistoryEvent> &events, const SummaryContext &context);

@@ -4,6 +4,7 @@
 #include "base/plaintext.h"
 #include "layout/semantics.h"
 #include "model/base/durationtext.h"
+#include "model/health/rules.h"
 #include "model/rows/registrytitles.h"
 
 #include <QCoreApplication>
@@ -136,6 +137,16 @@ bool HistorySummary::isUnobservedAbsence() const
 {
     return isIncident && !isTrouble && kind == Kind::Losses && cause.kind == Cause::Kind::Service
            && !when.isExact() && ended.latest.isValid();
+}
+
+bool HistorySummary::isBriefLoss() const
+{
+    return isIncident && kind == Kind::Losses && cause.kind == Cause::Kind::Service
+           && when.isExact() && ended.isExact()
+           && when.latest.msecsTo(ended.latest) <= inMs(HealthRules::together)
+           && std::ranges::all_of(services, [](const AffectedService &each) {
+                  return !each.wasDown && !each.restored.isNull();
+              });
 }
 
 bool HistorySummary::affects(const ServiceId &service) const

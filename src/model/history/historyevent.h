@@ -92,6 +92,8 @@ struct HistorySummary
     bool affects(const ServiceId &service) const;
     /// One service was absent while nobody watched, and is back. It may only have restarted.
     bool isUnobservedAbsence() const;
+    /// One service lost instances, stayed up, and had them back within HealthRules::together.
+    bool isBriefLoss() const;
 };
 
 /// What happened between two moments, the oldest first.

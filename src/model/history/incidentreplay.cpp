@@ -41,6 +41,8 @@ public:
     }
 
 private:
+    /// The events whose services are judged. A cause is only looked for among the recent ones.
+    enum class Scope : quint8 { Pending, Recent };
     struct Service
     {
         Rows rows{};
@@ -75,9 +77,7 @@ private:
             const TracedEvent &event = m_events[m_next];
             passTimeUntil(event.when.latest);
             qint64 &era = m_eras[event.instance->api];
-            const bool mayRepair = !isGone(event.kind) && m_next > 0
-                                   && m_events[m_next - 1].when.revision != event.when.revision;
-            if (era != event.event->era || (mayRepair && !isTooSoon(event.when)))
+            if (era != event.event->era || (mayRepair(m_next) && !isTooSoon(event.when)))
                 settle(event.when.latest);
             if (std::exchange(era, event.event->era) != event.event->era)
                 m_recent.clear();
@@ -85,6 +85,20 @@ private:
         }
         passTimeUntil(now);
         settle(std::max(now, m_events.back().when.latest));
+    }
+
+    /// Whether it begins a revision with an arrival. A key that a restarted process moves to a new
+    /// lease departs first, in the same revision.
+    bool mayRepair(qsizetype event) const
+    {
+        const qint64 revision = m_events[event].when.revision;
+        if (event == 0 || m_events[event - 1].when.revision == revision)
+            return false;
+        for (; event < std::ssize(m_events) && m_events[event].when.revision == revision; ++event) {
+            if (!isGone(m_events[event].kind))
+                return true;
+        }
+        return false;
     }
 
     void passTimeUntil(EpochMs time)
@@ -181,14 +195,26 @@ private:
     }
 
     /// Most failures are part of a deploy, and judging each of those would take too long.
-    bool mayHaveIncident() const
+    bool mayHaveOwnIncident() const
     {
-        const auto isSerious = [this](qsizetype i) {
+        return std::ranges::any_of(m_pending, [this](qsizetype i) {
             return mayBeIncident(m_trace, i)
-                   && (m_events[i].emptiesService || m_events[i].isLooping || !m_trace.isMadeUp(i));
-        };
-        if (std::ranges::any_of(m_pending, isSerious))
-            return true;
+                   && (m_events[i].emptiesService || m_events[i].isLooping
+                       || !m_trace.mayBeDeploy(i));
+        });
+    }
+
+    /// Whether the only news are failures that leave their services up, and end no loop.
+    bool hasOnlyLosses() const
+    {
+        return std::ranges::all_of(m_pending, [this](qsizetype i) {
+            return m_trace.isLoss(i) && m_events[i].when.isExact() && !m_events[i].emptiesService
+                   && !m_events[i].isLooping;
+        });
+    }
+
+    bool mayShareCause() const
+    {
         const auto open = std::ranges::count_if(m_recent, [this](qsizetype i) {
             return m_trace.isLoss(i) && isOpen(i)
                    && (m_events[i].when.isExact() || m_horizon.first - i <= nearEvents);
@@ -232,8 +258,8 @@ private:
         m_hasOtherNews |= m_explainedUntil <= now;
         if (m_explainedUntil <= now)
             m_explainedUntil = HealthClock::never;
-        if (mayHaveIncident())
-            assess(now);
+        if (const bool mayShare = mayShareCause(); mayShare || mayHaveOwnIncident())
+            assess(now, mayShare || !hasOnlyLosses() ? Scope::Recent : Scope::Pending);
         m_hasOtherNews = false;
         // A service that was stopped is not down until it has had time to restart.
         m_pending.removeIf([&](qsizetype i) {
@@ -299,16 +325,18 @@ private:
         return explain(fleet);
     }
 
-    void assess(EpochMs now)
+    void assess(EpochMs now, Scope scope)
     {
+        const bool isAlone = scope == Scope::Pending;
         std::set<qsizetype> involved;
-        for (const qsizetype i : std::as_const(m_recent))
+        for (const qsizetype i : std::as_const(isAlone ? m_pending : m_recent))
             involved.insert(m_events[i].service);
-        for (const LateKey &each : std::as_const(m_late))
+        for (const LateKey &each : isAlone ? QList<LateKey>() : m_late)
             involved.insert(each.service);
         std::erase_if(involved, [this](qsizetype i) { return !isCurrent(m_trace.services[i]); });
-        const Explanation explanation = explainLosses(involved, now);
-        m_explainedUntil = explanation.validUntil;
+        const Explanation explanation = isAlone ? Explanation() : explainLosses(involved, now);
+        if (!isAlone)
+            m_explainedUntil = explanation.validUntil;
 
         QList<ServiceCounts> verdicts;
         QHash<ServiceId, qsizetype> indexes;

@@ -3,7 +3,9 @@
 
 #include "base/plaintext.h"
 #include "base/sentence.h"
+#include "model/base/durationtext.h"
 #include "model/base/markdown.h"
+#include "model/health/rules.h"
 #include "model/history/report.h"
 #include "model/rows/registrytitles.h"
 #include "model/rows/rowoverlay.h"
@@ -110,8 +112,13 @@ QString incidentDetails(const HistorySummary &incident)
 QString incidentsSection(const HistorySpan &span, const SummaryGroups &groups)
 {
     const QList<const HistorySummary *> incidents = groups.incidents + groups.absences;
-    QString body = incidents.isEmpty() ? QString(withFullStop(span.calmText()) + u'\n')
-                                       : incidentTable(incidents);
+    QStringList blocks;
+    if (!incidents.isEmpty())
+        blocks += incidentTable(incidents);
+    if (!groups.briefLosses.isEmpty())
+        blocks += withFullStop(groups.briefLossesText()) + u'\n';
+    QString body =
+        blocks.isEmpty() ? QString(withFullStop(span.calmText()) + u'\n') : blocks.join(u'\n');
     if (span.cutAt)
         body += u'\n' + span.cutText() + u'\n';
     for (const HistorySummary *each : groups.incidents.mid(0, maxDetailedIncidents)) {
@@ -121,15 +128,16 @@ QString incidentsSection(const HistorySpan &span, const SummaryGroups &groups)
     return body;
 }
 
-QString changesSection(const SummaryGroups &groups)
+/// `all` says what the summaries are.
+QString latestBullets(const QList<const HistorySummary *> &summaries, const QString &all)
 {
     QString body;
-    for (const HistorySummary *each : groups.changes.mid(0, maxReportedChanges))
+    for (const HistorySummary *each : summaries.mid(0, maxReportedChanges))
         body += bulletOf(each->when, each->text);
-    if (groups.changes.size() > maxReportedChanges)
+    if (summaries.size() > maxReportedChanges)
         body += u'\n'
                 + IncidentReportText::tr("These are the latest %1 of %2.")
-                      .arg(QString::number(maxReportedChanges), groups.changesText())
+                      .arg(QString::number(maxReportedChanges), all)
                 + u'\n';
     return body;
 }
@@ -160,9 +168,17 @@ QString eventsSection(const HistorySpan &span)
 
 SummaryGroups::SummaryGroups(const HistorySpan &span)
 {
+    constexpr qsizetype maxListedBriefLosses = 5;
+    const bool separatesBrief =
+        std::ranges::count_if(span.summaries, &HistorySummary::isBriefLoss) > maxListedBriefLosses;
     for (qsizetype i = span.summaries.size() - 1; i >= 0; --i) {
         const HistorySummary *each = &span.summaries[i];
-        (!each->isIncident ? changes : each->isUnobservedAbsence() ? absences : incidents) += each;
+        if (separatesBrief && each->isBriefLoss())
+            briefLosses += each;
+        else
+            (!each->isIncident             ? changes
+             : each->isUnobservedAbsence() ? absences
+                                           : incidents) += each;
         deploys += !each->isIncident && each->kind == HistorySummary::Kind::Rollout ? 1 : 0;
     }
 }
@@ -170,7 +186,7 @@ SummaryGroups::SummaryGroups(const HistorySpan &span)
 QString SummaryGroups::countsText() const
 {
     QStringList parts;
-    if (const qsizetype count = incidents.size() + absences.size(); count > 0)
+    if (const qsizetype count = incidents.size() + briefLosses.size() + absences.size(); count > 0)
         parts += count == 1 ? IncidentReportText::tr("1 incident")
                             : IncidentReportText::tr("%L1 incidents").arg(count);
     if (deploys > 0)
@@ -192,6 +208,13 @@ QString SummaryGroups::changesText() const
                      .arg(deploysText(deploys), QLocale().toString(others));
 }
 
+QString SummaryGroups::briefLossesText() const
+{
+    return IncidentReportText::tr(
+               "%1 brief losses, each replaced within %2 while its service stayed up")
+        .arg(QLocale().toString(briefLosses.size()), wholeDurationText(HealthRules::together));
+}
+
 QString markdownReport(const HistorySpan &span, const QString &cluster, const QString &period)
 {
     const SummaryGroups groups(span);
@@ -206,8 +229,12 @@ QString markdownReport(const HistorySpan &span, const QString &cluster, const QS
                  .arg(markdownText(period), zone)
            + "\n\n"_L1
            + sectionOf(IncidentReportText::tr("Incidents"), incidentsSection(span, groups))
+           + sectionOf(
+               IncidentReportText::tr("Brief losses"),
+               latestBullets(groups.briefLosses, QLocale().toString(groups.briefLosses.size())))
            + sectionOf(IncidentReportText::tr("Gaps"), gaps)
-           + sectionOf(IncidentReportText::tr("Deploys and other changes"), changesSection(groups))
+           + sectionOf(IncidentReportText::tr("Deploys and other changes"),
+                       latestBullets(groups.changes, groups.changesText()))
            + sectionOf(IncidentReportText::tr("Events"), eventsSection(span)).chopped(1);
 }
 

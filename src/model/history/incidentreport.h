@@ -13,9 +13,11 @@ struct SummaryGroups
 
     QString countsText() const;  ///< "3 incidents · 14 deploys"
     QString changesText() const; ///< "14 deploys and 6 other ordinary changes"
+    QString briefLossesText() const;
 
     QList<const HistorySummary *> incidents;
-    QList<const HistorySummary *> absences; ///< see HistorySummary::isUnobservedAbsence()
+    QList<const HistorySummary *> briefLosses; ///< only if so many that they would hide the others
+    QList<const HistorySummary *> absences;    ///< see HistorySummary::isUnobservedAbsence()
     QList<const HistorySummary *> changes;
     qsizetype deploys = 0; ///< of those changes
 };

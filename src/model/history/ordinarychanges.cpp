@@ -26,7 +26,8 @@ public:
     {
         for (const qsizetype i : m_service.events) {
             const TracedEvent &event = m_trace.events[i];
-            const bool isCrash = event.hasFailed() && event.when.isExact() && !m_trace.isMadeUp(i);
+            const bool isCrash =
+                event.hasFailed() && event.when.isExact() && !m_trace.isSoonReplaced(i);
             if (isCrash || event.isLooping || event.event->ownChange != OwnChange::None)
                 continue;
             const QString version = versionOf(*event.instance);

@@ -191,6 +191,20 @@ private:
         return summarize(events, context);
     }
 
+    /// A late instance can belong to an incident although it recovered, or was replaced in time.
+    bool wasAnyLate() const
+    {
+        QSet<ServiceId> wanted;
+        for (const ServicesByRow &services : m_wanted)
+            wanted += QSet(services.cbegin(), services.cend());
+        const QList<JournalEntry> entries =
+            JournalTable::ofKind(m_database, JournalEntry::Kind::Late, earliestTime(),
+                                 m_times.second, HistoryQuery::defaultMaxEvents);
+        return std::ranges::any_of(entries, [&wanted](const JournalEntry &each) {
+            return wanted.contains(each.serviceId().value_or(ServiceId()));
+        });
+    }
+
     /// What caused the losses of a few services can only be seen among all of them.
     void replaceIncidents(QList<HistorySummary> &summaries, qsizetype maxEvents,
                           const QList<JournalEntry> &notes)
@@ -214,7 +228,7 @@ private:
             JournalTable::notes(m_database, earliestTime(), m_times.second, maxEvents);
         auto [summaries, hasLosses] =
             summarizePeriod(events, m_wanted, isFiltered, span.cutAt.has_value(), notes);
-        if (isFiltered && hasLosses)
+        if (isFiltered && (hasLosses || wasAnyLate()))
             replaceIncidents(summaries, maxEvents, notes);
         if (isFiltered)
             summaries.removeIf([this](const HistorySummary &each) { return !isWanted(each); });

@@ -27,7 +27,7 @@ public:
             addChange(HistorySummary::Kind::Rollout, m_texts.rollout(each), each.events);
         for (const QList<PastIncident> incidents = replayIncidents(m_trace, m_context);
              const PastIncident &each : incidents) {
-            if (!isMadeUp(each) && !joinsChange(each))
+            if (!isDeploy(each) && !joinsChange(each))
                 addIncident(each);
         }
         Summaries result;
@@ -105,13 +105,13 @@ private:
         }
     }
 
-    /// A service that stayed up and had its replacements at once, or was deployed, had no incident.
-    bool isMadeUp(const PastIncident &incident) const
+    /// A service that stayed up while it was deployed had no incident.
+    bool isDeploy(const PastIncident &incident) const
     {
         return incident.cause.kind == Cause::Kind::Service && !incident.present
                && incident.outages.isEmpty()
                && std::ranges::all_of(incident.events, [this](qsizetype i) {
-                      return m_trace.isMadeUp(i) || m_isExplained[i];
+                      return m_trace.mayBeDeploy(i) || m_isExplained[i];
                   });
     }
 
