@@ -475,6 +475,13 @@ private:
             return isShortLife(each, HealthRules::shortLife) && isRecent(each.ended.latest)
                    && !followsElection(each);
         };
+        const auto livedLong = [](const Process &each) {
+            return each.ended.earliest - each.began.latest > inMs(HealthRules::restartWindow)
+                   && each.began.latest != 0;
+        };
+        // One restart is no loop, and comparing versions parses documents.
+        if (const Process *previous = predecessorOf(head); previous && livedLong(*previous))
+            return 0;
         std::vector<Process *> line{&head};
         int inPlace = 0;
         int young = head.hasFailed() && diedYoung(head) && mayRestart(head) ? 1 : 0;
@@ -506,8 +513,7 @@ private:
                            || (isStale && isRecent(each->ended.latest)));
             young += diedYoung(*each) ? 1 : 0;
             line.push_back(each);
-            if (each->ended.earliest - each->began.latest > inMs(HealthRules::restartWindow)
-                && each->began.latest != 0)
+            if (livedLong(*each))
                 break;
         }
         if (!hasEnded || std::max(inPlace, young) < HealthRules::minRestarts)
