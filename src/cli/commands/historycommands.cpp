@@ -171,14 +171,15 @@ void HistoryCommand::readSpan()
     });
 }
 
-/// The current causes, and then every incident, the latest ordinary changes and the notes about
-/// the cluster, the oldest first.
+/// The current causes, and then the incidents, the latest ordinary changes and brief losses, and
+/// the notes about the cluster, the oldest first.
 static QStringList summaryLines(const HistorySpan &span)
 {
     constexpr qsizetype maxChanges = 100;
     using Line = std::pair<QDateTime, QString>;
     const auto isChange = [](const HistorySummary &each) {
-        return !each.isIncident && each.kind != HistorySummary::Kind::Cluster;
+        return each.isBriefLoss()
+               || (!each.isIncident && each.kind != HistorySummary::Kind::Cluster);
     };
     qsizetype skipped = std::ranges::count_if(span.summaries, isChange) - maxChanges;
     QList<Line> current;

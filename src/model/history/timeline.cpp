@@ -359,9 +359,10 @@ Timeline readTimeline(Database &database, const QList<HistorySource> &sources,
         feeds.push_back(
             addCounts(timeline, database, reader.feeds().at(std::ssize(feeds)), services, all));
     const SummaryMarker marker(timeline, feeds, until == openEnd);
-    QHash<ServiceId, qsizetype> places; // so that the first rows show every incident
+    QHash<ServiceId, qsizetype> places; // so that the first rows show every larger incident
     for (const HistorySummary &summary : std::as_const(timeline.span.summaries)) {
-        for (qsizetype place = 0; const AffectedService &each : summary.services) {
+        qsizetype place = summary.isBriefLoss() ? std::ssize(all) : 0;
+        for (const AffectedService &each : summary.services) {
             if (summary.isIncident)
                 places.insert(each.service, std::min(place, places.value(each.service, place)));
             ++place;
