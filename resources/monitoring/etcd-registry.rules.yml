@@ -45,6 +45,13 @@ groups:
         annotations:
           summary: "Outages on {{ $labels.connection }} may go unnoticed. Read the recorder's log."
 
+      - alert: EtcdRegistryNotSharing
+        expr: etcd_registry_share_ok == 0 and etcd_registry_up == 1
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "The history of {{ $labels.connection }} is not fully shared. Read the recorder's log."
+
       - alert: EtcdRegistryRecorderDead
         expr: time() - etcd_registry_last_update_timestamp_seconds > 120
         for: 1m

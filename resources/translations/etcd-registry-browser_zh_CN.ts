@@ -1356,6 +1356,10 @@
         <source>Some changes are not confirmed as failures. See why with status -v, and answer with dismiss NAME (intended), expect NAME --optional (a job) or expect NAME --min N (it must run).</source>
         <translation>部分变化未被确认为故障。可用 status -v 查看原因，并用 dismiss NAME（有意为之）、expect NAME --optional（任务）或 expect NAME --min N（必须运行）作出答复。</translation>
     </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1（%2）</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Cli::SurveyCommand</name>
@@ -1504,6 +1508,10 @@
     <message>
         <source>With --full, watch replays the events that etcd still has.</source>
         <translation>使用 --full 时，watch 会重放 etcd 仍保留的事件。</translation>
+    </message>
+    <message>
+        <source>--share writes to etcd, but the connection is read-only. Remove readonly=true or --share.</source>
+        <translation>--share 会写入 etcd，但该连接是只读的。请去掉 readonly=true 或 --share。</translation>
     </message>
 </context>
 <context>
@@ -1710,6 +1718,10 @@
     <message>
         <source>At %1, %2.</source>
         <translation>%1，%2。</translation>
+    </message>
+    <message>
+        <source>etcd was unreachable from the recorder</source>
+        <translation>记录程序无法连接 etcd</translation>
     </message>
 </context>
 <context>
@@ -2782,9 +2794,13 @@ With PREFIX, you can correct the guess. A SOURCE is the number of a key segment,
     </message>
     <message>
         <source>First adds to the history what happened since the last recording, as far as etcd can replay it without a long delay to writes. Then prints one line per event, the oldest first, from all detected registries. Incidents, deploys and gaps are reported on stderr. The exit status is 1 if there is no event.
-JSON fields: those of watch, and revision. etcd stores no times, so time is null for an event that was not observed; earliest and latest then give its bounds, if known. Inside a gap, the revision of a departure is null too.</source>
+JSON fields: those of watch, and revision. etcd stores no times, so time is null for an event that was not observed; earliest and latest then give its bounds, if known. Inside a gap, the revision of a departure is null too. An event that only the shared history has adds shared, and its secrets are masked.</source>
         <translation>先在不长时间延迟 etcd 写入的限度内，把自上次记录以来的事件补入历史记录，然后按从旧到新的顺序，为所有检测到的注册中心的每个事件输出一行。故障、部署和缺口在 stderr 上报告。没有事件时退出状态为 1。
-JSON 字段：watch 的各字段，以及 revision。etcd 不存储时间，因此未被观察到的事件的 time 为 null；若已知其范围，则由 earliest 和 latest 给出。在缺口之内，实例消失事件的 revision 也为 null。</translation>
+JSON 字段：watch 的各字段，以及 revision。etcd 不存储时间，因此未被观察到的事件的 time 为 null；若已知其范围，则由 earliest 和 latest 给出。在缺口之内，实例消失事件的 revision 也为 null。仅共享历史中才有的事件会增加 shared 字段，其中的敏感信息已被隐藏。</translation>
+    </message>
+    <message>
+        <source>With --record, also leave the history in etcd, where every window and command finds it. The exit status is 3 without v3 or the permission.</source>
+        <translation>与 --record 一起使用，将历史同时保存到 etcd 中，供所有窗口和命令读取。没有 v3 或没有权限时，退出状态为 3。</translation>
     </message>
 </context>
 <context>
@@ -3706,6 +3722,14 @@ JSON 字段：watch 的各字段，以及 revision。etcd 不存储时间，因�
     <message>
         <source>Use all members of the cluster, or only the named hosts. By default, other members are used while no named host works.</source>
         <translation>使用集群的所有成员，或只使用指定的主机。默认仅在指定的主机都不可用时使用其他成员。</translation>
+    </message>
+    <message>
+        <source>The option history is ignored: use shared or local.</source>
+        <translation>选项 history 已被忽略：请使用 shared 或 local。</translation>
+    </message>
+    <message>
+        <source>Read the history that a recorder shares in etcd (default), or only this machine&apos;s.</source>
+        <translation>读取记录程序在 etcd 中共享的历史（默认），或只读取本机的历史。</translation>
     </message>
 </context>
 <context>
@@ -6123,6 +6147,14 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>%1 min %2 s</source>
         <translation>%1 分 %2 秒</translation>
     </message>
+    <message>
+        <source>the shared history does not have them</source>
+        <translation>共享历史中没有这些事件</translation>
+    </message>
+    <message>
+        <source>%1: the shared history lacks changes of documents up to revision %2, but no join or departure.</source>
+        <translation>%1：共享历史缺少修订版本 %2 及之前的文档变更，但不缺少加入或离开事件。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::HistoryFile</name>
@@ -6172,6 +6204,49 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>%1: the size limit in the settings has deleted the documents of %2. They are complete after revision %3.</source>
         <translation>%1：设置中的大小上限已删除 %2 的文档。修订版本 %3 之后的文档是完整的。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::HistorySharer</name>
+    <message>
+        <source>etcd has a space alarm. Compact and defragment it, and disarm the alarm.</source>
+        <translation>etcd 存在空间告警。请对其压缩并整理碎片，然后解除告警。</translation>
+    </message>
+    <message>
+        <source>etcd&apos;s database is over 80 % of its quota. Compact and defragment it.</source>
+        <translation>etcd 的数据库已超过配额的 80%。请对其压缩并整理碎片。</translation>
+    </message>
+    <message>
+        <source>%1 Grant the user read and write access to the v3 prefix %2.</source>
+        <translation>%1请授予该用户对 v3 前缀 %2 的读写权限。</translation>
+    </message>
+    <message>
+        <source>%1 A shared history needs etcd&apos;s v3 API.</source>
+        <translation>%1共享历史需要 etcd 的 v3 API。</translation>
+    </message>
+    <message>
+        <source>The history is not being shared. %1</source>
+        <translation>历史目前未被共享。%1</translation>
+    </message>
+    <message>
+        <source>32 MiB were written since etcd&apos;s last compaction, and only a compaction frees them. Run etcdctl compact, or start etcd with --auto-compaction-retention.</source>
+        <translation>自 etcd 上次压缩以来已写入 32 MiB，只有压缩才能释放这些空间。请运行 etcdctl compact，或使用 --auto-compaction-retention 启动 etcd。</translation>
+    </message>
+    <message>
+        <source>The key %1 has no lease. Delete it.</source>
+        <translation>键 %1 没有租约。请将其删除。</translation>
+    </message>
+    <message>
+        <source>A recorder on %1 is sharing the history. This one takes over when it stops.</source>
+        <translation>%1 上的记录程序正在共享历史。它停止后，本程序将接管。</translation>
+    </message>
+    <message>
+        <source>%1 is not shared, because it needs a login in v2, and v3 needs none. Enable authentication in v3.</source>
+        <translation>%1 未被共享，因为它在 v2 中需要登录，而 v3 不需要。请在 v3 中启用身份验证。</translation>
+    </message>
+    <message>
+        <source>Sharing the history in etcd, below %1.</source>
+        <translation>正在 etcd 中共享历史，位于 %1 之下。</translation>
     </message>
 </context>
 <context>
@@ -10344,6 +10419,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>The size limit has deleted changes, so documents may be older.</source>
         <translation>大小上限已删除部分变更，因此文档可能较旧。</translation>
     </message>
+    <message>
+        <source>From the shared history, which has no secrets and may have older documents.</source>
+        <translation>来自共享历史，其中不含敏感信息，文档也可能较旧。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::MonitoringDialog</name>
@@ -11897,6 +11976,17 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>&quot;quiet&quot; must be true or false</source>
         <translation>&quot;quiet&quot; 必须是 true 或 false</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Publisher</name>
+    <message>
+        <source>%1 is not shared, because it does not fit into 16 MiB. Record fewer registries or a namespace.</source>
+        <translation>%1 未被共享，因为它超出了 16 MiB。请记录更少的注册中心，或只记录一个命名空间。</translation>
+    </message>
+    <message>
+        <source>%1 is not shared, because a newer release wrote its shared history. Upgrade this program, or delete %2.</source>
+        <translation>%1 未被共享，因为其共享历史由较新的版本写入。请升级本程序，或删除 %2。</translation>
     </message>
 </context>
 <context>
@@ -13778,6 +13868,26 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>If its keys now belong to other services, set minimums on those and remove this one.</source>
         <translation>如果它的键现在属于其他服务，请为那些服务设置最少实例数，并移除此处的设置。</translation>
     </message>
+    <message>
+        <source>Marked optional on %1</source>
+        <translation>已在 %1 上标记为可选</translation>
+    </message>
+    <message>
+        <source>Dismissed on %1</source>
+        <translation>已在 %1 上忽略</translation>
+    </message>
+    <message>
+        <source>Dismissed: it was intended.</source>
+        <translation>已忽略：这是有意为之。</translation>
+    </message>
+    <message>
+        <source>%1, which records for the team.</source>
+        <translation>%1，该机器为团队记录历史。</translation>
+    </message>
+    <message>
+        <source>Nobody was watching. To know next time, keep etcd-registry watch --record --share running on a server.</source>
+        <translation>当时没有程序在观察。若想下次知道原因，请在一台服务器上持续运行 etcd-registry watch --record --share。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::ServiceTree</name>
@@ -14198,6 +14308,36 @@ This can&apos;t be undone.</source>
     <message>
         <source>the server is not etcd</source>
         <translation>该服务器不是 etcd</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::SharedHistory</name>
+    <message>
+        <source>Part of the shared history is not used, because a newer release wrote %1. Upgrade this program.</source>
+        <translation>部分共享历史未被使用，因为 %1 由较新的版本写入。请升级本程序。</translation>
+    </message>
+    <message>
+        <source>Part of the shared history is not used, because %1 is from another cluster. Run watch --record --share to replace it.</source>
+        <translation>部分共享历史未被使用，因为 %1 来自另一个集群。请运行 watch --record --share 将其替换。</translation>
+    </message>
+    <message>
+        <source>Part of the shared history is not used, because %1 is damaged. Run watch --record --share to replace it.</source>
+        <translation>部分共享历史未被使用，因为 %1 已损坏。请运行 watch --record --share 将其替换。</translation>
+    </message>
+    <message>
+        <source>Recorded by %1 since %2</source>
+        <translation>由 %1 自 %2 起记录</translation>
+    </message>
+    <message>
+        <source>Recorded by %1 from %2 until %3</source>
+        <translation>由 %1 记录，从 %2 到 %3</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::SharedReader</name>
+    <message>
+        <source>The shared history could not be read. %1</source>
+        <translation>无法读取共享历史。%1</translation>
     </message>
 </context>
 <context>

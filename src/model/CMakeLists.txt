@@ -81,6 +81,7 @@ etcd_registry_library(model
         health/samples.cpp health/samples.h
         health/traits.cpp health/traits.h
         history/backfill.cpp history/backfill.h
+        history/batchreader.cpp history/batchreader.h
         history/changerater.cpp history/changerater.h
         history/clusternotes.cpp history/clusternotes.h
         history/database.cpp history/database.h
@@ -106,6 +107,11 @@ etcd_registry_library(model
         history/report.cpp history/report.h
         history/retention.cpp history/retention.h
         history/retentionloss.cpp history/retentionloss.h
+        history/segments.cpp history/segments.h
+        history/sharedbatch.cpp history/sharedbatch.h
+        history/sharedfeed.cpp history/sharedfeed.h
+        history/sharedhistory.cpp history/sharedhistory.h
+        history/sharedjoin.cpp history/sharedjoin.h
         history/spanreader.cpp
         history/storedevents.cpp history/storedevents.h
         history/summaries.cpp history/summaries.h
@@ -170,6 +176,7 @@ etcd_registry_library(model
         session/clusterguard.cpp session/clusterguard.h
         session/clusteridentity.cpp session/clusteridentity.h
         session/expectationsfile.cpp session/expectationsfile.h
+        session/historysharer.cpp session/historysharer.h
         session/ownrecords.cpp session/ownrecords.h
         session/previousregistrations.cpp session/previousregistrations.h
         session/registrylist.cpp session/registrylist.h
@@ -186,6 +193,11 @@ etcd_registry_library(model
         session/storedlanguage.cpp session/storedlanguage.h
         session/storedname.h
         session/undostack.cpp session/undostack.h
+        sharing/publisher.cpp sharing/publisher.h
+        sharing/segmentcache.cpp sharing/segmentcache.h
+        sharing/segmentchain.cpp sharing/segmentchain.h
+        sharing/sharedkeys.cpp sharing/sharedkeys.h
+        sharing/sharedreader.cpp sharing/sharedreader.h
         transfer/importrecords.cpp transfer/importrecords.h
         transfer/recordplace.cpp transfer/recordplace.h
 )

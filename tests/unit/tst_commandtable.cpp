@@ -151,9 +151,11 @@ void TestCommandTable::documentsEveryConnectionOption()
     for (const ConnectionOption &each : options) {
         const QString term = each.name + u'=';
         QVERIFY2(help.contains(term) && manual.contains(term), qPrintable(term));
-        // The parser rejects this value or stores it.
+        // The parser rejects this value, stores it, or says which ones it takes.
         const auto connection = ConnectionString::parse(u"https://h?%1-7"_s.arg(term));
-        QVERIFY2(!connection || connection->toString().contains(term), qPrintable(term));
+        QVERIFY2(!connection || connection->toString().contains(term)
+                     || connection->warnings.join(u' ').contains(u"ignored: use "),
+                 qPrintable(term));
     }
 }
 

@@ -75,7 +75,7 @@ QList<ServiceId> ExpectCommand::namedServices() const
             named += service.id();
     }
     if (m_request.undoes) {
-        named = m_session.update()->dismissed;
+        named = m_session.update()->dismissals.keys();
         named.removeIf([this](const ServiceId &id) { return !isSelected(id, m_options); });
     }
     if (!m_request.expectation)
@@ -263,7 +263,7 @@ void ExpectCommand::answerPattern()
     const RowsUpdate &update = *m_session.update();
     const RegistryTitles titles(m_session.services());
     QMap<ServiceId, QString> confirmations;
-    QList<ServiceId> candidates = m_request.undoes ? update.dismissed : QList<ServiceId>();
+    QList<ServiceId> candidates = m_request.undoes ? update.dismissals.keys() : QList<ServiceId>();
     for (const auto all = update.services + update.unlisted; const ServiceCounts &each : all) {
         if (!m_request.undoes && canDismiss(each))
             candidates += each.id();

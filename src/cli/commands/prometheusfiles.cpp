@@ -26,10 +26,12 @@ static std::chrono::milliseconds pauseAfter(const QElapsedTimer &work, qsizetype
                                                  30s);
 }
 
-PrometheusFiles::PrometheusFiles(Session &session, const Options &options, Paths paths)
+PrometheusFiles::PrometheusFiles(Session &session, const Options &options, Paths paths,
+                                 const HistorySharer *sharer)
     : m_session(session)
     , m_options(options)
     , m_paths(std::move(paths))
+    , m_sharer(sharer)
     , m_startLimit(firstVerdictPatience)
     , m_silenceLimit(firstVerdictPatience)
 {
@@ -100,6 +102,8 @@ void PrometheusFiles::writeMetrics()
     QByteArray metrics = lastKnownMetrics(m_earlierMetrics, m_session, m_options);
     if (metrics.isEmpty())
         metrics = prometheusMetrics(services(), m_session, m_options);
+    if (m_sharer)
+        metrics += sharingMetrics(*m_sharer, m_options);
     save(m_paths.metrics, metrics);
     m_hasNews = false;
     m_metricsPause.setRemainingTime(pauseAfter(work, metrics.size(), metricsRefresh));

@@ -2,14 +2,15 @@
 #pragma once
 
 #include "cli/output/prometheus.h"
+#include "model/session/historysharer.h"
 #include "model/session/session.h"
 
 #include <QDeadlineTimer>
 
 namespace EtcdRegistry::Cli {
 
-/// Keeps the files of `watch --metrics` and `--targets` up to date. The session and the options
-/// must outlive it.
+/// Keeps the files of `watch --metrics` and `--targets` up to date. The session, the options and
+/// the sharer, which may be null, must outlive it.
 class PrometheusFiles : public QObject
 {
     Q_OBJECT
@@ -22,7 +23,8 @@ public:
         bool isEmpty() const { return metrics.isEmpty() && targets.isEmpty(); }
     };
 
-    PrometheusFiles(Session &session, const Options &options, Paths paths);
+    PrometheusFiles(Session &session, const Options &options, Paths paths,
+                    const HistorySharer *sharer);
 
     void write(); ///< now; it also happens by itself
 
@@ -39,6 +41,7 @@ private:
     Session &m_session;
     const Options &m_options;
     const Paths m_paths;
+    const HistorySharer *m_sharer;
     QHash<ServiceId, QDeadlineTimer> m_seen; ///< until when a vanished service is kept at 0
     QByteArray m_earlierMetrics;             ///< of the previous run, until there is a verdict
     PrometheusTargets m_targets;

@@ -3,6 +3,7 @@
 
 #include "base/json.h"
 #include "base/plaintext.h"
+#include "base/sentence.h"
 #include "cli/commands/historycommands.h"
 #include "cli/options/selection.h"
 #include "cli/output/output.h"
@@ -57,7 +58,8 @@ void StatusCommand::explainGaps(const QList<HistoryGap> &gaps) const
     if (isSampled)
         complain(tr("Earlier losses may be missing, because etcd's past is too large to replay and "
                     "was only sampled."));
-    if (hasNoPast && !m_records && m_options.expectations.path.isEmpty() && isTerminal(stderr))
+    if (hasNoPast && !m_records && m_session.history().shared().recorder.isEmpty()
+        && m_options.expectations.path.isEmpty() && isTerminal(stderr))
         complain(tr("A service that has already gone may have left no trace. Add --record to "
                     "remember what is registered, or list what must run with --expect."));
 }
@@ -116,6 +118,8 @@ void StatusCommand::explain(const std::vector<ServiceStatus> &rows) const
                         "expect NAME --min N (it must run)."));
         return;
     }
+    if (const QString recorder = m_session.history().shared().text(); !recorder.isEmpty())
+        complain(withFullStop(recorder));
     QList<ServiceCounts> services;
     for (const ServiceStatus &each : rows)
         services += each.service;

@@ -81,7 +81,7 @@ void SurveyCommand::awaitListing()
 QList<ServiceId> SurveyCommand::knownServices() const
 {
     const RowsUpdate &update = *m_session.update();
-    QList<ServiceId> known = update.dormant + update.dismissed;
+    QList<ServiceId> known = update.dormant + update.dismissals.keys();
     for (const auto all = update.services + update.unlisted; const ServiceCounts &each : all)
         known += each.id();
     return known;
@@ -155,6 +155,8 @@ bool SurveyCommand::reportGaps() const
     QStringList errors = m_session.errors();
     if (!m_session.history().isScratch()) {
         errors += m_session.health().pastProblems();
+        if (const QString &warning = m_session.history().shared().warning; !warning.isEmpty())
+            complain(warning);
     } else if (const QString warning = m_session.health().pastWarning(); !warning.isEmpty()) {
         complain(warning);
     }

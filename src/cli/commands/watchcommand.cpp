@@ -42,10 +42,13 @@ CommandFactory WatchCommand::parse(CommandLine &line)
         .until = line.value(u"until"_s),
         .replaysAll = line.isSet(u"full"_s),
         .records = line.isSet(u"record"_s),
+        .shares = line.isSet(u"share"_s),
         .files = {expandedPath(line.value(u"metrics"_s)), expandedPath(line.value(u"targets"_s))}};
     if (request.files.metrics == u'-' || request.files.targets == u'-')
         line.fail(CommandLine::tr("--metrics and --targets need a file name, not -. To print the "
                                   "metrics, use status --output prometheus."));
+    if (request.shares && !request.records)
+        line.fail(CommandLine::tr("%1 needs %2.").arg(u"--share"_s, u"--record"_s));
     QStringList files;
     for (const QString &file : {expandedPath(line.options.expectations.path), request.files.metrics,
                                 request.files.targets}) {
@@ -105,6 +108,11 @@ WatchCommand::WatchCommand(const Options &options, Request request)
 
 void WatchCommand::start()
 {
+    if (m_request.shares && m_options.connection.readOnly) {
+        complain(tr("--share writes to etcd, but the connection is read-only. Remove readonly=true "
+                    "or --share."));
+        return finish(Failed);
+    }
     auto *termination = new TerminationSignals(this);
     connect(termination, &TerminationSignals::received, this,
             [this] { finishStored(m_request.until.isEmpty() ? Done : NothingFound); });
@@ -121,8 +129,11 @@ void WatchCommand::start()
     }
     if (m_options.isDevelopment)
         m_session->health().setDevelopment(*m_options.isDevelopment);
+    if (m_request.shares)
+        share();
     if (!m_request.files.isEmpty()) {
-        m_files = std::make_unique<PrometheusFiles>(*m_session, m_options, m_request.files);
+        m_files = std::make_unique<PrometheusFiles>(*m_session, m_options, m_request.files,
+                                                    m_sharer.get());
         connect(m_files.get(), &PrometheusFiles::failed, this, [this](const QString &error) {
             complain(error);
             finish(Failed);
@@ -135,6 +146,17 @@ void WatchCommand::start()
     m_session->start();
 }
 
+void WatchCommand::share()
+{
+    m_sharer = std::make_unique<HistorySharer>(*m_session);
+    connect(m_sharer.get(), &HistorySharer::reported, this,
+            [](const QString &news) { complain(news); });
+    connect(m_sharer.get(), &HistorySharer::refused, this, [this](const QString &reason) {
+        complain(reason);
+        finish(Failed);
+    });
+}
+
 /// Ends the command as soon as the recorder can't store, or after finishStored() when it has.
 void WatchCommand::checkRecorder()
 {
@@ -145,9 +167,11 @@ void WatchCommand::checkRecorder()
     if (!m_result || !history.isSettled())
         return;
     // A query comes after the changes that are still waiting.
-    history.lastVersion({}) | then(this, [this, &history](const std::optional<Instance> &) {
-        finish(history.hasStoreFailed() ? Failed : *m_result);
-    });
+    const auto stopSharing = [this](const std::optional<Instance> &) {
+        return m_sharer ? m_sharer->stop() : m_session->flush();
+    };
+    history.lastVersion({}) | then(this, stopSharing)
+        | then(this, [this, &history] { finish(history.hasStoreFailed() ? Failed : *m_result); });
 }
 
 void WatchCommand::finishStored(ExitStatus status)
@@ -322,6 +346,7 @@ void WatchCommand::reportGaps()
 {
     const QStringList before = std::exchange(
         m_reportedGaps, (m_session ? m_session->errors() + m_session->health().pastProblems()
+                                         + m_session->history().shared().warnings()
                                    : m_registries.errors())
                             + m_registries.gaps() + m_registries.limits());
     for (const QString &gap : std::as_const(m_reportedGaps)) {

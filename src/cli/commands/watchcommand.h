@@ -26,6 +26,7 @@ public:
         QString until; ///< the event that ends it; empty: none
         bool replaysAll = false;
         bool records = false;
+        bool shares = false;
         PrometheusFiles::Paths files;
     };
 
@@ -48,6 +49,7 @@ private:
     void reportStates();
     void printEvent(const QString &event, const QByteArray &line);
     void end();
+    void share();
     void checkRecorder();
     void finishStored(ExitStatus status);
     void tell(const QString &event, const Instance &instance, const Change *change = nullptr);
@@ -62,6 +64,7 @@ private:
     LiveCluster &m_live;
     std::unique_ptr<RegistryList> m_ownRegistries;
     RegistryList &m_registries;
+    std::unique_ptr<HistorySharer> m_sharer;
     std::unique_ptr<PrometheusFiles> m_files;
     QHash<ServiceId, ServiceState> m_states; ///< as last reported
     OwnChanges m_ownChanges;

@@ -32,6 +32,8 @@ static QByteArray eventJson(const HistoryEvent &event, const Options &options)
     if (!when.isExact())
         fields += Json::Fields{{u"earliest"_s, eventTimeJson(when.earliest)},
                                {u"latest"_s, eventTimeJson(when.latest)}};
+    if (event.isShared)
+        fields.append({u"shared"_s, "true"});
     return Json::object(fields);
 }
 

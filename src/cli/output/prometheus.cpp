@@ -11,6 +11,7 @@
 #include "model/base/translation.h"
 #include "model/facts/connectionfacts.h"
 #include "model/health/review.h"
+#include "model/session/historysharer.h"
 
 #include <QRegularExpression>
 #include <QUrl>
@@ -76,6 +77,11 @@ QByteArray connectionLabel(const Options &options)
                                                                    : options.profile}});
 }
 
+QByteArray gaugeHeader(const QByteArray &metric, const char *help)
+{
+    return "# HELP " + metric + ' ' + help + "\n# TYPE " + metric + " gauge\n";
+}
+
 /// A lease check replaces the instance, but changes none of this.
 bool hasSameTarget(const PackedInstance &a, const PackedInstance &b)
 {
@@ -101,7 +107,7 @@ QByteArray prometheusMetrics(const std::vector<ServiceStatus> &services, const S
     QByteArray metric;
     const auto gauge = [&](const char *name, const char *help) {
         metric = QByteArray("etcd_registry_") + name;
-        text += "# HELP " + metric + ' ' + help + "\n# TYPE " + metric + " gauge\n";
+        text += gaugeHeader(metric, help);
     };
     const auto sample = [&](qint64 value, const QByteArray &labels = {}) {
         text += metric + '{' + connection + labels + "} " + QByteArray::number(value) + '\n';
@@ -152,6 +158,19 @@ QByteArray prometheusMetrics(const std::vector<ServiceStatus> &services, const S
             sample(state == current ? 1 : 0, labels + label);
     }
     return text;
+}
+
+QByteArray sharingMetrics(const HistorySharer &sharer, const Options &options)
+{
+    const auto gauge = [&options](const QByteArray &metric, const char *help, bool value) {
+        return QByteArray(gaugeHeader(metric, help) + metric + '{' + connectionLabel(options)
+                          + (value ? "} 1\n" : "} 0\n"));
+    };
+    return gauge("etcd_registry_share_ok",
+                 "Whether every registry is shared, or another recorder is sharing.",
+                 sharer.isComplete())
+           + gauge("etcd_registry_share_writer", "Whether this recorder writes the shared history.",
+                   sharer.state() == HistorySharer::State::Writing);
 }
 
 QByteArray lastKnownMetrics(const QByteArray &earlier, const Session &session,

@@ -3,6 +3,10 @@
 
 #include "cli/output/servicestatus.h"
 
+namespace EtcdRegistry {
+class HistorySharer;
+}
+
 namespace EtcdRegistry::Cli {
 
 bool isEtcdUp(const Session &session); ///< the value of etcd_registry_up
@@ -10,6 +14,8 @@ bool isEtcdUp(const Session &session); ///< the value of etcd_registry_up
 /// The services and the state of the connection in Prometheus's text format 0.0.4.
 QByteArray prometheusMetrics(const std::vector<ServiceStatus> &services, const Session &session,
                              const Options &options);
+
+QByteArray sharingMetrics(const HistorySharer &sharer, const Options &options); ///< likewise
 
 /// The state of the connection, with the services of `earlier` metrics, none of them healthy. Empty
 /// if those have no service, are damaged, or belong to another connection.

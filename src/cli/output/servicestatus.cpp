@@ -131,9 +131,13 @@ void reportAbsentServices(const Session &session, const Options &options)
     const QList<ServiceCounts> absent = absentServices(session, options);
     const RegistryTitles titles(session.services() + absent);
     QStringList names;
-    for (const ServiceCounts &each : absent.first(std::min(absent.size(), maxNames)))
-        names += ServiceStatusText::tr("%1 (was %2)")
-                     .arg(plainLine(titles.service(each.id())), QString::number(each.departed));
+    for (const ServiceCounts &each : absent.first(std::min(absent.size(), maxNames))) {
+        const QString name = plainLine(titles.service(each.id()));
+        names +=
+            each.answeredOn.isEmpty()
+                ? ServiceStatusText::tr("%1 (was %2)").arg(name, QString::number(each.departed))
+                : ServiceStatusText::tr("%1 (%2)").arg(name, answerText(each));
+    }
     if (absent.size() > maxNames)
         names.last() = ServiceStatusText::tr("%1 and %2 more")
                            .arg(names.last(), QString::number(absent.size() - maxNames));

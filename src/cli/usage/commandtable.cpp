@@ -288,8 +288,8 @@ QList<CommandInfo> CommandTable::commands()
              + tr("With --expect, a change in a service's state is an event too: down, degraded or "
                   "healthy. Its JSON has time, event and the fields of status."),
          0, 1,
-         QStringList{u"for"_s, u"until"_s, u"full"_s, u"record"_s, u"expect"_s, u"metrics"_s,
-                     u"targets"_s, u"verbose"_s}
+         QStringList{u"for"_s, u"until"_s, u"full"_s, u"record"_s, u"share"_s, u"expect"_s,
+                     u"metrics"_s, u"targets"_s, u"verbose"_s}
              + output,
          WatchCommand::parse, Scopes::events},
         {u"history"_s, u"[NAME]"_s, tr("print past registry events"),
@@ -301,7 +301,8 @@ QList<CommandInfo> CommandTable::commands()
             "JSON fields: those of watch, and revision. etcd stores no times, so time is null for "
             "an event that was not "
             "observed; earliest and latest then give its bounds, if known. Inside a gap, the "
-            "revision of a departure is null too."),
+            "revision of a departure is null too. An event that only the shared history has adds "
+            "shared, and its secrets are masked."),
          0, 1, QStringList{u"since"_s, u"url"_s, u"full"_s, u"yes"_s} + output,
          HistoryCommand::parse, Scopes::survey},
         {u"members"_s, u""_s, tr("list cluster members and their health"),

@@ -227,6 +227,9 @@ QList<OptionInfo> CommandTable::options()
          .text = tr("Watch all detected registries, and keep their history as the window does."),
          .textFor = {{u"status"_s, tr("Store what is registered, so that the next run notices what "
                                       "has gone. The exit status is 3 if that fails.")}}},
+        {.name = u"share"_s,
+         .text = tr("With --record, also leave the history in etcd, where every window and command "
+                    "finds it. The exit status is 3 without v3 or the permission.")},
         {u"until"_s,
          {},
          u"EVENT"_s,

@@ -58,6 +58,10 @@ public:
         m_result.cache = cache.toInt(&isNumber);
         if (!cache.isEmpty() && !isNumber)
             m_result.warnings += tr("The option cache is ignored: it is not a number.");
+        const QString history = m_options.take(u"history"_s).toLower();
+        m_result.hasLocalHistory = history == "local"_L1;
+        if (!history.isEmpty() && history != "shared"_L1 && !m_result.hasLocalHistory)
+            m_result.warnings += tr("The option history is ignored: use shared or local.");
         const auto layout = m_options.take(u"layout"_s);
         if (!layout.isEmpty())
             m_result.layout = layout;
@@ -342,6 +346,9 @@ QList<ConnectionOption> connectionOptions()
         {u"root"_s, u"PREFIX"_s,
          OptionsReader::tr("Key prefix of the registry (default: the layout's).")},
         {u"readonly"_s, u"true|false"_s, OptionsReader::tr("Refuse all writes (default: false).")},
+        {u"history"_s, u"shared|local"_s,
+         OptionsReader::tr("Read the history that a recorder shares in etcd (default), or only "
+                           "this machine's.")},
         {u"ca"_s, u"FILE"_s, OptionsReader::tr("CA certificate, in PEM or DER format.")},
         {u"cert"_s, u"FILE"_s,
          OptionsReader::tr("Client certificate, in PEM, DER or PKCS#12 format.")},
@@ -428,6 +435,8 @@ QString optionsOf(const ConnectionString &connection)
         add(u"namespace"_s, connection.nameSpace);
     if (connection.readOnly)
         add(u"readonly"_s, u"true"_s);
+    if (connection.hasLocalHistory)
+        add(u"history"_s, u"local"_s);
     if (connection.hasTimeout || connection.timeout != defaults.timeout)
         add(u"timeout"_s, QString::number(connection.timeout.count()));
     if (connection.hasDeadline || connection.deadline != defaults.deadline)

@@ -49,6 +49,8 @@ QUrl originOf(const QUrl &endpoint);
 ///   path        what a reverse proxy expects before etcd's own paths (none)
 ///   readonly    true/false: refuse whatever would change the store; also true without a
 ///               value, misspelt or misplaced
+///   history     shared or local: whether our programs read a history that a recorder has left in
+///               etcd (shared); the library reads none
 ///   timeout     milliseconds an attempt on one node may take without an answer (1000, or more
 ///               on a slow network)
 ///   deadline    milliseconds an operation may take with all its attempts (5000, or more)
@@ -116,6 +118,8 @@ struct ConnectionString
     /// Whether `proxy=none` was written out, which also overrides a proxy that the program has set
     /// with QNetworkProxy::setApplicationProxy(). Since 1.4.0.
     bool isDirect = false;
+    /// Whether `history=local` was written out: a shared history is ignored. Since 1.5.0.
+    bool hasLocalHistory = false;
 
     bool usesKubernetes() const;
     QString kubeName() const; ///< such as "prod/infra/svc/etcd"

@@ -79,6 +79,7 @@ constexpr Field ignoreLease{6, "ignore_lease"};
 
 namespace DeleteRange {
 constexpr Field key{1, "key"};
+constexpr Field end{2, "range_end"};
 constexpr Field deleted{2, "deleted"}; ///< in the answer
 } // namespace DeleteRange
 
@@ -103,6 +104,7 @@ constexpr Field key{3, "key"};
 constexpr Field version{4, "version"};
 constexpr Field modRevision{6, "mod_revision"};
 constexpr Field lease{8, "lease"};
+constexpr int greater = 1;
 constexpr int less = 2;
 constexpr int byVersion = 0;
 constexpr int byModRevision = 2;

@@ -19,7 +19,6 @@ using GatewayJson::bytesOf;
 constexpr Field rangeCountOnly{9, "count_only"};
 constexpr Field keyValueVersion{4, "version"};
 constexpr Field compareRangeEnd{64, "range_end"};
-constexpr Field deleteRangeEnd{2, "range_end"};
 constexpr Field txnDeleteResponse{3, "response_delete_range"};
 
 KeyspaceV3::KeyspaceV3(Connection &first)
@@ -168,8 +167,8 @@ QFuture<Result<qint64>> KeyspaceV3::removePrefix(const QString &prefix, qint64 r
                               {V3::Compare::target, V3::Compare::byModRevision},
                               {V3::Compare::result, V3::Compare::less},
                               {V3::Compare::modRevision, revision + 1}};
-    const Message remove{V3::Txn::deleteRange,
-                         Message{{V3::DeleteRange::key, keys.begin}, {deleteRangeEnd, keys.end}}};
+    const Message remove{V3::Txn::deleteRange, Message{{V3::DeleteRange::key, keys.begin},
+                                                       {V3::DeleteRange::end, keys.end}}};
     const Message message{{V3::Txn::compare, QList{isUnchanged}},
                           {V3::Txn::success, QList{remove}}};
     const auto send = [this, message] {

@@ -17,6 +17,7 @@
 #include <QDir>
 #include <QElapsedTimer>
 #include <QKeyEvent>
+#include <QLabel>
 #include <QMessageBox>
 #include <QPushButton>
 #include <QSplitter>
@@ -34,6 +35,7 @@ HistoryView::HistoryView(History &history, std::function<QString()> clusterName,
     , m_history(history)
     , m_clusterName(std::move(clusterName))
     , m_title(new TitleLine(tr("History")))
+    , m_recorder(new QLabel)
     , m_period(new QComboBox)
     , m_splitter(new QSplitter(Qt::Vertical))
     , m_incidents(new IncidentList)
@@ -71,6 +73,10 @@ void HistoryView::setUpLayout()
     heading->setContentsMargins(0, 0, Measures::dialogMargin(), 0);
     layout->addLayout(heading);
     heading->addWidget(m_title, 1);
+    m_recorder->setObjectName(u"historyRecorder"_s);
+    m_recorder->setTextFormat(Qt::PlainText);
+    m_recorder->setForegroundRole(QPalette::PlaceholderText);
+    heading->addWidget(m_recorder);
     heading->addWidget(m_period);
     m_splitter->setHandleWidth(1);
     m_splitter->setChildrenCollapsible(false);
@@ -299,7 +305,10 @@ void HistoryView::showStatus()
                                                              : QString()};
     parts.removeAll(QString());
     m_title->setSummary(parts.join(u" · "));
-    QStringList problems = m_history.problems() + m_history.warnings();
+    m_recorder->setText(m_history.shared().text());
+    m_recorder->setVisible(!m_recorder->text().isEmpty());
+    QStringList problems =
+        m_history.problems() + m_history.warnings() + m_history.shared().warnings();
     for (const QString &error : {m_readError, m_story->error()}) {
         if (!error.isEmpty() && !problems.contains(error))
             problems += error;

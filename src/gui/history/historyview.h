@@ -7,6 +7,7 @@
 #include <QTimer>
 
 class QComboBox;
+class QLabel;
 class QSplitter;
 
 namespace EtcdRegistry {
@@ -66,6 +67,7 @@ private:
     History &m_history;
     const std::function<QString()> m_clusterName;
     TitleLine *m_title;
+    QLabel *m_recorder;
     QComboBox *m_period;
     QSplitter *m_splitter;
     IncidentList *m_incidents;

@@ -136,8 +136,8 @@ IncidentList::Line IncidentList::lineOf(const HistorySummary &summary)
 IncidentList::Line IncidentList::lineOf(const HistoryGap &gap)
 {
     const TimeBounds &when = gap.when;
-    const bool isBounded = when.earliest.isValid() && when.latest.isValid()
-                           && gap.revisions.reason != GapReason::Thinned;
+    const bool isBounded =
+        when.earliest.isValid() && when.latest.isValid() && !gap.revisions.lacksOnlyChanges();
     return {.id = gap.text(),
             .sign = InstanceState::Unchecked,
             .began = isBounded ? TimeBounds{when.earliest, when.earliest}

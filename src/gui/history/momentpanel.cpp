@@ -194,6 +194,9 @@ void MomentPanel::setState(PastState state, const QString &moment, const Registr
         sentences.prepend(tr("Past state, read-only: %1 at %2.").arg(count, moment));
     if (state.hasOlderDocuments)
         sentences += tr("The size limit has deleted changes, so documents may be older.");
+    if (state.hasSharedDocuments)
+        sentences +=
+            tr("From the shared history, which has no secrets and may have older documents.");
     m_banner->setState(sentences.join(u' '));
     constexpr qsizetype fewInstances = 30;
     const bool areFew = state.instances.size() <= fewInstances;

@@ -50,10 +50,8 @@ void HealthMonitor::dismiss(const ServiceId &id, const QList<Lifetime> &only, bo
         dismissal = {.permanentKeys = dismissal.permanentKeys};
     for (const Lifetime &each :
          only.isEmpty() || isAbsent ? std::as_const(service.past.departures) : only) {
-        if (each.exit != Exit::Running && ServiceId::of(*each.instance) == id) {
-            dismissal.fingerprints.insert(each.fingerprint());
-            dismissal.revision = std::max(dismissal.revision, each.instance->modRevision + 1);
-        }
+        if (each.exit != Exit::Running && ServiceId::of(*each.instance) == id)
+            dismissal.add(each);
     }
     if (isAbsent && only.isEmpty() && !keepsMinimum && service.expectation.minimum > 0) {
         dismissal.removedMinimum = service.expectation.minimum;
@@ -79,6 +77,25 @@ void HealthMonitor::setPermanent(const KeysByService &keys, bool isAccepted)
             dismissal.permanentKeys -= changed;
         m_changes.dismissals[id] = dismissal;
     }
+}
+
+void HealthMonitor::setRecorderAnswers(const std::map<ServiceId, RecorderAnswer> &answers)
+{
+    for (auto &[id, service] : m_services) {
+        const auto found = answers.find(id);
+        const RecorderAnswer answer = found == answers.end() ? RecorderAnswer() : found->second;
+        if (service.recorderAnswer != answer)
+            touch(id).recorderAnswer = answer;
+    }
+}
+
+/// Evidence from a shared history is never stored as this machine's own.
+ServiceRecords HealthMonitor::takeChanges()
+{
+    for (auto &[id, shortage] : m_changes.shortages)
+        shortage.expected -=
+            int(shortage.departures.removeIf([](const Lifetime &each) { return each.isShared; }));
+    return std::exchange(m_changes, {});
 }
 
 void HealthMonitor::setStale(const QSet<RegistryId> &registries)

@@ -141,6 +141,8 @@ void HealthMonitor::merge(const RecentPast &past, const HealthClock &clock)
             touch(id).past.merge(stored);
     }
     m_cluster.testJoins = past.testJoins;
+    m_recording = past.recording;
+    setRecorderAnswers(past.answers);
     for (const RegistryPast *registry : std::as_const(latest)) {
         // With a margin for another program that was ahead of our recorder.
         if (!registry->observed.isEmpty())
@@ -331,8 +333,14 @@ void HealthMonitor::remember(Tracked &service, ServiceCounts &verdict, const Hea
             && shortage.departures.size() == maxLastInstances)
             verdict.lost = std::max(verdict.lost, service.stored.expected - verdict.inTraffic);
     } else {
-        for (Lifetime &each : shortage.departures)
+        for (Lifetime &each : shortage.departures) {
+            // What this machine has stored stays as it is; see takeChanges().
+            const QList<Lifetime> &stored = service.stored.departures;
+            if (const auto own = std::ranges::find(stored, each.instance, &Lifetime::instance);
+                each.isShared && own != stored.end())
+                each = *own;
             each.checkpoint = service.review.lastRevision;
+        }
         m_changes.shortages[verdict.id()] = service.stored = shortage;
         service.review.validUntil = 0;
     }
@@ -434,7 +442,7 @@ RowsUpdate HealthMonitor::update(const Rows &before, const Rows &registered, Hea
                                              : updateOf(rows, rows).services;
     auto next = present.cbegin();
     QList<ServiceId> dormant;
-    QList<ServiceId> dismissed;
+    QHash<ServiceId, Dismissal> dismissals;
     QList<ServiceId> patterns;
     QList<ServiceId> orphanedMinimums;
     QList<ServiceCounts> unlisted;
@@ -451,6 +459,7 @@ RowsUpdate HealthMonitor::update(const Rows &before, const Rows &registered, Hea
             service.stats.addSample(service.review.trace.running + service.review.testProcesses,
                                     minuteOf(clock.bootNow));
             verdict.stats = service.stats;
+            verdict.hasRecorder = m_recording.contains(id.registry);
             verdict.expectation = isInFile ? expected.services.at(id) : service.expectation;
             const bool isShown =
                 judgeService(verdict, service.review, m_explanation, isDevelopment, clock);
@@ -464,7 +473,7 @@ RowsUpdate HealthMonitor::update(const Rows &before, const Rows &registered, Hea
                 unlisted.append(std::move(verdict));
         }
         if (!service.dismissal.isEmpty())
-            dismissed += id;
+            dismissals.insert(id, service.dismissal);
         if (service.expectation.isPattern)
             patterns += id;
         if (service.expectation.minimum > 0 && !m_listed.contains(id.registry)
@@ -493,7 +502,7 @@ RowsUpdate HealthMonitor::update(const Rows &before, const Rows &registered, Hea
     update.dormant = dormant;
     update.pasts = m_pasts;
     update.cluster = m_cluster;
-    update.dismissed = dismissed;
+    update.dismissals = dismissals;
     update.patterns = patterns;
     update.orphanedMinimums = orphanedMinimums;
     update.unlisted = unlisted;

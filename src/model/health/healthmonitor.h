@@ -46,7 +46,7 @@ public:
     /// verdict. `before`: the rows of the previous update.
     RowsUpdate update(const Rows &before, const Rows &registered, HealthClock clock);
     bool isUpdateDue(EpochMs now) const { return m_isDirty || now >= m_nextUpdate; }
-    ServiceRecords takeChanges() { return std::exchange(m_changes, {}); } ///< since the last call
+    ServiceRecords takeChanges(); ///< since the last call
 
 private:
     struct Tracked : ServiceRecord
@@ -65,6 +65,7 @@ private:
     void followAnswers();
     void handOver(const ServiceId &from, const ServiceId &to);
 
+    void setRecorderAnswers(const std::map<ServiceId, RecorderAnswer> &answers);
     void sampleStarts();
     bool isAllLocal() const;
     void explainLosses(const Rows &rows, HealthClock &clock);
@@ -76,6 +77,7 @@ private:
     std::map<ServiceId, Tracked> m_services;
     QSet<RegistryId> m_listed;
     QSet<RegistryId> m_stale;
+    QSet<RegistryId> m_recording; ///< see RecentPast
     ExpectedServices m_expected;
     ClusterPast m_cluster;
     QHash<ServiceId, ServicePast> m_pasts; ///< as of their last review; see RowsUpdate

@@ -134,6 +134,7 @@ Outcome judgeAbsence(ServiceCounts &service, const ServiceReview &review, const 
                                       }).began.revision;
     Outcome outcome = Outcome::Note;
     Outcome storedOutcome = Outcome::Note;
+    bool isOwnAlarm = false; // which the recorder's user cannot answer
     QList<Lifetime> stored;
     for (const Process &each : review.notable) {
         if (review.wasAbsent && each.isStored && !each.isDismissed && !each.isOurs) {
@@ -152,9 +153,13 @@ Outcome judgeAbsence(ServiceCounts &service, const ServiceReview &review, const 
         countDeparture(service, each, rule);
         service.missing.append(each);
         outcome = std::max(outcome, evidence.asLast(each, rule));
+        isOwnAlarm |= each.wasObservedHere() && evidence.asLast(each, rule) == Outcome::Alarm;
     }
-    if (service.expectation.isOptional) {
+    isOwnAlarm |= std::ranges::any_of(stored, &Lifetime::wasObservedHere);
+    if (service.expectation.isOptional || (review.isOptionalThere && !isOwnAlarm)) {
         service.rule = Rule::Optional;
+        if (!service.expectation.isOptional)
+            service.answeredOn = review.recorder;
         return Outcome::Note;
     }
     if (outcome == Outcome::Question) // an observed end is stored only with an alarm
@@ -166,6 +171,20 @@ Outcome judgeAbsence(ServiceCounts &service, const ServiceReview &review, const 
         service.lastDeparture = stored.constLast().ended;
     }
     return std::max(outcome, storedOutcome);
+}
+
+/// A dismissal on the recorder's machine leaves a note, as nobody here has seen the loss.
+void noteDismissals(ServiceCounts &service, const ServiceReview &review, HealthClock &clock)
+{
+    if (service.departed > 0)
+        return;
+    for (const Process &each : review.notable) {
+        if (each.isDismissedThere && each.isOpen()
+            && clock.isWithin(each.ended.latest, HealthRules::lossLifetime)) {
+            countDeparture(service, each, Rule::Dismissed);
+            service.answeredOn = review.recorder;
+        }
+    }
 }
 
 /// What the departures of a service mean.
@@ -282,6 +301,7 @@ bool judgeService(ServiceCounts &service, const ServiceReview &review,
                                && !clock.isWithin(changed, HealthRules::stalledRollout);
 
     Finding finding = judgeDepartures(service, review, {review.trace, explanation}, clock);
+    noteDismissals(service, review, clock);
     if (minimum > 0) // it overrides the rules in both directions
         finding.outcome =
             finding.isUp && service.inTraffic >= minimum ? Outcome::Note : Outcome::Alarm;

@@ -16,11 +16,12 @@ struct Process : Lifetime
     std::chrono::milliseconds ttl = HealthRules::assumedTtl;
     bool isLate = false;
     bool isDismissed = false;
-    bool isRequired = false;    ///< its service must run, and so is no job
-    bool isOurs = false;        ///< we ended it
-    bool wasRegistered = false; ///< by us
-    bool isStored = false;      ///< the services file has it as missing
-    QString movedTo{};          ///< see OwnExit
+    bool isDismissedThere = false; ///< only on the recorder's machine; see RecorderAnswer
+    bool isRequired = false;       ///< its service must run, and so is no job
+    bool isOurs = false;           ///< we ended it
+    bool wasRegistered = false;    ///< by us
+    bool isStored = false;         ///< the services file has it as missing
+    QString movedTo{};             ///< see OwnExit
 
     // Set by traceProcesses():
     int predecessor = -1;      ///< the index of the one that it replaced

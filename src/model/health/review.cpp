@@ -278,8 +278,9 @@ Lifetime *recordEvent(const std::function<ServicePast &(const ServiceId &)> &pas
 ServiceReview reviewService(const ServiceId &id, const Rows &rows, const ServiceRecord &record,
                             const ClusterPast &cluster, std::optional<HealthClock> clock)
 {
-    const auto &[past, dismissal, stored, hasMinimum] = record;
-    ServiceReview review;
+    const auto &[past, dismissal, stored, hasMinimum, answer] = record;
+    ServiceReview review{.recorder = answer.recorder,
+                         .isOptionalThere = answer.isOptional && !hasMinimum};
     const std::span<const Row> own = rowsOfService(rows, id);
     Processes all;
     all.reserve(own.size() + past.departures.size());
@@ -322,8 +323,9 @@ ServiceReview reviewService(const ServiceId &id, const Rows &rows, const Service
                 && std::ranges::any_of(own, isItsRow)))
             continue;
         all.push_back({each});
-        all.back().isDismissed = instance.modRevision < dismissal.revision
-                                 && dismissal.fingerprints.contains(each.fingerprint());
+        all.back().isDismissedThere = !each.wasObservedHere() && !ownership.wasEnded
+                                      && answer.dismissal.covers(each) && !dismissal.covers(each);
+        all.back().isDismissed = all.back().isDismissedThere || dismissal.covers(each);
         all.back().isOurs = ownership.wasEnded;
         all.back().wasRegistered = ownership.wasRegistered;
         all.back().movedTo = ownership.movedTo;

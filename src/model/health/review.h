@@ -17,6 +17,7 @@ struct ServiceRecord
     Dismissal dismissal;
     Shortage stored; ///< in the services file
     bool hasMinimum = false;
+    RecorderAnswer recorderAnswer{};
 };
 
 /// What follows from a service's own rows and past, which is costly enough to keep.
@@ -34,8 +35,10 @@ struct ServiceReview
     bool wasAbsent = false;       ///< the stored departures left it without a process
     bool lacksWeight = false;
     bool lacksLeader = false;
-    EpochMs leaderLostAt = 0; ///< set by HealthMonitor; 0: that was not observed
-    EpochMs stoppedAt = 0;    ///< likewise: by when a member had reported that it is stopped
+    EpochMs leaderLostAt = 0;     ///< set by HealthMonitor; 0: that was not observed
+    EpochMs stoppedAt = 0;        ///< likewise: by when a member had reported that it is stopped
+    QString recorder{};           ///< see RecorderAnswer
+    bool isOptionalThere = false; ///< on the recorder's machine
     Symptoms symptoms{};
     std::optional<Cause> restarts{};
     qint64 lastRevision = 0; ///< of an arrival or a departure

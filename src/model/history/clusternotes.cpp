@@ -21,16 +21,19 @@ struct Silence
     QDateTime ended{}; ///< invalid: it has not
     bool lacksLeader = false;
     bool isEndSeen = true; ///< else it had ended when the next session began
+    bool isShared = false;
 };
 
-QList<Silence> silencesIn(const QList<JournalEntry> &notes)
+QList<Silence> silencesIn(const QList<JournalEntry> &notes, bool isShared)
 {
     using enum JournalEntry::What;
     QList<Silence> silences;
     std::optional<Silence> open;
     for (const JournalEntry &note : notes) {
+        if (note.isShared != isShared)
+            continue;
         if (note.what == CutOff || note.what == NoLeader) {
-            open = open.value_or(Silence{.began = note.time});
+            open = open.value_or(Silence{.began = note.time, .isShared = isShared});
             open->lacksLeader |= note.what == NoLeader;
         } else if (note.what == Led || note.what == Recovered) {
             silences.emplaceBack(open.value_or(Silence())).ended = note.time;
@@ -45,6 +48,12 @@ QList<Silence> silencesIn(const QList<JournalEntry> &notes)
     if (open)
         silences += *open;
     return silences;
+}
+
+/// This machine and the recorder each have their own.
+QList<Silence> silencesIn(const QList<JournalEntry> &notes)
+{
+    return silencesIn(notes, false) + silencesIn(notes, true);
 }
 
 HistorySummary clusterSummary(const QString &title, const QDateTime &began, const QDateTime &ended)
@@ -85,6 +94,7 @@ QList<HistorySummary> clusterSummaries(const QList<JournalEntry> &notes)
             continue;
         HistorySummary &summary = summaries.emplaceBack(clusterSummary(
             each.lacksLeader ? ClusterNotesText::tr("etcd had no leader")
+            : each.isShared  ? ClusterNotesText::tr("etcd was unreachable from the recorder")
                              : ClusterNotesText::tr("etcd was unreachable from this machine"),
             each.began, each.ended));
         summary.isIncident = summary.isTrouble =

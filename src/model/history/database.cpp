@@ -228,4 +228,13 @@ Result<void> Database::read(const std::function<void()> &work)
     return transaction("BEGIN", work);
 }
 
+Result<void> Database::dryRun(const std::function<void()> &work)
+{
+    return transaction("BEGIN", [&] {
+        run("SAVEPOINT unchanged");
+        work();
+        run("ROLLBACK TO unchanged");
+    });
+}
+
 } // namespace EtcdRegistry

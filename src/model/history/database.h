@@ -69,7 +69,8 @@ public:
     /// Commits all that `work` does, or nothing. Errors name the file and what to do.
     /// After a long run of writes, it first pauses so that other processes get their turn.
     Result<void> write(const std::function<void()> &work);
-    Result<void> read(const std::function<void()> &work); ///< on one snapshot
+    Result<void> read(const std::function<void()> &work);   ///< on one snapshot
+    Result<void> dryRun(const std::function<void()> &work); ///< rolls back what it writes
     Result<void> withoutTransaction(const std::function<void()> &work);
     void abort(const QString &message);        ///< fails the current transaction
     void failAsDamaged(const QString &reason); ///< and all later transactions

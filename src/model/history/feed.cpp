@@ -7,7 +7,7 @@ namespace EtcdRegistry {
 
 static Feed loadFeed(Database &database, const HistorySource &source, qint64 era)
 {
-    Feed feed{.era = era, .source = source};
+    Feed feed{.era = era, .source = source, .database = &database};
     if (auto row = database.query(
             "SELECT id, floor FROM feeds WHERE era = ? AND registry = ? AND viewer = ?",
             {era, source.registry.toString(), notNull(source.viewer)});
@@ -110,18 +110,20 @@ const ClockJump *Feed::jumpAt(qint64 time) const
     return jump == jumps.end() ? nullptr : &*jump;
 }
 
-Feed::Bounds Feed::boundsAt(Database &database, const Moment &moment) const
+static Feed::Bounds ownBoundsAt(const Feed &feed, const Moment &moment)
 {
-    if (moment.revision > 0 && (moment.era == era || (moment.era == 0 && isCurrent)))
+    using Bounds = Feed::Bounds;
+    if (moment.revision > 0 && (moment.era == feed.era || (moment.era == 0 && feed.isCurrent)))
         return {moment.revision, moment.revision};
     if (!moment.time.isValid())
-        return moment.era == 0 || moment.era > era ? Bounds{lastRevision(), openEnd} : Bounds{0, 0};
+        return moment.era == 0 || moment.era > feed.era ? Bounds{feed.lastRevision(), openEnd}
+                                                        : Bounds{0, 0};
     const qint64 time = moment.time.toMSecsSinceEpoch();
     Bounds bounds;
-    const ClockJump *jump = jumpAt(time);
+    const ClockJump *jump = feed.jumpAt(time);
     // Either clock may have been the wrong one, unless the earlier one's times are still to come.
     const bool wasFast = jump && jump->from > QDateTime::currentMSecsSinceEpoch();
-    for (const CoveredSpan &span : spans) {
+    for (const CoveredSpan &span : feed.spans) {
         if (span.began == 0)
             continue;
         if (jump && span.ended >= jump->to && span.began <= jump->from
@@ -138,16 +140,26 @@ Feed::Bounds Feed::boundsAt(Database &database, const Moment &moment) const
             bounds.high = std::min(bounds.high, span.first);
         if (span.began <= time && time <= span.ended) {
             // Departures are recorded when their leases are checked, and so not always in order.
-            const qint64 marked = database.integer(
+            const qint64 marked = feed.database->integer(
                 "SELECT max(revision) FROM (SELECT revision FROM marks WHERE feed = ? AND time "
                 "BETWEEN ? AND ? AND revision > ? ORDER BY time DESC LIMIT 64)",
-                {id, span.began, time, span.first});
+                {feed.id, span.began, time, span.first});
             const qint64 revision =
                 time == span.ended ? span.last : std::clamp(marked, span.first, span.last);
             return {revision, revision};
         }
     }
     return bounds;
+}
+
+Feed::Bounds Feed::boundsAt(const Moment &moment) const
+{
+    const Bounds own = ownBoundsAt(*this, moment);
+    if (!partner || own.low >= own.high)
+        return own;
+    const Bounds other = ownBoundsAt(*partner, moment);
+    const qint64 low = std::clamp(other.low, own.low, own.high);
+    return {low, std::clamp(other.high, low, own.high)};
 }
 
 bool Feed::covers(qint64 from, qint64 to) const
@@ -177,8 +189,13 @@ QList<RevisionGap> Feed::gaps() const
     QList<RevisionGap> gaps;
     if (restoredAfter != 0 && !spans.isEmpty())
         gaps.append({0, spans.first().first, GapReason::Restored});
+    QList<CoveredSpan> all = spans;
+    if (partner && !partner->isPartial) {
+        all = isPartial ? partner->spans : all + partner->spans;
+        std::ranges::stable_sort(all, {}, &CoveredSpan::first);
+    }
     qint64 reached = 0;
-    for (const CoveredSpan &span : spans) {
+    for (const CoveredSpan &span : std::as_const(all)) {
         // Revision 1 is the empty store.
         if (span.first > std::max<qint64>(reached, 1))
             gaps.append({reached, span.first, span.gap});
@@ -187,10 +204,9 @@ QList<RevisionGap> Feed::gaps() const
     return gaps;
 }
 
-TimeBounds Feed::timeOf(qint64 revision, qint64 time) const
+/// The earliest and the latest time of a revision; 0: not known.
+static std::pair<qint64, qint64> timesAround(const QList<CoveredSpan> &spans, qint64 revision)
 {
-    if (time != 0)
-        return {storedTime(time), storedTime(time)};
     qint64 earliest = 0;
     qint64 latest = 0;
     for (const CoveredSpan &span : spans) {
@@ -202,7 +218,31 @@ TimeBounds Feed::timeOf(qint64 revision, qint64 time) const
             span.last >= revision)
             latest = latest == 0 ? seen : std::min(latest, seen);
     }
+    return {earliest, latest};
+}
+
+TimeBounds Feed::timeOf(qint64 revision, qint64 time) const
+{
+    if (time != 0)
+        return {storedTime(time), storedTime(time)};
+    auto [earliest, latest] = timesAround(spans, revision);
+    if (partner) {
+        const auto [after, before] = timesAround(partner->spans, revision);
+        if (before > earliest && (latest == 0 || before < latest))
+            latest = before;
+        if (after < latest)
+            earliest = std::max(earliest, after);
+    }
     return {storedTime(earliest), storedTime(latest)};
+}
+
+/// FNV-1a. An index of whole keys would be ten times as large.
+qint64 storedKeyHash(qint64 feed, const QByteArray &key)
+{
+    quint64 hash = 0xcbf29ce484222325 + quint64(feed) * 0x9e3779b97f4a7c15;
+    for (const char byte : key)
+        hash = (hash ^ uchar(byte)) * 0x100000001b3;
+    return qint64(hash >> 17);
 }
 
 } // namespace EtcdRegistry

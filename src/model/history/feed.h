@@ -7,6 +7,7 @@
 #include "model/history/moment.h"
 
 #include <limits>
+#include <memory>
 #include <optional>
 
 namespace EtcdRegistry {
@@ -31,6 +32,9 @@ enum class GapReason {
     Unreadable,
     Deleted,
     Thinned, ///< only changes of documents are missing; see Feed::thinned
+    // The last two are never in a history file.
+    Unshared,        ///< the shared history lacks them
+    UnsharedChanges, ///< like Thinned
 };
 /// How a version began. Only a listing showed the last two, and Listed is no event.
 enum class Beginning { Listed, Joined, Changed, Renewed, JoinedUnseen, ChangedUnseen };
@@ -56,6 +60,11 @@ struct RevisionGap
     qint64 from = 0;
     qint64 to = 0;
     GapReason reason = GapReason::Pending;
+
+    bool lacksOnlyChanges() const
+    {
+        return reason == GapReason::Thinned || reason == GapReason::UnsharedChanges;
+    }
 };
 
 /// Times that occurred twice, because the clock was set back between two spans.
@@ -87,9 +96,16 @@ struct Feed
     bool wasCurrent = false; ///< an inherited feed is of the latest era
     qint64 floor = 0;        ///< events up to this revision were deleted
     qint64 thinned = 0; ///< changes that are not ChangeWeight::Major were deleted up to this one
-    qint64 restoredAfter = 0;   ///< the last time of the previous era; 0: there is none
-    QList<CoveredSpan> spans{}; ///< by their first revision; they may overlap
-    QList<ClockJump> jumps{};   ///< set by all()
+    qint64 restoredAfter = 0;     ///< the last time of the previous era; 0: there is none
+    QList<CoveredSpan> spans{};   ///< by their first revision; they may overlap
+    QList<ClockJump> jumps{};     ///< set by all()
+    Database *database = nullptr; ///< that has it
+
+    bool isShared = false;  ///< it is from a recorder, and only read; see SharedHistory
+    bool isPartial = false; ///< a shared feed lacks some of the source's keys
+    /// The shared feed of the same registry and era, or of a shared feed the own one. It narrows
+    /// boundsAt() and timeOf(), and closes gaps().
+    std::shared_ptr<const Feed> partner{};
 
     // Call these in a transaction.
     static Feed current(Database &database, const HistorySource &source);
@@ -97,7 +113,7 @@ struct Feed
     /// quiet registry is extended to the revision that the store reached meanwhile.
     static QList<Feed> all(Database &database, const HistorySource &source);
     /// The revisions between which the source was at a moment.
-    Bounds boundsAt(Database &database, const Moment &moment) const;
+    Bounds boundsAt(const Moment &moment) const;
 
     /// The jump that makes this time ambiguous; null: none.
     const ClockJump *jumpAt(qint64 time) const;
@@ -107,5 +123,8 @@ struct Feed
     QList<RevisionGap> gaps() const;                           ///< the oldest first
     TimeBounds timeOf(qint64 revision, qint64 time = 0) const; ///< of an event; 0: it has no time
 };
+
+/// For the column `hash` of a version. It is the same in every process, unlike qHash().
+qint64 storedKeyHash(qint64 feed, const QByteArray &key);
 
 } // namespace EtcdRegistry

@@ -14,16 +14,6 @@ namespace EtcdRegistry {
 
 using GatewayJson::bytesOf;
 
-/// FNV-1a, which unlike qHash() is the same in every process. An index of whole keys would be ten
-/// times as large.
-static qint64 storedKeyHash(qint64 feed, const QByteArray &key)
-{
-    quint64 hash = 0xcbf29ce484222325 + quint64(feed) * 0x9e3779b97f4a7c15;
-    for (const char byte : key)
-        hash = (hash ^ uchar(byte)) * 0x100000001b3;
-    return qint64(hash >> 17);
-}
-
 static Ending endingOf(Change::Kind kind)
 {
     return kind == Change::Kind::Left      ? Ending::Left
@@ -49,7 +39,7 @@ void FeedWriter::create()
 
 void FeedWriter::beginEra()
 {
-    m_feed = {.source = m_feed.source};
+    m_feed = {.source = m_feed.source, .database = &m_database};
     m_services.clear();
     m_narrowerSpans.reset();
     create();

@@ -197,10 +197,27 @@ void History::setRegistries(const QMap<RegistryId, bool> &isPartial)
     Q_EMIT statusChanged();
 }
 
+void History::awaitShared()
+{
+    m_awaitsShared = true;
+}
+
+void History::setShared(const SharedStatus &status, bool hasNews)
+{
+    const bool hasChanged = std::exchange(m_shared, status) != status;
+    const bool isFirst = std::exchange(m_awaitsShared, false);
+    if (hasNews && !isFirst) {
+        Q_EMIT sharedNews();
+        Q_EMIT eventsWritten();
+    }
+    if (isFirst || hasChanged)
+        Q_EMIT statusChanged();
+}
+
 bool History::isSettled() const
 {
     using State = RecorderStatus::State;
-    return m_isOpen
+    return m_isOpen && !m_awaitsShared
            && (m_options->mode == Database::Mode::ReadOnly
                || std::all_of(m_isPartial.keyBegin(), m_isPartial.keyEnd(),
                               [this](RegistryId registry) {
@@ -293,17 +310,9 @@ QList<HistorySource> History::sources() const
     return sources;
 }
 
-/// After the changes that the recorders are holding back, so that the latest moment is covered.
-template <typename Function>
-auto History::read(Function function)
+QFuture<void> History::flush()
 {
-    return callIn(m_liveSide, [side = m_liveSide] { side->flush(); })
-           | then(this, [this, function] {
-                 return m_store.run([function, sources = sources()](HistoryStore &store) {
-                     return store.read(
-                         [&](Database &database) { return function(database, sources); });
-                 });
-             });
+    return callIn(m_liveSide, [side = m_liveSide] { side->flush(); });
 }
 
 QFuture<Result<PastState>> History::stateAt(const Moment &moment, PastDocuments documents)
@@ -326,8 +335,8 @@ QFuture<Result<PastState>> History::stateAt(const Moment &moment, PastDocuments 
     }
     return whenAll(listings, this)
            | then(this, [this, moment, documents, asked](const QList<Listed> &listed) {
-                 return read([=, error = m_error](Database &database,
-                                                  QList<HistorySource> sources) {
+                 return read([=, error = m_error, store = &m_store](Database &database,
+                                                                    QList<HistorySource> sources) {
                      PastState state;
                      for (qsizetype i = 0; i < listed.size(); ++i) {
                          if (listed[i]) {
@@ -353,14 +362,19 @@ QFuture<Result<PastState>> History::stateAt(const Moment &moment, PastDocuments 
                                     "api=v3 to the connection.")
                                      .arg(RegistryTitles().registry(sources.takeAt(i).registry));
                      }
-                     const PastState stored =
-                         HistoryReader(database, sources).stateAt(moment, documents);
+                     const auto readState = [&](const SharedView &shared) {
+                         return HistoryReader(database, sources, shared).stateAt(moment, documents);
+                     };
+                     const PastState stored = documents == PastDocuments::Exact
+                                                  ? readState({})
+                                                  : store->withShared(sources, readState);
                      state.instances += stored.instances;
                      state.unknown += stored.unknown.isEmpty() || error.isEmpty()
                                           ? stored.unknown
                                           : QStringList{error};
                      state.known += stored.known;
                      state.hasOlderDocuments = stored.hasOlderDocuments;
+                     state.hasSharedDocuments = stored.hasSharedDocuments;
                      if (!asked.isEmpty())
                          std::ranges::stable_sort(state.instances, clusterLess<Instance, Instance>);
                      return state;
@@ -403,6 +417,10 @@ void History::setVerdict(const RowsUpdate &update)
 void History::complete(HistoryQuery &query) const
 {
     query.verdict = m_verdict;
+    for (const ServiceId &id : m_shared.optional) {
+        if (!m_verdict.alarms.contains(id) && !m_verdict.expectations.contains(id))
+            query.verdict.expectations.insert(id, {.isOptional = true});
+    }
     query.verdict.isCutOff = m_isCutOff;
     query.verdict.now = QDateTime::currentMSecsSinceEpoch();
     query.editLog = m_editLog;
@@ -411,16 +429,20 @@ void History::complete(HistoryQuery &query) const
 QFuture<Result<HistorySpan>> History::span(HistoryQuery query)
 {
     complete(query);
-    return read([query](Database &database, const QList<HistorySource> &sources) {
-        return HistoryReader(database, sources).span(query);
+    return read([query, store = &m_store](Database &database, const QList<HistorySource> &sources) {
+        return store->withShared(sources, [&](const SharedView &shared) {
+            return HistoryReader(database, sources, shared).span(query);
+        });
     });
 }
 
 QFuture<Result<Timeline>> History::timeline(HistoryQuery query)
 {
     complete(query);
-    return read([query](Database &database, const QList<HistorySource> &sources) {
-        return readTimeline(database, sources, query);
+    return read([query, store = &m_store](Database &database, const QList<HistorySource> &sources) {
+        return store->withShared(sources, [&](const SharedView &shared) {
+            return readTimeline(database, sources, query, shared);
+        });
     });
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "base/connectionstring.h"
+#include "base/continuation.h"
 #include "model/history/recorder.h"
 #include "model/history/timeline.h"
 
@@ -28,6 +29,7 @@ public:
     bool isEnabled() const { return m_options.has_value(); }
     bool isRecording() const { return m_options && m_options->mode == Database::Mode::ReadWrite; }
     bool isScratch() const { return m_options && m_options->isScratch; }
+    bool mayUseDisk() const { return m_options && !m_options->folder.isEmpty(); }
     bool isOnDisk() const { return m_isOnDisk; }
     /// The registries that queries cover, and whether the user may read only some of their keys.
     void setRegistries(const QMap<RegistryId, bool> &isPartial);
@@ -39,6 +41,26 @@ public:
     const QStringList &warnings() const { return m_warnings; } ///< from opening it; sentences
     const QString &error() const { return m_error; }           ///< of the database; empty: none
     QStringList problems() const; ///< a sentence for each thing that is not recorded, error() first
+
+    /// The history is not settled until the next setShared().
+    void awaitShared();
+    /// Call it when the store's SharedHistory was updated, with the result of that.
+    void setShared(const SharedStatus &status, bool hasNews);
+    const SharedStatus &shared() const { return m_shared; }
+    HistoryStore &store() const { return m_store; } ///< in another thread
+
+    /// Calls the function in the store's thread with the own database and the sources, after the
+    /// changes that the recorders are holding back. Returns a future of HistoryStore::read().
+    template <typename Function>
+    auto read(Function function)
+    {
+        return flush() | then(this, [this, function] {
+                   return m_store.run([function, sources = sources()](HistoryStore &store) {
+                       return store.read(
+                           [&](Database &database) { return function(database, sources); });
+                   });
+               });
+    }
 
     /// What a replay of the skipped events would cost etcd, in sentences; empty: none were skipped.
     QString fullReplayWarning() const;
@@ -60,6 +82,7 @@ public:
 Q_SIGNALS:
     void statusChanged();
     void eventsWritten();
+    void sharedNews();     ///< recentPast() has something that this session has not seen
     void verdictChanged(); ///< in a way that queries show
     /// Those that had instances in an earlier session. They may have no keys now to be found by.
     void registriesFound(const EtcdRegistry::RegistryMoves &registries);
@@ -73,8 +96,7 @@ private:
     void restartRecorders();
     QList<HistorySource> sources() const;
     void complete(HistoryQuery &query) const;
-    template <typename Function>
-    auto read(Function function);
+    QFuture<void> flush();
 
     const ConnectionString m_connection;
     HistoryStore &m_store;
@@ -86,6 +108,8 @@ private:
     RegistryTitles m_titles;
     HistoryVerdict m_verdict;
     std::shared_ptr<EditLog> m_editLog;
+    SharedStatus m_shared;
+    bool m_awaitsShared = false;
     bool m_isCutOff = false;
     bool m_isOpen = false;
     bool m_isOnDisk = false;

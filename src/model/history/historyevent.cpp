@@ -33,6 +33,9 @@ QString HistoryGap::reasonText() const
     case GapReason::Deleted:
     case GapReason::Thinned:
         return HistoryEventText::tr("the size or age limit in the settings deleted them");
+    case GapReason::Unshared:
+    case GapReason::UnsharedChanges:
+        return HistoryEventText::tr("the shared history does not have them");
     case GapReason::Unreadable:
         break;
     }
@@ -54,7 +57,7 @@ QString HistoryGap::title() const
                         : registriesText(registries);
     if (registries.size() == 1 && registries.first().api() == Api::V2)
         names = HistoryEventText::tr("%1 (v2)").arg(names);
-    return (revisions.reason == GapReason::Thinned
+    return (revisions.lacksOnlyChanges()
                 ? HistoryEventText::tr("Changes of documents are missing in %1")
                 : HistoryEventText::tr("Events may be missing in %1"))
         .arg(names);
@@ -69,6 +72,10 @@ QString HistoryGap::text() const
     if (revisions.reason == GapReason::Thinned)
         return HistoryEventText::tr("%1: the size limit in the settings deleted changes of "
                                     "documents up to revision %2, but no join or departure.")
+            .arg(title, QString::number(revisions.to));
+    if (revisions.reason == GapReason::UnsharedChanges)
+        return HistoryEventText::tr("%1: the shared history lacks changes of documents up to "
+                                    "revision %2, but no join or departure.")
             .arg(title, QString::number(revisions.to));
     if (revisions.from == 0)
         return HistoryEventText::tr("%1: events up to revision %2 are missing: %3.")
@@ -157,7 +164,7 @@ bool HistorySummary::affects(const ServiceId &service) const
 bool HistorySpan::isIncomplete() const
 {
     return cutAt || std::ranges::any_of(gaps, [](const HistoryGap &each) {
-               return each.revisions.reason != GapReason::Thinned;
+               return !each.revisions.lacksOnlyChanges();
            });
 }
 

@@ -25,6 +25,7 @@ struct HistoryEvent
     ChangeWeight weight = ChangeWeight::Major; ///< less only for some changes
     qsizetype repeats = 0;  ///< earlier changes of the same fields; see HistoryQuery::foldsChanges
     bool isEarlier = false; ///< than the period, and only read to understand it
+    bool isShared = false;  ///< only the shared history has it, so its secrets are masked
 
     JournalEntry entry() const; ///< the same facts, without the time
     Moment moment() const { return {when.latest, revision, era}; } ///< just after it
@@ -115,8 +116,9 @@ struct HistorySpan
 
 /// What to do where the size limit has deleted the changes of documents.
 enum class PastDocuments : quint8 {
-    Exact,   ///< the registry's state is unknown
-    Nearest, ///< an instance has the last earlier document that is left
+    Exact, ///< the registry's state is unknown
+    /// An instance has the last earlier document that is left. It also uses the shared history.
+    Nearest,
 };
 
 /// The instances at one moment.
@@ -127,6 +129,7 @@ struct PastState
     QStringList unknown{};
     QList<RegistryId> known{};      ///< the other registries
     bool hasOlderDocuments = false; ///< see PastDocuments
+    bool hasSharedDocuments = false;
 };
 
 QString eventText(const HistoryEvent &event); ///< "10.0.0.1:80 expired"; a plain line

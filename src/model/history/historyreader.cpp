@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include "model/history/historyreader.h"
 
-#include "etcd/gatewayjson.h"
 #include "layout/layouts.h"
 #include "layout/succession.h"
 #include "model/history/feedsuccession.h"
 #include "model/history/feedwriter.h"
+#include "model/history/journaltable.h"
+#include "model/history/sharedjoin.h"
 #include "model/rows/registrytitles.h"
 
 #include <QCoreApplication>
@@ -81,9 +82,12 @@ QString nearestRevisions(const Feed &feed, qint64 low, qint64 high)
 
 } // namespace
 
-HistoryReader::HistoryReader(Database &database, const QList<HistorySource> &sources)
+HistoryReader::HistoryReader(Database &database, const QList<HistorySource> &sources,
+                             const SharedView &shared)
     : m_database(database)
     , m_sources(sources)
+    , m_shared(shared)
+    , m_feeds(shared.feeds)
 {
     QList<RegistryId> shown;
     for (const HistorySource &source : sources)
@@ -110,22 +114,41 @@ HistoryReader::HistoryReader(Database &database, const QList<HistorySource> &sou
         }
         m_feeds += Feed::all(database, source);
     }
+    for (const Feed &each : shared.feeds) {
+        for (Feed &own : m_feeds) {
+            if (own.isShared || own.source.registry != each.source.registry)
+                continue;
+            if (own.isCurrent)
+                own.partner = std::make_shared<const Feed>(each);
+            for (const CoveredSpan &span : std::as_const(own.spans)) {
+                if (span.began != 0)
+                    m_observed.append({span.began, span.ended});
+            }
+        }
+    }
+}
+
+QList<JournalEntry> HistoryReader::notes(TimeSpan times, qsizetype limit) const
+{
+    return joinedEntries(JournalTable::notes(m_database, times.first, times.second, limit),
+                         m_shared.notes, m_observed, times);
+}
+
+QList<JournalEntry> HistoryReader::entries(JournalEntry::Kind kind, TimeSpan times) const
+{
+    QList<JournalEntry> shared = m_shared.entries;
+    shared.removeIf([kind](const JournalEntry &each) { return each.kind != kind; });
+    return joinedEntries(JournalTable::ofKind(m_database, kind, times.first, times.second,
+                                              HistoryQuery::defaultMaxEvents),
+                         shared, m_observed, times);
 }
 
 QHash<qint64, ServiceId> HistoryReader::services(const Feed &feed,
                                                  const ServiceTest &isWanted) const
 {
-    QHash<qint64, ServiceId> services;
-    const QByteArray prefix = GatewayJson::bytesOf(feed.source.prefix);
-    for (auto row = m_database.query("SELECT id, namespace, name, key FROM services WHERE feed = ?",
-                                     {feed.id});
-         row.next();) {
-        const ServiceId id = m_moved.value(
-            row.integer(0), {feed.former.value_or(feed.source).registry, row.text(1), row.text(2)});
-        if (id.registry == feed.source.registry && row.bytes(3).startsWith(prefix)
-            && (!isWanted || isWanted(id)))
-            services.insert(row.integer(0), id);
-    }
+    ServicesByRow services = servicesIn(feed, feed.isShared ? ServicesByRow() : m_moved);
+    if (isWanted)
+        services.removeIf([&isWanted](ServicesByRow::iterator each) { return !isWanted(*each); });
     return services;
 }
 
@@ -162,7 +185,7 @@ QList<ServicesByRow> HistoryReader::wantedServices(const HistoryQuery &query, QS
         wanted += services(feed, query.isWanted);
     host = std::ranges::all_of(wanted, &ServicesByRow::isEmpty) ? query.host : QString();
     for (qsizetype i = 0; i < m_feeds.size() && !host.isEmpty(); ++i)
-        wanted[i] = servicesOnHost(m_database, m_feeds[i], services(m_feeds[i]), host);
+        wanted[i] = servicesOnHost(m_feeds[i], services(m_feeds[i]), host);
     return wanted;
 }
 
@@ -170,8 +193,8 @@ std::pair<qint64, qint64> HistoryReader::revisionsOf(const Feed &feed, const Mom
                                                      const Moment &to) const
 {
     const qint64 last = feed.lastRevision();
-    return {from.isNull() ? 0 : feed.boundsAt(m_database, from).low,
-            to.isNull() ? last : std::min(last, feed.boundsAt(m_database, to).high)};
+    return {from.isNull() ? 0 : feed.boundsAt(from).low,
+            to.isNull() ? last : std::min(last, feed.boundsAt(to).high)};
 }
 
 StoredEvents
@@ -182,17 +205,27 @@ HistoryReader::events(const QList<ServicesByRow> &wanted, bool isFiltered,
     constexpr qsizetype fewServices = 50;
     StoredEvents all;
     QList<HistoryEvent> inherited;
+    QList<QList<HistoryEvent>> shared;
     for (qsizetype i = 0; i < m_feeds.size(); ++i) {
         const Feed &feed = m_feeds[i];
         const auto [from, to] = range(feed);
         // Below the first span there is only what a listing showed.
         const StoredEvents read =
-            storedEvents(m_database, feed, wanted[i], isFiltered && wanted[i].size() <= fewServices,
+            storedEvents(feed, wanted[i], isFiltered && wanted[i].size() <= fewServices,
                          {std::max({from, feed.floor, feed.spans.first().first}), to}, limits);
-        (feed.former ? inherited : all.events) += read.events;
+        (feed.isShared ? shared.emplaceBack()
+         : feed.former ? inherited
+                       : all.events) += read.events;
         all.omittedChanges += read.omittedChanges;
     }
     addInherited(all.events, inherited);
+    for (qsizetype i = 0; i < shared.size(); ++i) {
+        const auto own = std::ranges::find_if(m_feeds, [&](const Feed &each) {
+            return !each.isShared && each.partner && each.partner->id == m_feeds[i].id;
+        });
+        joinEvents(all.events, shared.at(i), m_feeds[i],
+                   range(own == m_feeds.end() ? m_feeds[i] : *own));
+    }
     all.events = inHistoryOrder(std::move(all.events));
     return all;
 }
@@ -202,9 +235,14 @@ QList<HistoryGap> HistoryReader::gaps(const HistoryQuery &query) const
     QList<HistoryGap> gaps;
     for (const Feed &feed : m_feeds) {
         const auto [from, to] = revisionsOf(feed, query.from, query.to);
-        QList<RevisionGap> own = joinedGaps(feed);
-        if (feed.thinned > feed.floor)
-            own += RevisionGap{.to = feed.thinned, .reason = GapReason::Thinned};
+        const bool isRepeated = feed.isShared && feed.partner; // the own feed has its gaps
+        QList<RevisionGap> own = isRepeated ? QList<RevisionGap>() : joinedGaps(feed);
+        if (feed.thinned > feed.floor
+            && !(isRepeated
+                 && feed.partner->covers(std::max(from, feed.spans.first().first), feed.thinned)))
+            own += RevisionGap{.to = feed.thinned,
+                               .reason =
+                                   feed.isShared ? GapReason::UnsharedChanges : GapReason::Thinned};
         for (const RevisionGap &gap : std::as_const(own)) {
             TimeBounds when = feed.timeOf(gap.to);
             if (gap.reason == GapReason::Restored)
@@ -237,12 +275,13 @@ HistoryReader::locate(const HistorySource &source, const Moment &moment, QString
     const QString title = RegistryTitles().registry(source.registry);
     why.clear();
     QString nearest;
-    for (const Feed &feed : m_feeds) {
-        if (feed.source.registry != source.registry)
+    for (qsizetype i = 0; i < m_feeds.size(); ++i) { // the shared ones last
+        const Feed &feed = m_feeds[(i + m_shared.feeds.size()) % m_feeds.size()];
+        if (feed.source.registry != source.registry || feed.isPartial)
             continue;
         if (moment.isNull() && feed.isCurrent)
             return std::pair(&feed, feed.lastRevision());
-        const auto [low, high] = feed.boundsAt(m_database, moment);
+        const auto [low, high] = feed.boundsAt(moment);
         if (feed.isCurrent) // a bare revision means one of the current era
             nearest = nearestRevisions(feed, low, high);
         if (moment.time.isValid() && feed.jumpAt(moment.time.toMSecsSinceEpoch()))
@@ -253,11 +292,12 @@ HistoryReader::locate(const HistorySource &source, const Moment &moment, QString
         if (low == 0 || high == openEnd)
             continue;
         const bool hasChanged =
-            m_database.integer("SELECT EXISTS (SELECT 1 FROM versions WHERE feed = ? AND revision "
-                               "> ? AND revision <= ? AND beginning != 3)"
-                               " OR EXISTS (SELECT 1 FROM versions WHERE feed = ? AND until > ? "
-                               "AND until <= ? AND ending != 2)",
-                               {feed.id, low, high, feed.id, low, high})
+            feed.database->integer(
+                "SELECT EXISTS (SELECT 1 FROM versions WHERE feed = ? AND revision "
+                "> ? AND revision <= ? AND beginning != 3)"
+                " OR EXISTS (SELECT 1 FROM versions WHERE feed = ? AND until > ? "
+                "AND until <= ? AND ending != 2)",
+                {feed.id, low, high, feed.id, low, high})
             != 0;
         if (!hasChanged && feed.covers(low, high))
             return std::pair(&feed, low);
@@ -291,7 +331,7 @@ PastState HistoryReader::stateAt(const Moment &moment, PastDocuments documents) 
         }
         const auto [feed, revision] = *place;
         const bool isThinned =
-            revision <= feed->thinned
+            !feed->isShared && revision <= feed->thinned
             && m_database.integer(
                    "SELECT 1 FROM thinned WHERE feed = ? AND last >= ? AND first <= ?",
                    {feed->id, revision, revision})
@@ -305,8 +345,9 @@ PastState HistoryReader::stateAt(const Moment &moment, PastDocuments documents) 
             continue;
         }
         state.hasOlderDocuments |= isThinned;
+        state.hasSharedDocuments |= feed->isShared;
         state.known += source.registry;
-        state.instances += storedState(m_database, *feed, revision);
+        state.instances += storedState(*feed, revision);
     }
     if (m_sources.size() > 1)
         std::ranges::stable_sort(state.instances, clusterLess<Instance, Instance>);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "model/history/sharedhistory.h"
 #include "model/history/storedevents.h"
 #include "model/history/summaries.h"
 
@@ -34,13 +35,18 @@ struct HistoryQuery
 class HistoryReader
 {
 public:
-    HistoryReader(Database &database, const QList<HistorySource> &sources);
+    HistoryReader(Database &database, const QList<HistorySource> &sources,
+                  const SharedView &shared = {});
 
     const QList<Feed> &feeds() const { return m_feeds; }
     /// Only those of the feed's source.
     ServicesByRow services(const Feed &feed, const ServiceTest &isWanted = {}) const;
     /// For each feed. `host` is set to that of the query if it applies.
     QList<ServicesByRow> wantedServices(const HistoryQuery &query, QString &host) const;
+
+    /// The journal's entries about the cluster, or imported; see JournalTable::notes().
+    QList<JournalEntry> notes(TimeSpan times, qsizetype limit) const;
+    QList<JournalEntry> entries(JournalEntry::Kind kind, TimeSpan times) const; ///< about instances
 
     /// Includes events of an unknown time that may have happened in the span. An incident has the
     /// same cause and members whichever period and services are asked for.
@@ -67,8 +73,10 @@ private:
 
     Database &m_database;
     const QList<HistorySource> m_sources;
-    QList<Feed> m_feeds;
-    ServicesByRow m_moved; ///< the services that another source has now
+    const SharedView m_shared;
+    QList<TimeSpan> m_observed; ///< by this machine; only set beside a shared history
+    QList<Feed> m_feeds;        ///< the shared ones first
+    ServicesByRow m_moved;      ///< the services that another source has now
 };
 
 } // namespace EtcdRegistry

@@ -6,6 +6,7 @@
 #include "model/history/historyfile.h"
 #include "model/history/pastreader.h"
 #include "model/history/retention.h"
+#include "model/history/sharedjoin.h"
 
 #include <QDir>
 
@@ -122,6 +123,15 @@ void HistoryStore::continueFrom(const QString &path)
 RecentPast HistoryStore::recentPast(const QList<HistorySource> &sources)
 {
     const EpochMs now = QDateTime::currentMSecsSinceEpoch();
+    RecentPast past = ownRecentPast(sources, now);
+    return withShared(sources, [&](const SharedView &shared) {
+        joinRecentPast(past, shared, now);
+        return std::move(past);
+    });
+}
+
+RecentPast HistoryStore::ownRecentPast(const QList<HistorySource> &sources, EpochMs now)
+{
     RecentPast past = readRecentPast(*m_database, sources, now);
     if (!m_original)
         return past;

@@ -4,6 +4,7 @@
 #include "model/base/callin.h"
 #include "model/history/feedwriter.h"
 #include "model/history/journaltable.h"
+#include "model/history/sharedhistory.h"
 #include "model/rows/past.h"
 
 #include <QFuture>
@@ -76,7 +77,19 @@ public:
         return value;
     }
 
-    RecentPast recentPast(const QList<HistorySource> &sources); ///< call it within read()
+    SharedHistory &shared() { return m_shared; }
+    /// Returns what the function returns for the SharedView of the sources. Call it within read().
+    template <typename Function>
+    auto withShared(const QList<HistorySource> &sources, Function function)
+    {
+        std::invoke_result_t<Function, const SharedView &> value;
+        m_shared.read(*m_database, m_original.get(), sources,
+                      [&](const SharedView &view) { value = function(view); });
+        return value;
+    }
+
+    /// With that of the shared history. Call it within read().
+    RecentPast recentPast(const QList<HistorySource> &sources);
 
 Q_SIGNALS:
     /// Another database is in use. `registries` had instances at some time.
@@ -87,6 +100,7 @@ Q_SIGNALS:
     void errorChanged(const QString &error, bool isWriteError);
 
 private:
+    RecentPast ownRecentPast(const QList<HistorySource> &sources, EpochMs now);
     void connectDatabase();
     void continueFrom(const QString &path);
     Result<void> inSnapshot(const std::function<void()> &work);
@@ -101,6 +115,7 @@ private:
     HistoryOwner m_owner;
     std::shared_ptr<Database> m_database;
     std::shared_ptr<Database> m_original; ///< of a scratch history; may be null
+    SharedHistory m_shared;
     JournalTable m_journal;
     QList<JournalEntry> m_unwritten;
     bool m_hasLoaded = false;

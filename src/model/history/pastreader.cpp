@@ -15,15 +15,15 @@ namespace EtcdRegistry {
 constexpr int maxPastKeys = 50'000;
 constexpr int maxPastKeysPerService = 1000; ///< so that a crash loop displaces no other loss
 
-static Stamp storedStart(Database &database, const Feed &feed, qint64 version)
+static Stamp storedStart(const Feed &feed, qint64 version)
 {
-    auto row =
-        database.query("SELECT min(first.created, first.revision), first.began, first.beginning "
-                       "FROM versions last, "
-                       "versions first INDEXED BY versions_by_key WHERE last.id = ? AND first.hash "
-                       "= last.hash AND first.revision <= last.revision AND first.key = last.key "
-                       "AND first.beginning IN (0, 1, 4) ORDER BY first.revision DESC LIMIT 1",
-                       {version});
+    auto row = feed.database->query(
+        "SELECT min(first.created, first.revision), first.began, first.beginning "
+        "FROM versions last, "
+        "versions first INDEXED BY versions_by_key WHERE last.id = ? AND first.hash "
+        "= last.hash AND first.revision <= last.revision AND first.key = last.key "
+        "AND first.beginning IN (0, 1, 4) ORDER BY first.revision DESC LIMIT 1",
+        {version});
     if (!row.next()
         || (Beginning(row.integer(2)) == Beginning::Listed
             && feed.source.registry.api() == Api::V2))
@@ -31,18 +31,17 @@ static Stamp storedStart(Database &database, const Feed &feed, qint64 version)
     return Stamp::of(row.integer(0), feed.timeOf(row.integer(0), row.integer(1)));
 }
 
-static Lifetime storedDeparture(Database &database, const Feed &feed,
-                                const QList<RevisionGap> &gaps, qint64 version)
+static Lifetime storedDeparture(const Feed &feed, const QList<RevisionGap> &gaps, qint64 version)
 {
-    auto row = database.query("SELECT key, value, created, revision, lease, ending, ended, until "
-                              "FROM versions WHERE id = ?",
-                              {version});
+    auto row =
+        feed.database->query("SELECT key, value, created, revision, lease, ending, ended, until "
+                             "FROM versions WHERE id = ?",
+                             {version});
     if (!row.next())
         return {};
     const HistoryEvent event = storedEnding(feed, row);
-    Lifetime gone =
-        Lifetime::endedBy(event.kind, event.instance, storedStart(database, feed, version),
-                          Stamp::of(event.revision, event.when));
+    Lifetime gone = Lifetime::endedBy(event.kind, event.instance, storedStart(feed, version),
+                                      Stamp::of(event.revision, event.when));
     for (const RevisionGap &gap : gaps) {
         if (!event.isRevisionExact && gap.from < event.revision && event.revision <= gap.to)
             gone.lastSeen = gap.from;
@@ -51,11 +50,11 @@ static Lifetime storedDeparture(Database &database, const Feed &feed,
 }
 
 /// An address has also left if its DNS record was overwritten with a TXT record.
-static void addOverwrittenAddresses(RegistryPast &past, Database &database, const Feed &feed,
+static void addOverwrittenAddresses(RegistryPast &past, const Feed &feed,
                                     const QHash<qint64, ServiceId> &services)
 {
     QSet<QByteArray> found;
-    for (auto row = database.query(
+    for (auto row = feed.database->query(
              "SELECT new.key, new.value, new.created, new.revision, new.lease, old.ending, "
              "old.ended, old.until, old.id, old.service FROM versions old INDEXED BY "
              "versions_by_end CROSS JOIN versions new INDEXED BY versions_by_key WHERE old.feed = "
@@ -67,7 +66,7 @@ static void addOverwrittenAddresses(RegistryPast &past, Database &database, cons
         if (found.contains(row.bytes(0)) || !services.contains(row.integer(9))
             || !isTextRecord(*PackedInstancePtr(*storedEnding(feed, row).instance)))
             continue;
-        Lifetime gone = storedDeparture(database, feed, {}, row.integer(8));
+        Lifetime gone = storedDeparture(feed, {}, row.integer(8));
         if (!gone.instance || isTextRecord(*gone.instance))
             continue;
         gone.exit = Exit::Clean;
@@ -76,32 +75,32 @@ static void addOverwrittenAddresses(RegistryPast &past, Database &database, cons
     }
 }
 
-static RegistryPast readRegistryPast(Database &database, const Feed &feed,
-                                     const QHash<qint64, ServiceId> &services, EpochMs since)
+RegistryPast readRegistryPast(const Feed &feed, const QHash<qint64, ServiceId> &services,
+                              EpochMs since)
 {
-    const qint64 first = std::max(
-        {feed.boundsAt(database, {storedTime(since)}).low, feed.floor, feed.spans.first().first});
+    const qint64 first =
+        std::max({feed.boundsAt({storedTime(since)}).low, feed.floor, feed.spans.first().first});
     RegistryPast past{feed.source.registry, feed.era, first, feed.lastRevision()};
     for (const CoveredSpan &span : feed.spans) {
         if (span.began != 0 && span.ended > since)
             past.observed.append({span.began, span.ended});
     }
     const QList<RevisionGap> gaps = feed.gaps();
-    for (auto row =
-             database.query("SELECT id, service FROM (SELECT id, service, until, row_number() OVER "
-                            "(PARTITION BY service ORDER BY until DESC) AS place FROM versions "
-                            "INDEXED BY versions_by_end WHERE feed = ? AND until > ? AND until < ? "
-                            "AND ending >= 3) WHERE place <= ? ORDER BY until DESC LIMIT ?",
-                            {feed.id, first, openEnd, maxPastKeysPerService, maxPastKeys});
+    for (auto row = feed.database->query(
+             "SELECT id, service FROM (SELECT id, service, until, row_number() OVER "
+             "(PARTITION BY service ORDER BY until DESC) AS place FROM versions "
+             "INDEXED BY versions_by_end WHERE feed = ? AND until > ? AND until < ? "
+             "AND ending >= 3) WHERE place <= ? ORDER BY until DESC LIMIT ?",
+             {feed.id, first, openEnd, maxPastKeysPerService, maxPastKeys});
          row.next();) {
-        if (const Lifetime gone = storedDeparture(database, feed, gaps, row.integer(0));
+        if (const Lifetime gone = storedDeparture(feed, gaps, row.integer(0));
             gone.instance && services.contains(row.integer(1)))
             past.services[services[row.integer(1)]].departures.prepend(gone);
     }
     // Before the first observation a start has no lower bound, and so adds nothing.
     const auto observed =
         std::ranges::find_if(feed.spans, [](const CoveredSpan &each) { return each.began != 0; });
-    for (auto row = database.query(
+    for (auto row = feed.database->query(
              "SELECT id, service, key FROM versions INDEXED BY versions_by_end WHERE feed = ? AND "
              "until = ? AND revision > ? ORDER BY revision DESC LIMIT ?",
              {feed.id, openEnd,
@@ -110,13 +109,13 @@ static RegistryPast readRegistryPast(Database &database, const Feed &feed,
          row.next();) {
         if (services.contains(row.integer(1)))
             past.services[services[row.integer(1)]].starts.insert(
-                GatewayJson::keyFrom(row.bytes(2)), storedStart(database, feed, row.integer(0)));
+                GatewayJson::keyFrom(row.bytes(2)), storedStart(feed, row.integer(0)));
     }
-    const ServiceTtls ttls = storedTtls(database, feed);
+    const ServiceTtls ttls = storedTtls(feed);
     for (const auto &[service, id] : services.asKeyValueRange()) {
         ServicePast &known = past.services[id];
         known.ttl = ttls.value(id);
-        if (auto row = database.query(
+        if (auto row = feed.database->query(
                 "SELECT revision, began FROM versions INDEXED BY versions_by_service WHERE service "
                 "= ? AND beginning != 3 ORDER BY revision DESC LIMIT 1",
                 {service});
@@ -128,22 +127,23 @@ static RegistryPast readRegistryPast(Database &database, const Feed &feed,
                 known.lastChange, known.departures.constLast().ended, {}, &Stamp::revision);
     }
     if (const LayoutDescription *layout = descriptionOf(past.registry); layout && layout->dns)
-        addOverwrittenAddresses(past, database, feed, services);
+        addOverwrittenAddresses(past, feed, services);
     return past;
 }
 
 /// The keys with which an inherited feed ends may have gone before its successor began. The review
 /// drops those that have not.
-static void addLastKeys(RegistryPast &past, Database &database, const Feed &feed,
+static void addLastKeys(RegistryPast &past, const Feed &feed,
                         const QHash<qint64, ServiceId> &services, EpochMs now)
 {
-    for (auto row = database.query("SELECT id, service FROM versions INDEXED BY versions_by_end "
-                                   "WHERE feed = ? AND until = ? LIMIT ?",
-                                   {feed.id, openEnd, maxPastKeys});
+    for (auto row =
+             feed.database->query("SELECT id, service FROM versions INDEXED BY versions_by_end "
+                                  "WHERE feed = ? AND until = ? LIMIT ?",
+                                  {feed.id, openEnd, maxPastKeys});
          row.next();) {
         if (!services.contains(row.integer(1)))
             continue;
-        Lifetime last = storedDeparture(database, feed, {}, row.integer(0));
+        Lifetime last = storedDeparture(feed, {}, row.integer(0));
         last.lastSeen = feed.lastRevision();
         last.ended = {last.lastSeen + 1, feed.lastTime(), now};
         if (last.instance)
@@ -158,15 +158,15 @@ RecentPast readRecentPast(Database &database, const QList<HistorySource> &source
     RecentPast past;
     for (const Feed &feed : reader.feeds()) {
         if (feed.isCurrent) // only as far as its own events are confirmed
-            past.registries += readRegistryPast(database, Feed::current(database, feed.source),
+            past.registries += readRegistryPast(Feed::current(database, feed.source),
                                                 reader.services(feed), since);
         if (!feed.former || !feed.wasCurrent || feed.lastTime() <= since)
             continue;
         Feed stored = Feed::current(database, *feed.former);
         stored.source = feed.source;
         const QHash<qint64, ServiceId> services = reader.services(feed);
-        past.registries += readRegistryPast(database, stored, services, since);
-        addLastKeys(past.registries.last(), database, stored, services, now);
+        past.registries += readRegistryPast(stored, services, since);
+        addLastKeys(past.registries.last(), stored, services, now);
     }
     past.outages = outagesIn(JournalTable::notes(database, since, openEnd, maxPastKeysPerService));
     past.testJoins = JournalTable::testJoins(database);

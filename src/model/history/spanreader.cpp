@@ -61,8 +61,7 @@ public:
         span.hasMore = keepLatest(stored, limits) || span.cutAt;
         span.events = std::move(stored.events);
         span.omittedChanges = stored.omittedChanges;
-        span.notes =
-            JournalTable::notes(m_database, m_times.first, m_times.second, m_query.maxEvents);
+        span.notes = m_reader.notes(m_times, m_query.maxEvents);
         span.notes.removeIf([this](const JournalEntry &note) {
             const std::optional<ServiceId> service = note.serviceId();
             return m_query.isWanted && service && !m_query.isWanted(*service);
@@ -140,6 +139,18 @@ private:
         return stored.events;
     }
 
+    /// Whether the feed, rather than its partner, gives the instances at the end of the period.
+    bool hasLastState(const Feed &feed) const
+    {
+        if (!feed.partner)
+            return true;
+        Feed own = feed.isShared ? *feed.partner : feed;
+        if (feed.isShared)
+            own.partner = std::make_shared<const Feed>(feed);
+        const qint64 revision = m_reader.revisionsOf(own, {}, m_query.to).second;
+        return own.covers(revision, revision) != feed.isShared;
+    }
+
     /// Of the eras that have events, and of the current ones.
     InstancesByEra lastInstances(const QList<HistoryEvent> &events,
                                  const QList<ServicesByRow> &wanted, bool isFiltered) const
@@ -155,10 +166,10 @@ private:
                 return !other.former && other.era == feed.era
                        && other.source.registry == feed.source.registry;
             };
-            if ((feed.isCurrent || eras.contains(feed.era))
+            if ((feed.isCurrent || eras.contains(feed.era)) && hasLastState(feed)
                 && (!feed.former || std::ranges::none_of(feeds, succeeds)))
                 instances[feed.era] +=
-                    storedInstances(m_database, feed, wanted[i], isFiltered && wanted[i].size() < 5,
+                    storedInstances(feed, wanted[i], isFiltered && wanted[i].size() < 5,
                                     m_reader.revisionsOf(feed, {}, m_query.to).second);
         }
         return instances;
@@ -173,16 +184,13 @@ private:
             events = inHistoryOrder(readEarlier(wanted, isFiltered) + events);
         SummaryContext context{
             .lastInstances = [&] { return lastInstances(events, wanted, isFiltered); },
-            .entries =
-                [this](JournalEntry::Kind kind, TimeSpan times) {
-                    return JournalTable::ofKind(m_database, kind, times.first, times.second,
-                                                HistoryQuery::defaultMaxEvents);
-                },
+            .entries = [this](JournalEntry::Kind kind,
+                              TimeSpan times) { return m_reader.entries(kind, times); },
             .hasAllServices = !isFiltered,
             .verdict = m_query.verdict,
             .titles = m_query.titles};
         for (const Feed &feed : m_reader.feeds())
-            context.ttls.insert(storedTtls(m_database, feed));
+            context.ttls.insert(storedTtls(feed));
         context.verdict.cluster.testJoins = JournalTable::testJoins(m_database);
         for (const EtcdOutages outages = outagesIn(notes); const EtcdOutage &each : outages)
             addOutage(context.verdict.cluster.outages, each);
@@ -198,8 +206,7 @@ private:
         for (const ServicesByRow &services : m_wanted)
             wanted += QSet(services.cbegin(), services.cend());
         const QList<JournalEntry> entries =
-            JournalTable::ofKind(m_database, JournalEntry::Kind::Late, earliestTime(),
-                                 m_times.second, HistoryQuery::defaultMaxEvents);
+            m_reader.entries(JournalEntry::Kind::Late, {earliestTime(), m_times.second});
         return std::ranges::any_of(entries, [&wanted](const JournalEntry &each) {
             return wanted.contains(each.serviceId().value_or(ServiceId()));
         });
@@ -225,7 +232,7 @@ private:
     {
         const bool isFiltered = bool(m_query.isWanted);
         const QList<JournalEntry> notes =
-            JournalTable::notes(m_database, earliestTime(), m_times.second, maxEvents);
+            m_reader.notes({earliestTime(), m_times.second}, maxEvents);
         auto [summaries, hasLosses] =
             summarizePeriod(events, m_wanted, isFiltered, span.cutAt.has_value(), notes);
         if (isFiltered && (hasLosses || wasAnyLate()))

@@ -147,25 +147,39 @@ private:
 
 } // namespace
 
-StoredEvents storedEvents(Database &database, const Feed &feed, const ServicesByRow &services,
-                          bool areFew, std::pair<qint64, qint64> revisions,
-                          const EventLimits &limits)
+ServicesByRow servicesIn(const Feed &feed, const ServicesByRow &moved)
+{
+    ServicesByRow services;
+    const QByteArray prefix = GatewayJson::bytesOf(feed.source.prefix);
+    for (auto row = feed.database->query(
+             "SELECT id, namespace, name, key FROM services WHERE feed = ?", {feed.id});
+         row.next();) {
+        const ServiceId id = moved.value(
+            row.integer(0), {feed.former.value_or(feed.source).registry, row.text(1), row.text(2)});
+        if (id.registry == feed.source.registry && row.bytes(3).startsWith(prefix))
+            services.insert(row.integer(0), id);
+    }
+    return services;
+}
+
+StoredEvents storedEvents(const Feed &feed, const ServicesByRow &services, bool areFew,
+                          std::pair<qint64, qint64> revisions, const EventLimits &limits)
 {
     const auto [from, to] = revisions;
     const bool withChanges = limits.other > 0;
     EventCollector collector(feed, services, limits);
     if (!areFew) {
-        collector.addBeginnings(database.query(BEGINNINGS " WHERE feed = ?" BEGAN_BETWEEN,
-                                               {feed.id, from, to, withChanges}));
+        collector.addBeginnings(feed.database->query(BEGINNINGS " WHERE feed = ?" BEGAN_BETWEEN,
+                                                     {feed.id, from, to, withChanges}));
         collector.addEndings(
-            database.query(ENDINGS " WHERE feed = ?" ENDED_BETWEEN, {feed.id, from, to}));
+            feed.database->query(ENDINGS " WHERE feed = ?" ENDED_BETWEEN, {feed.id, from, to}));
         return collector.take();
     }
     for (auto service = services.keyBegin(); service != services.keyEnd(); ++service) {
-        collector.addBeginnings(database.query(BEGINNINGS " WHERE service = ?" BEGAN_BETWEEN,
-                                               {*service, from, to, withChanges}));
+        collector.addBeginnings(feed.database->query(BEGINNINGS " WHERE service = ?" BEGAN_BETWEEN,
+                                                     {*service, from, to, withChanges}));
         collector.addEndings(
-            database.query(ENDINGS " WHERE service = ?" ENDED_BETWEEN, {*service, from, to}));
+            feed.database->query(ENDINGS " WHERE service = ?" ENDED_BETWEEN, {*service, from, to}));
     }
     return collector.take();
 }
@@ -208,10 +222,10 @@ HistoryEvent storedEnding(const Feed &feed, const Database::Cursor &row)
             .when = feed.timeOf(row.integer(7), row.integer(6))};
 }
 
-QList<Instance> storedState(Database &database, const Feed &feed, qint64 revision)
+QList<Instance> storedState(const Feed &feed, qint64 revision)
 {
     QList<Entry> entries;
-    auto row = database.query(
+    auto row = feed.database->query(
         ENTRY_COLUMNS
         " FROM versions INDEXED BY versions_by_end WHERE feed = ? AND until > ? AND revision <= ?",
         {feed.id, revision, revision});
@@ -228,8 +242,8 @@ QList<Instance> storedState(Database &database, const Feed &feed, qint64 revisio
     return layoutOf(feed.source.registry).decodeAll(entries, feed.source.registry.api(), {});
 }
 
-QList<Instance> storedInstances(Database &database, const Feed &feed, const ServicesByRow &services,
-                                bool areFew, qint64 revision)
+QList<Instance> storedInstances(const Feed &feed, const ServicesByRow &services, bool areFew,
+                                qint64 revision)
 {
     QList<Instance> instances;
     const auto add = [&](Database::Cursor &&row) {
@@ -239,13 +253,15 @@ QList<Instance> storedInstances(Database &database, const Feed &feed, const Serv
         }
     };
     if (!areFew)
-        add(database.query(ENTRY_COLUMNS ", service FROM versions INDEXED BY versions_by_end WHERE "
-                                         "feed = ? AND until > ? AND revision <= ?",
-                           {feed.id, revision, revision}));
+        add(feed.database->query(ENTRY_COLUMNS
+                                 ", service FROM versions INDEXED BY versions_by_end WHERE "
+                                 "feed = ? AND until > ? AND revision <= ?",
+                                 {feed.id, revision, revision}));
     for (auto service = services.keyBegin(); areFew && service != services.keyEnd(); ++service)
-        add(database.query(ENTRY_COLUMNS ", service FROM versions INDEXED BY versions_by_end WHERE "
-                                         "feed = ? AND until > ? AND revision <= ? AND service = ?",
-                           {feed.id, revision, revision, *service}));
+        add(feed.database->query(ENTRY_COLUMNS
+                                 ", service FROM versions INDEXED BY versions_by_end WHERE "
+                                 "feed = ? AND until > ? AND revision <= ? AND service = ?",
+                                 {feed.id, revision, revision, *service}));
     return instances;
 }
 
@@ -254,15 +270,14 @@ bool isOnHost(const Instance &instance, const QString &text)
     return instance.host.contains(text, Qt::CaseInsensitive);
 }
 
-ServicesByRow servicesOnHost(Database &database, const Feed &feed, const ServicesByRow &services,
-                             const QString &text)
+ServicesByRow servicesOnHost(const Feed &feed, const ServicesByRow &services, const QString &text)
 {
     ServicesByRow found;
     const QString name = text.section(u':', 0, 0).toLower(); // documents may have the port apart
-    for (auto row = database.query(ENTRY_COLUMNS
-                                   ", service FROM versions WHERE feed = ? AND beginning NOT IN "
-                                   "(2, 3, 5) AND (instr(lower(value), ?) OR instr(lower(key), ?))",
-                                   {feed.id, notNull(name), notNull(name)});
+    for (auto row = feed.database->query(
+             ENTRY_COLUMNS ", service FROM versions WHERE feed = ? AND beginning NOT IN "
+                           "(2, 3, 5) AND (instr(lower(value), ?) OR instr(lower(key), ?))",
+             {feed.id, notNull(name), notNull(name)});
          row.next();) {
         const qint64 service = row.integer(5);
         if (services.contains(service) && !found.contains(service)
@@ -272,13 +287,13 @@ ServicesByRow servicesOnHost(Database &database, const Feed &feed, const Service
     return found;
 }
 
-ServiceTtls storedTtls(Database &database, const Feed &feed)
+ServiceTtls storedTtls(const Feed &feed)
 {
     ServiceTtls ttls;
-    if (!database.hasTable("ttls"))
+    if (!feed.database->hasTable("ttls"))
         return ttls;
-    for (auto row =
-             database.query("SELECT namespace, name, ttl FROM ttls WHERE feed = ?", {feed.id});
+    for (auto row = feed.database->query("SELECT namespace, name, ttl FROM ttls WHERE feed = ?",
+                                         {feed.id});
          row.next();)
         ttls.insert({feed.source.registry, row.text(0), row.text(1)},
                     std::chrono::milliseconds(row.integer(2)));

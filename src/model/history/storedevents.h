@@ -25,10 +25,12 @@ struct StoredEvents
     qsizetype omittedChanges = 0;
 };
 
+/// Those of the feed's source. `moved`: the names that some have today; see HistoryReader.
+ServicesByRow servicesIn(const Feed &feed, const ServicesByRow &moved = {});
+
 /// Those after the revision `from`, up to `to`. `areFew`: `services` are a small part of the feed.
-StoredEvents storedEvents(Database &database, const Feed &feed, const ServicesByRow &services,
-                          bool areFew, std::pair<qint64, qint64> revisions,
-                          const EventLimits &limits);
+StoredEvents storedEvents(const Feed &feed, const ServicesByRow &services, bool areFew,
+                          std::pair<qint64, qint64> revisions, const EventLimits &limits);
 
 /// By revision within an era, and by time between eras, as those of v2 and v3 run side by side.
 QList<HistoryEvent> inHistoryOrder(QList<HistoryEvent> events);
@@ -36,15 +38,14 @@ QList<HistoryEvent> inHistoryOrder(QList<HistoryEvent> events);
 /// From the columns key, value, created, revision, lease, ending, ended and until of a version.
 HistoryEvent storedEnding(const Feed &feed, const Database::Cursor &row);
 
-QList<Instance> storedState(Database &database, const Feed &feed, qint64 revision);
+QList<Instance> storedState(const Feed &feed, qint64 revision);
 /// The same for some services, with each key decoded alone, as in events.
-QList<Instance> storedInstances(Database &database, const Feed &feed, const ServicesByRow &services,
-                                bool areFew, qint64 revision);
+QList<Instance> storedInstances(const Feed &feed, const ServicesByRow &services, bool areFew,
+                                qint64 revision);
 /// Those that ever had an instance whose address contains the text.
-ServicesByRow servicesOnHost(Database &database, const Feed &feed, const ServicesByRow &services,
-                             const QString &text);
+ServicesByRow servicesOnHost(const Feed &feed, const ServicesByRow &services, const QString &text);
 bool isOnHost(const Instance &instance, const QString &text);
 
-ServiceTtls storedTtls(Database &database, const Feed &feed);
+ServiceTtls storedTtls(const Feed &feed);
 
 } // namespace EtcdRegistry

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "model/history/timeline.h"
 
-#include "model/history/journaltable.h"
-
 #include <algorithm>
 #include <map>
 #include <numeric>
@@ -62,13 +60,13 @@ QList<Stretch> observedStretches(const QList<Feed> &feeds, qint64 since, qint64 
 }
 
 /// What happened in the latest era between two times; `began` may be before all that is stored.
-Stretch unobservedStretch(Database &database, const QList<Feed> &feeds, qint64 began, qint64 ended)
+Stretch unobservedStretch(const QList<Feed> &feeds, qint64 began, qint64 ended)
 {
     Stretch stretch{.began = began, .ended = ended};
     const Moment start{storedTime(std::max<qint64>(began, 1))};
     for (const Feed &feed : feeds) {
-        const qint64 low = feed.boundsAt(database, start).low;
-        const qint64 high = feed.boundsAt(database, {storedTime(ended)}).high;
+        const qint64 low = feed.boundsAt(start).low;
+        const qint64 high = feed.boundsAt({storedTime(ended)}).high;
         const qint64 from = std::max(low, feed.spans.first().first);
         // A registry that was first seen much later says nothing about this stretch.
         constexpr qint64 sameVisitMs = 60'000;
@@ -82,7 +80,7 @@ Stretch unobservedStretch(Database &database, const QList<Feed> &feeds, qint64 b
     // Revisions are the cluster's: what any registry had reached by then is not replayed here.
     for (const Feed &feed : feeds) {
         if (feed.era == stretch.era) {
-            const qint64 low = feed.boundsAt(database, start).low;
+            const qint64 low = feed.boundsAt(start).low;
             stretch.from = std::clamp(low, stretch.from, stretch.to);
         }
     }
@@ -95,18 +93,18 @@ bool beginsWithGap(const QList<Feed> &feeds, qint64 time)
     return std::ranges::any_of(feeds, [time](const Feed &feed) {
         const CoveredSpan &first = feed.spans.first();
         return first.gap == GapReason::Compacted
+               && (!feed.partner || feed.partner->spans.first().first >= first.first)
                && feed.timeOf(first.first).latest >= storedTime(time);
     });
 }
 
-QList<Stretch> stretchesSince(Database &database, const QList<Feed> &feeds, qint64 since,
-                              qint64 until)
+QList<Stretch> stretchesSince(const QList<Feed> &feeds, qint64 since, qint64 until)
 {
     QList<Stretch> stretches;
     qint64 previous = since;
     for (const Stretch &observed : observedStretches(feeds, since, until)) {
         if (observed.began > previous) {
-            const Stretch between = unobservedStretch(database, feeds, previous, observed.began);
+            const Stretch between = unobservedStretch(feeds, previous, observed.began);
             if (between.to > between.from || !stretches.isEmpty()
                 || beginsWithGap(feeds, observed.began))
                 stretches.append(between);
@@ -167,18 +165,18 @@ struct FeedColumns
     const Feed *feed = nullptr;
     qint64 start = 0;
     std::vector<qint64> revisions{};
+    std::vector<bool> isKnown{};
 };
 
-FeedColumns addCounts(Timeline &timeline, Database &database, const Feed &feed,
-                      const ServicesByRow &services, std::map<ServiceId, Timeline::Series> &all)
+FeedColumns addCounts(Timeline &timeline, const Feed &feed, const ServicesByRow &services,
+                      std::map<ServiceId, Timeline::Series> &all)
 {
     const qsizetype size = timeline.columns.size();
-    const qint64 start =
-        std::max(feed.boundsAt(database, timeline.start).low, feed.spans.first().first);
+    const qint64 start = std::max(feed.boundsAt(timeline.start).low, feed.spans.first().first);
     std::vector<qint64> revisions;
     std::vector<bool> isKnown;
     for (const Timeline::Column &column : std::as_const(timeline.columns)) {
-        auto [low, high] = feed.boundsAt(database, column.end);
+        auto [low, high] = feed.boundsAt(column.end);
         // The registries of one session are listed a moment apart.
         if (low < high && high != openEnd && column.when.isExact()
             && column.when.latest.msecsTo(feed.timeOf(high).latest) < negligibleMs)
@@ -192,9 +190,9 @@ FeedColumns addCounts(Timeline &timeline, Database &database, const Feed &feed,
         }
         revisions.push_back(std::max(low, revisions.empty() ? 0 : revisions.back()));
         // The revisions of another era say nothing about this feed, unless it has stayed as it was.
-        const bool isPlaced = column.when.isExact() || column.end.era == feed.era
-                              || (column.when.earliest.isValid()
-                                  && feed.boundsAt(database, {column.when.earliest}).low == low);
+        const bool isPlaced =
+            column.when.isExact() || column.end.era == feed.era
+            || (column.when.earliest.isValid() && feed.boundsAt({column.when.earliest}).low == low);
         isKnown.push_back(isPlaced && feed.covers(low, low) && (feed.isCurrent || high != openEnd));
     }
     const auto columnOf = [&](qint64 revision) {
@@ -213,9 +211,10 @@ FeedColumns addCounts(Timeline &timeline, Database &database, const Feed &feed,
     }
 
     QHash<qint64, QList<int>> deltas;
-    auto row = database.query("SELECT service, revision, until FROM versions INDEXED BY "
-                              "versions_by_end WHERE feed = ? AND until > ? AND revision <= ?",
-                              {feed.id, start, revisions.back()});
+    auto row =
+        feed.database->query("SELECT service, revision, until FROM versions INDEXED BY "
+                             "versions_by_end WHERE feed = ? AND until > ? AND revision <= ?",
+                             {feed.id, start, revisions.back()});
     while (row.next()) {
         const qint64 service = row.integer(0);
         if (!services.contains(service))
@@ -238,7 +237,21 @@ FeedColumns addCounts(Timeline &timeline, Database &database, const Feed &feed,
             series.counts[i] = isKnown[size_t(i)] ? count : series.counts[i];
         }
     }
-    return {&feed, start, std::move(revisions)};
+    return {&feed, start, std::move(revisions), std::move(isKnown)};
+}
+
+/// A service that only a feed's partner has was absent wherever the feed knows the registry.
+void addAbsences(const FeedColumns &columns, std::map<ServiceId, Timeline::Series> &all)
+{
+    for (auto &[id, series] : all) {
+        if (!columns.feed->partner || columns.feed->isPartial
+            || id.registry != columns.feed->source.registry)
+            continue;
+        for (qsizetype i = 0; i < series.counts.size(); ++i) {
+            if (columns.isKnown[size_t(i)])
+                series.counts[i] = std::max(series.counts.at(i), 0);
+        }
+    }
 }
 
 /// Gives the services of summaries their states and marks.
@@ -341,12 +354,12 @@ void addNotes(Timeline &timeline, const QList<JournalEntry> &notes)
 } // namespace
 
 Timeline readTimeline(Database &database, const QList<HistorySource> &sources,
-                      const HistoryQuery &query)
+                      const HistoryQuery &query, const SharedView &shared)
 {
     const qint64 since = query.from.time.isValid() ? query.from.time.toMSecsSinceEpoch() : 0;
     const qint64 until = query.to.time.isValid() ? query.to.time.toMSecsSinceEpoch() : openEnd;
-    const HistoryReader reader(database, sources);
-    const QList<Stretch> stretches = stretchesSince(database, reader.feeds(), since, until);
+    const HistoryReader reader(database, sources, shared);
+    const QList<Stretch> stretches = stretchesSince(reader.feeds(), since, until);
     Timeline timeline{.span = reader.span(query)};
     if (stretches.isEmpty())
         return timeline;
@@ -356,8 +369,9 @@ Timeline readTimeline(Database &database, const QList<HistorySource> &sources,
     QString host;
     for (const QList<ServicesByRow> wanted = reader.wantedServices(query, host);
          const ServicesByRow &services : wanted)
-        feeds.push_back(
-            addCounts(timeline, database, reader.feeds().at(std::ssize(feeds)), services, all));
+        feeds.push_back(addCounts(timeline, reader.feeds().at(std::ssize(feeds)), services, all));
+    for (const FeedColumns &each : feeds)
+        addAbsences(each, all);
     const SummaryMarker marker(timeline, feeds, until == openEnd);
     QHash<ServiceId, qsizetype> places; // so that the first rows show every larger incident
     for (const HistorySummary &summary : std::as_const(timeline.span.summaries)) {
@@ -385,8 +399,8 @@ Timeline readTimeline(Database &database, const QList<HistorySource> &sources,
                                                    std::ranges::max(each.marks));
                              });
     const Stretch &first = stretches.first();
-    addNotes(timeline, JournalTable::notes(database, first.isObserved ? first.began : first.ended,
-                                           until, HistoryQuery::defaultMaxEvents));
+    addNotes(timeline, reader.notes({first.isObserved ? first.began : first.ended, until},
+                                    HistoryQuery::defaultMaxEvents));
     return timeline;
 }
 

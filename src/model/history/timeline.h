@@ -39,6 +39,6 @@ struct Timeline
 /// The period is that of the times of `query.from` and `query.to`. The summaries of the span give
 /// the states and marks. Call it in a transaction.
 Timeline readTimeline(Database &database, const QList<HistorySource> &sources,
-                      const HistoryQuery &query);
+                      const HistoryQuery &query, const SharedView &shared = {});
 
 } // namespace EtcdRegistry

@@ -162,7 +162,7 @@ void Journal::recordLoops(const QList<Cause> &causes)
 {
     const QSet<ServiceId> known = std::exchange(m_looping, {});
     const auto isNew = [this](const Lifetime &each) {
-        return std::max(each.began.earliest, each.ended.earliest) >= m_started;
+        return !each.isShared && std::max(each.began.earliest, each.ended.earliest) >= m_started;
     };
     for (const Cause &cause : causes) {
         if (cause.kind != Cause::Kind::Restarts || std::ranges::none_of(cause.members, isNew))

@@ -92,7 +92,8 @@ struct JournalEntry
     std::optional<Error> error;
     RegistryId registry; ///< null: the entry is about the cluster, or does not say
     OwnChange ownChange = OwnChange::None;
-    QString version{}; ///< Joined, if it was read from the history; never stored
+    QString version{};     ///< Joined, if it was read from the history; never stored
+    bool isShared = false; ///< a recorder on another machine noted it; never stored
 
     static JournalEntry about(const Instance &subject, Kind kind, const QDateTime &time);
     /// A live or recorded change, without its time. `before` may be null.

@@ -103,7 +103,9 @@ Headline headlineAbout(const Subject &subject, const RegistryTitles &titles)
     QString text = subject.cause ? causeText(*subject.cause, titles)
                                  : whatHappenedTo(*subject.service,
                                                   titles.placeAndName(subject.service->id()));
-    if (subject.level == Level::Note)
+    if (subject.level == Level::Note && subject.service && !subject.service->answeredOn.isEmpty())
+        text = HeadlineText::tr("%1 %2.").arg(text, answerText(*subject.service));
+    else if (subject.level == Level::Note)
         text = HeadlineText::tr("%1 Nothing points to a failure.").arg(text);
     else if (subject.level == Level::Question)
         text = HeadlineText::tr("%1 Was this intended?").arg(text);

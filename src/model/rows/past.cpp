@@ -92,6 +92,18 @@ QString Lifetime::fingerprint() const
         QCryptographicHash::hash(identity, QCryptographicHash::Sha1).first(6).toHex());
 }
 
+bool Dismissal::covers(const Lifetime &departure) const
+{
+    return departure.instance->modRevision < revision
+           && fingerprints.contains(departure.fingerprint());
+}
+
+void Dismissal::add(const Lifetime &departure)
+{
+    fingerprints.insert(departure.fingerprint());
+    revision = std::max(revision, departure.instance->modRevision + 1);
+}
+
 void ServicePast::merge(const ServicePast &other)
 {
     QMultiHash<QString, qsizetype> byKey;
@@ -116,9 +128,13 @@ void ServicePast::merge(const ServicePast &other)
         Lifetime &known = departures[*same];
         if (!known.began.isExact() && added.began.latest != 0)
             known.began = added.began;
-        if (!known.ended.isExact() && added.ended.isExact()) {
+        if (added.isShared && known.wasObservedHere())
+            continue;
+        if (known.ended.isExact() ? known.isShared && added.wasObservedHere()
+                                  : added.ended.isExact()) {
             known.ended = added.ended;
             known.exit = added.exit;
+            known.isShared = added.isShared;
         }
         if (added.lastSeen == 0) {
             known.ended.revision = added.ended.revision;
@@ -127,7 +143,9 @@ void ServicePast::merge(const ServicePast &other)
         known.checkpoint = std::max(known.checkpoint, added.checkpoint);
     }
     for (const auto &[key, start] : other.starts.asKeyValueRange()) {
-        if (Stamp &known = starts[key]; known.revision < start.revision)
+        if (Stamp &known = starts[key];
+            known.revision < start.revision
+            || (known.revision == start.revision && !known.isExact() && start.isExact()))
             known = start;
     }
     if (other.lastChange.revision > lastChange.revision)

@@ -48,12 +48,14 @@ struct Lifetime
     /// Set by the review: it only stands for a loss, which may have been that of its successor.
     bool isPlaceUnknown = false;
     bool isAddressRegistered = false; ///< likewise: a present key of its service has its address
+    bool isShared = false; ///< only the shared history knows of its end, or when that was
 
     /// `last`: as it was before the event of this kind ended it.
     static Lifetime endedBy(Change::Kind kind, const PackedInstancePtr &last, Stamp began,
                             const Stamp &ended);
 
     bool hasFailed() const { return exit == Exit::Expired || exit == Exit::Unknown; }
+    bool wasObservedHere() const { return ended.isExact() && !isShared; } ///< its end
     /// Identifies it in every program. Unlike a revision, a rebuilt cluster does not reuse it.
     QString fingerprint() const;
     bool operator==(const Lifetime &) const = default;
@@ -102,13 +104,6 @@ using EtcdOutages = QList<EtcdOutage>; ///< the oldest first
 /// Merges it with those that it overlaps or adjoins.
 void addOutage(EtcdOutages &outages, EtcdOutage added);
 
-struct RecentPast
-{
-    QList<RegistryPast> registries{}; ///< a registry can occur once for each source
-    TestJoins testJoins{};
-    EtcdOutages outages{};
-};
-
 /// What the user expects of a service.
 struct Expectation
 {
@@ -132,7 +127,28 @@ struct Dismissal
     QSet<QString> permanentKeys{};
 
     bool isEmpty() const { return revision == 0 && permanentKeys.isEmpty(); }
+    bool covers(const Lifetime &departure) const;
+    void add(const Lifetime &departure);
     bool operator==(const Dismissal &) const = default;
+};
+
+/// What the user of a shared history's recorder has answered about a service.
+struct RecorderAnswer
+{
+    QString recorder{}; ///< the name of its machine
+    Dismissal dismissal{};
+    bool isOptional = false;
+
+    bool operator==(const RecorderAnswer &) const = default;
+};
+
+struct RecentPast
+{
+    QList<RegistryPast> registries{}; ///< a registry can occur once for each source
+    TestJoins testJoins{};
+    EtcdOutages outages{};
+    std::map<ServiceId, RecorderAnswer> answers{};
+    QSet<RegistryId> recording{}; ///< a recorder is sharing their history
 };
 
 using KeysByService = std::map<ServiceId, QSet<QString>>;

@@ -91,6 +91,8 @@ struct ServiceCounts
     Symptoms symptoms{};
     int oursInTraffic = 0;      ///< of `inTraffic`; test registrations make up for no loss
     bool hasOthersKeys = false; ///< that no program on this machine and no scenario has registered
+    bool hasRecorder = false;   ///< one is sharing the history of its registry
+    QString answeredOn{};       ///< the recorder on whose machine `rule` was chosen; else empty
 
     ServiceId id() const { return {registry, nameSpace, service}; }
     bool operator==(const ServiceCounts &) const = default;
@@ -115,10 +117,10 @@ struct RowsUpdate
     QList<ServiceId> dormant;            ///< optional services that are absent, and no longer shown
     QHash<ServiceId, ServicePast> pasts; ///< the record of lifetimes
     ClusterPast cluster;                 ///< with which the history judges earlier events
-    QList<ServiceId> dismissed;          ///< services with a dismissal
-    QList<ServiceCounts> unlisted;       ///< absent services that have a note, but no row
-    QList<ServiceId> patterns;           ///< the stored ones; see Expectation::isPattern
-    QList<ServiceId> orphanedMinimums;   ///< services with a minimum, whose layout has gone
+    QHash<ServiceId, Dismissal> dismissals;
+    QList<ServiceCounts> unlisted;     ///< absent services that have a note, but no row
+    QList<ServiceId> patterns;         ///< the stored ones; see Expectation::isPattern
+    QList<ServiceId> orphanedMinimums; ///< services with a minimum, whose layout has gone
     QStringList ambiguities; ///< sentences about expected names that could not be resolved
 
     /// Whether rows were added or removed, so that indexes have changed.

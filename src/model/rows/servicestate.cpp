@@ -127,6 +127,15 @@ static QString selfReportsText(const PackedInstances &instances)
     return reports.join(u"; ");
 }
 
+QString answerText(const ServiceCounts &service)
+{
+    if (service.answeredOn.isEmpty())
+        return {};
+    return (service.rule == Rule::Optional ? ServiceStateText::tr("Marked optional on %1")
+                                           : ServiceStateText::tr("Dismissed on %1"))
+        .arg(plainText(service.answeredOn, 64));
+}
+
 QStringList noteTexts(const ServiceCounts &service, const QDateTime &now)
 {
     QStringList notes;
@@ -138,6 +147,8 @@ QStringList noteTexts(const ServiceCounts &service, const QDateTime &now)
              departed > 0 && shortageTexts(service, now).isEmpty()
              && (service.inTraffic > 0 || !service.reasons || service.reasons == Reason::Absent))
         notes += lossText(service, departed);
+    if (!service.answeredOn.isEmpty())
+        notes += answerText(service);
     if (service.unobservedRestarts > 0)
         notes +=
             ServiceStateText::tr("Restarted %L1 times unobserved").arg(service.unobservedRestarts);
@@ -273,6 +284,7 @@ QString evidenceText(const ServiceCounts &service)
     static constexpr std::array texts{
         "",
         "",
+        QT_TRANSLATE_NOOP("EtcdRegistry::ServiceState", "Dismissed: it was intended."),
         QT_TRANSLATE_NOOP("EtcdRegistry::ServiceState", "Optional: it may be absent."),
         QT_TRANSLATE_NOOP("EtcdRegistry::ServiceState", "Ours: it was ended from this machine."),
         QT_TRANSLATE_NOOP("EtcdRegistry::ServiceState",
@@ -303,6 +315,12 @@ QString evidenceText(const ServiceCounts &service)
         parts += ServiceStateText::tr("%1 Last departure: %2.")
                      .arg(ServiceStateText::tr(texts.at(size_t(service.rule))),
                           service.lastDeparture.bounds().text());
+    if (!service.answeredOn.isEmpty())
+        parts += ServiceStateText::tr("%1, which records for the team.").arg(answerText(service));
+    if (service.counts.questions > 0 && !service.isDevelopment && !service.lastDeparture.isExact()
+        && !service.hasRecorder)
+        parts += ServiceStateText::tr("Nobody was watching. To know next time, keep etcd-registry "
+                                      "watch --record --share running on a server.");
     if (service.restarts > 0)
         parts += ServiceStateText::tr("Restarting: one process started %L1 times in a row.")
                      .arg(service.restarts + 1);

@@ -27,6 +27,8 @@ qint64 urgencyOf(const ServiceCounts &service);
 
 QStringList reasonWords(Reasons reasons); ///< for scripts: "lost", "below-minimum", ...
 
+/// "Dismissed on ops-1", a plain line; empty: no recorder's answer applies.
+QString answerText(const ServiceCounts &service);
 /// Facts that raise no alarm: "8 up, was 9", "Rollout at 3 of 10 for 20 min".
 QStringList noteTexts(const ServiceCounts &service,
                       const QDateTime &now = QDateTime::currentDateTimeUtc());

@@ -33,6 +33,7 @@ using Reasons = QFlags<Reason>;
 enum class Rule : quint8 {
     None,
     Replaced,
+    Dismissed, ///< on the recorder's machine
     Optional,
     Ours,
     Job,

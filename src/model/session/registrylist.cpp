@@ -72,6 +72,9 @@ RegistryList::RegistryList(const ConnectionString &connection, LiveCluster &live
                 if (!isShown(registry))
                     return;
                 m_statuses.insert(registry, status);
+                if (isSettled(status) && m_suggested.remove(registry) && status.error
+                    && !status.error->retryable() && m_statuses.size() > 1)
+                    unfollow(registry);
                 if (status.freshness != LiveStatus::Freshness::Connecting || isUnreadable(status))
                     search(); // only now, so that it does not delay the first rows
                 summarize();
@@ -159,11 +162,31 @@ void RegistryList::setShown(RegistryId registry, bool shown)
 void RegistryList::offer(RegistryId registry)
 {
     m_isOwnFound |= registry == m_own;
+    m_suggested.remove(registry);
+    if (covers(registry) && !isRedundant(registry))
+        follow(registry);
+}
+
+bool RegistryList::covers(RegistryId registry) const
+{
     const bool isOwnElsewhere = m_coversBothStores && registry.layout() == m_own.layout()
                                 && registry.root() == m_own.root();
-    if ((m_isAutomatic || isOwnElsewhere) && m_choices.value(registry, true)
-        && m_onlyStore.value_or(registry.api()) == registry.api() && !isRedundant(registry))
+    return isShown(registry)
+           || ((m_isAutomatic || isOwnElsewhere) && m_choices.value(registry, true)
+               && m_onlyStore.value_or(registry.api()) == registry.api());
+}
+
+void RegistryList::suggest(const QList<RegistryId> &registries)
+{
+    const qsizetype before = m_statuses.size();
+    for (const RegistryId registry : registries) {
+        if (isShown(registry) || !covers(registry) || isRedundant(registry))
+            continue;
+        m_suggested += registry;
         follow(registry);
+    }
+    if (m_statuses.size() != before)
+        summarize();
 }
 
 void RegistryList::recall(const RegistryMoves &registries)

@@ -12,6 +12,7 @@
 #include "model/session/ownrecords.h"
 #include "model/session/sessionedits.h"
 #include "model/session/storedname.h"
+#include "model/sharing/sharedreader.h"
 #include "registryaccess.h"
 
 #include <algorithm>
@@ -161,6 +162,7 @@ void Session::connectHistory()
                 });
                 m_journalModel.prepend(entries);
             });
+    connect(m_history.get(), &History::statusChanged, this, &Session::followShared);
     connect(m_history.get(), &History::registriesFound, &m_registries, &RegistryList::recall);
     connect(this, &Session::servicesAssessed, this,
             [this](const RowsUpdatePtr &update) { m_history->setVerdict(*update); });
@@ -230,9 +232,13 @@ void Session::identifyCluster()
         if (!members && members.error().retryable()) // the ID names the file
             QTimer::singleShot(nodesInterval, this, &Session::identifyCluster);
         const ClusterIdentity cluster = ClusterIdentity::of(members);
-        if (members || !members.error().retryable())
-            m_history->setOwner({cluster.id, cluster.addressesVia(connection()),
-                                 journalFileNames(asStored(connection()))});
+        if (members || !members.error().retryable()) {
+            const QSet<QString> addresses = cluster.addressesVia(connection());
+            m_history->setOwner({cluster.id, addresses, journalFileNames(asStored(connection()))});
+            m_members = members ? *members : QList<Node>();
+            m_cacheFolder = SegmentCache::folderFor(cluster.id, addresses);
+            followShared();
+        }
         if (!m_serviceFile)
             return;
         m_edits->open(members) | then(this, [this, cluster] {
@@ -257,7 +263,36 @@ void Session::start(const RegistryList::Choices &choices)
         registry().setNodesInterval(nodesInterval);
     });
     m_tickTimer.start();
+    if (m_history->isRecording() && !connection().hasLocalHistory)
+        prepareSharedReader();
     m_registries.start(choices);
+}
+
+void Session::prepareSharedReader()
+{
+    const auto scope = [this] {
+        const bool hasClocks = std::ranges::any_of(
+            nodes(), [](const Node &each) { return each.clockAhead.has_value(); });
+        return SharedReader::Scope{
+            .shown = m_registries.readable(),
+            .covers = [this](RegistryId registry) { return m_registries.covers(registry); },
+            .coversAll = m_registries.isAutomatic() && !connection().api,
+            .nodes = hasClocks ? nodes() : m_members,
+            .cacheFolder = m_history->mayUseDisk() ? m_cacheFolder : QString()};
+    };
+    m_sharedReader = std::make_unique<SharedReader>(RegistryAccess::connectionTo(registry(), {}),
+                                                    *m_history, scope);
+    connect(m_sharedReader.get(), &SharedReader::registriesFound, &m_registries,
+            &RegistryList::suggest);
+}
+
+void Session::followShared()
+{
+    if (!m_sharedReader)
+        return;
+    m_sharedReader->setWatching(m_registries.isCurrent() && m_history->isSettled());
+    if (m_registries.isComplete() && !m_cacheFolder.isEmpty())
+        m_sharedReader->start();
 }
 
 void Session::learnSpares()
@@ -300,6 +335,7 @@ void Session::updateStatus()
         identifyCluster();
     m_history->setRegistries(m_registries.readable());
     m_history->setCutOff(freshness() == Freshness::Stale);
+    followShared();
     m_health->advance();
     const bool showsAll = m_registries.isAutomatic() && !connection().api;
     if (freshness() == Freshness::Live && m_registries.isComplete() && rows().isEmpty() && !showsAll

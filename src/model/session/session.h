@@ -21,6 +21,7 @@ class HistoryStore;
 class Journal;
 class RowKeeper;
 class SessionEdits;
+class SharedReader;
 
 /// An open connection to a cluster. It owns the RegistryModel and the threads, and feeds the model
 /// from a LiveCluster. When no node answers, the rows stay and the session goes on trying. Needs an
@@ -119,6 +120,8 @@ private:
     void startLiveThread();
     void connectModel();
     void connectHistory();
+    void prepareSharedReader();
+    void followShared();
     void tick();
     void identifyCluster();
     void apply(const RowsUpdatePtr &update);
@@ -141,7 +144,10 @@ private:
     RegistryModel m_model;
     std::unique_ptr<SessionEdits> m_edits;
     std::unique_ptr<SessionHealth> m_health;
-    bool m_isIdentifying = false; ///< it stays set when that has succeeded
+    std::unique_ptr<SharedReader> m_sharedReader; ///< null unless the history is recording
+    QList<Node> m_members;                        ///< when the cluster was identified
+    QString m_cacheFolder;                        ///< of the shared history; empty until then
+    bool m_isIdentifying = false;                 ///< it stays set when that has succeeded
     bool m_learnsSpares = false;
     bool m_hasError = false; ///< status() had one
 

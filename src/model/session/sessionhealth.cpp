@@ -27,6 +27,7 @@ SessionHealth::SessionHealth(Session &session, RowKeeper &keeper, Journal &journ
 {
     connect(&m_expectationsTimer, &QTimer::timeout, this, &SessionHealth::applyExpectations);
     connect(&session.history(), &History::statusChanged, this, &SessionHealth::loadPast);
+    connect(&session.history(), &History::sharedNews, this, &SessionHealth::mergeSharedNews);
 }
 
 SessionHealth::Readiness SessionHealth::readiness() const
@@ -72,9 +73,10 @@ QStringList SessionHealth::pastProblems() const
 
 QString SessionHealth::pastWarning() const
 {
-    const QString problems = m_missing.testFlag(Past) && m_session.history().isRecording()
+    const History &history = m_session.history();
+    const QString problems = m_missing.testFlag(Past) && history.isRecording()
                                  ? tr("The past has not been read yet.")
-                                 : pastProblems().join(u' ');
+                                 : (pastProblems() + history.shared().warnings()).join(u' ');
     return problems.isEmpty() ? QString() : tr("Earlier losses may be missing. %1").arg(problems);
 }
 
@@ -309,6 +311,17 @@ QFuture<Result<void>> SessionHealth::detectAt(qint64 revision)
                  m_session.registries().recall(found);
                  return result || isFutureRevision(result.error()) ? Result<void>() : result;
              });
+}
+
+/// The verdict stays ready meanwhile. A past that is still to be read will have the news.
+void SessionHealth::mergeSharedNews()
+{
+    if (!m_requested.testFlag(Past))
+        return;
+    m_session.history().recentPast() | then(this, [this](const Result<RecentPast> &past) {
+        if (past)
+            change([past](HealthMonitor &health) { health.merge(*past, {}); });
+    });
 }
 
 /// For all registries at once, as a cause can span them; and again after each backfill.

@@ -73,6 +73,7 @@ private:
     void keepMonitoring();
     void applyExpectations();
     void loadPast();
+    void mergeSharedNews();
 
     Session &m_session;
     RowKeeper &m_keeper;

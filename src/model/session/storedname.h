@@ -14,6 +14,7 @@ inline ConnectionString asStored(ConnectionString connection)
     connection.hasTimeout = false;
     connection.hasDeadline = false;
     connection.namedHostsOnly = false;
+    connection.hasLocalHistory = false;
     connection.isDirect = false;
     connection.portlessHosts.clear();
     return connection;

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "model/history/changerater.h"
+#include "model/history/sharedbatch.h"
+#include "model/journal/journalentry.h"
+
+namespace EtcdRegistry {
+
+// Reads a machine's own history as batches. Call these in a transaction.
+
+constexpr std::chrono::days sharedHistoryAge{7};
+constexpr std::chrono::days baselineInterval{1};
+
+struct BatchRequest
+{
+    const SharedBatch *last = nullptr; ///< that the batch follows; null: it is the first
+    bool mayBeFarBehind = true;        ///< so that the oldest events may have to be skipped
+    bool wantsBaseline = false;
+    bool hasRoom = true; ///< for minor changes
+    EpochMs now = 0;
+};
+
+/// The next events, without noise and with their secrets masked. It is a baseline if one is wanted
+/// or due, or if the feed does not continue the last batch. No value: the feed is not that far yet.
+std::optional<SharedBatch> readBatch(const Feed &feed, const BatchRequest &request,
+                                     ChangeRater &rater);
+
+QList<SharedEvent> storedVersionsAt(const Feed &feed, qint64 revision); ///< not masked
+
+/// Masks the value as the window does. False: a secret is in the key, or is encoded, and stays.
+bool maskVersion(RegistryId registry, SharedEvent &version);
+
+JournalEntry journalEntryOf(const SharedNote &note); ///< without its service
+
+} // namespace EtcdRegistry

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "etcd/values.h"
+#include "model/history/sharedbatch.h"
+
+namespace EtcdRegistry {
+
+// The keys and values of a shared history; see docs/internals/shared-history.md. Pure; any thread.
+
+constexpr int segmentFormatVersion = 1;
+constexpr qsizetype maxSegmentBytes = 256 << 10;
+/// What a reader spends on all batches; see DecodedBatch::cost.
+constexpr qint64 maxSharedCost = 128 << 20;
+constexpr QLatin1StringView sharedHistoryPrefix{"/etcd-registry-browser/history/"};
+
+QString sharedPrefixOf(RegistryId registry);
+RegistryId registryOfSegment(const QString &key); ///< null: it is not below such a prefix
+/// Whether the value is the one that its key was made for.
+bool isIntactSegment(const Entry &segment);
+qint64 leaseOfSegment(const QByteArray &value); ///< its writer's lock; 0: not known
+
+/// Where a batch belongs.
+struct BatchPlace
+{
+    qint64 sequence = 0;
+    int level = 0;         ///< how often it was merged
+    quint64 clusterId = 0; ///< 0: not known
+    qint64 lease = 0;
+};
+
+struct EncodedBatch
+{
+    QList<Entry> segments{};
+    qint64 cost = 0; ///< see DecodedBatch
+};
+EncodedBatch encodeBatch(SharedBatch batch, RegistryId registry, const BatchPlace &place);
+
+struct DecodedBatch
+{
+    enum class Fault : quint8 { None, Unfinished, Damaged, Newer, Foreign };
+
+    QList<Entry> segments{};
+    Fault fault = Fault::None;
+    BatchPlace place{};
+    SharedBatch batch{};
+    qint64 cost = 0; ///< its size after decompression, and an allowance for each record
+};
+
+/// `segments`: of one registry, sorted by key, and from anybody. Subtracts the costs from `budget`.
+/// What exceeds it counts as damaged.
+QList<DecodedBatch> decodeBatches(const QList<Entry> &segments, quint64 clusterId, qint64 &budget);
+
+} // namespace EtcdRegistry

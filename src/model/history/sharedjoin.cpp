@@ -1,0 +1,242 @@
+// SPDX-License-Identifier: MIT
+#include "model/history/sharedjoin.h"
+
+#include "etcd/gatewayjson.h"
+#include "model/health/rules.h"
+#include "model/history/clusternotes.h"
+#include "model/history/pastreader.h"
+#include "model/history/storedevents.h"
+
+namespace EtcdRegistry {
+
+using namespace std::chrono_literals;
+
+namespace {
+
+/// Whether the own history would have an event of this revision, or will have it in a moment.
+bool isOwnRevision(const Feed &shared, qint64 revision)
+{
+    const Feed *own = shared.partner.get();
+    return own && (own->covers(revision - 1, revision) || revision > own->lastRevision());
+}
+
+/// For an event that is only the net effect of a gap in the own history.
+void findTrueEvent(HistoryEvent &event, const Feed &feed)
+{
+    qint64 after = 0;
+    qint64 until = openEnd;
+    for (const CoveredSpan &span : feed.partner->spans) {
+        if (span.last < event.revision)
+            after = std::max(after, span.last);
+        else
+            until = std::min(until, span.first);
+    }
+    const QByteArray key = GatewayJson::bytesOf(event.instance->key);
+    const qint64 hash = storedKeyHash(feed.id, key);
+    if (event.kind == Change::Kind::Joined) {
+        auto row = feed.database->query(
+            "SELECT revision, began FROM versions INDEXED BY versions_by_key WHERE hash = ? AND "
+            "key "
+            "= ? AND revision > ? AND revision <= ? AND beginning IN (1, 4) ORDER BY revision DESC",
+            {hash, key, after, until});
+        if (row.next()) {
+            event.revision = row.integer(0);
+            event.when = feed.timeOf(row.integer(0), row.integer(1));
+        }
+    } else if (auto row = feed.database->query(
+                   "SELECT key, value, created, revision, lease, ending, ended, until FROM "
+                   "versions "
+                   "INDEXED BY versions_by_key WHERE hash = ? AND key = ? AND until > ? AND until "
+                   "<= ? AND ending >= 3 ORDER BY until",
+                   {hash, key, after, until});
+               row.next()) {
+        const HistoryEvent found = storedEnding(feed, row);
+        event.kind = found.kind;
+        event.revision = found.revision;
+        event.isRevisionExact = found.isRevisionExact;
+        event.when = found.when;
+    }
+}
+
+bool beginsSilence(const JournalEntry &note)
+{
+    return note.what == JournalEntry::What::CutOff || note.what == JournalEntry::What::NoLeader;
+}
+
+bool endsSilence(const JournalEntry &note)
+{
+    using enum JournalEntry::What;
+    return note.what == Led || note.what == Recovered || note.what == Connected;
+}
+
+/// Whether this machine was watching at the time of the entry, or has noted the same.
+bool isKnownHere(const JournalEntry &entry, const QList<JournalEntry> &own,
+                 const QList<TimeSpan> &observed)
+{
+    const auto placeOf = [&](std::chrono::seconds later) {
+        return std::ranges::lower_bound(own, entry.time.addSecs(later.count()), {},
+                                        &JournalEntry::time);
+    };
+    const auto isSame = [&entry](const JournalEntry &each) {
+        return beginsSilence(entry) ? beginsSilence(each)
+                                    : each.what == entry.what && each.key == entry.key;
+    };
+    const auto contains = [time = entry.time.toMSecsSinceEpoch()](const TimeSpan &each) {
+        return each.first <= time && time <= each.second;
+    };
+    return std::ranges::any_of(observed, contains)
+           || std::any_of(placeOf(-10s), placeOf(10s), isSame);
+}
+
+/// The own starts of a service, where the shared history has seen them happen.
+void joinStarts(const QList<ServicePast *> &own, const ServicePast &shared, ServicePast &joined)
+{
+    QHash<QString, Stamp> starts = shared.starts;
+    for (const ServicePast *past : own) {
+        for (const Lifetime &each : past->departures) {
+            if (const QString key = each.instance->key();
+                starts.value(key).revision < each.ended.revision)
+                starts.remove(key);
+        }
+        for (auto each = past->starts.cbegin(); each != past->starts.cend(); ++each) {
+            if (each->isExact() || !starts.value(each.key()).isExact())
+                starts.remove(each.key());
+        }
+    }
+    for (ServicePast *past : own) {
+        for (auto key = starts.keyBegin(); key != starts.keyEnd(); ++key)
+            past->starts.remove(*key);
+    }
+    joined.starts = starts;
+}
+
+ServicePast addedBy(const ServicePast &shared, const QList<ServicePast *> &own, const Feed &feed)
+{
+    QSet<std::pair<QString, qint64>> untimed;
+    for (const ServicePast *past : own) {
+        for (const Lifetime &each : past->departures) {
+            if (!each.ended.isExact())
+                untimed.insert({each.instance->key(), each.ended.revision});
+        }
+    }
+    ServicePast added{.lastChange = shared.lastChange, .ttl = shared.ttl};
+    for (const Lifetime &each : shared.departures) {
+        if (!isOwnRevision(feed, each.ended.revision)
+            || untimed.contains({each.instance->key(), each.ended.revision}))
+            added.departures.emplaceBack(each).isShared = true;
+    }
+    joinStarts(own, shared, added);
+    return added;
+}
+
+/// The last own past of the registry gets what the shared feed adds.
+void joinRegistryPast(RecentPast &past, const Feed &feed, const QList<Lifetime> &missed,
+                      EpochMs since)
+{
+    const RegistryId registry = feed.source.registry;
+    RegistryPast shared = readRegistryPast(feed, servicesIn(feed), since);
+    for (const Lifetime &each : missed) {
+        if (each.ended.revision <= shared.firstRevision)
+            shared.services[ServiceId::of(*each.instance)].departures.prepend(each);
+    }
+    if (std::ranges::count(past.registries, registry, &RegistryPast::registry) == 0)
+        past.registries.append({.registry = registry,
+                                .era = feed.era,
+                                .firstRevision = shared.firstRevision,
+                                .lastRevision = openEnd});
+    QList<RegistryPast *> own;
+    for (RegistryPast &each : past.registries) {
+        if (each.registry == registry)
+            own += &each;
+    }
+    for (const auto &[id, service] : shared.services) {
+        QList<ServicePast *> known;
+        for (RegistryPast *each : std::as_const(own)) {
+            if (const auto found = each->services.find(id); found != each->services.end())
+                known += &found->second;
+        }
+        const ServicePast added = addedBy(service, known, feed);
+        own.last()->services[id].merge(added);
+    }
+    RegistryPast &last = *own.last();
+    if (feed.isPartial)
+        return;
+    last.firstRevision = std::min(last.firstRevision, shared.firstRevision);
+    last.observed = shared.observed + last.observed;
+}
+
+} // namespace
+
+void joinEvents(QList<HistoryEvent> &own, const QList<HistoryEvent> &shared, const Feed &feed,
+                std::pair<qint64, qint64> revisions)
+{
+    const auto isOfFeed = [&feed](const HistoryEvent &each) {
+        return feed.partner && each.era == feed.era
+               && each.instance->registry == feed.source.registry;
+    };
+    const auto identityOf = [](const HistoryEvent &event) {
+        return std::pair(event.instance->key,
+                         isGone(event.kind) ? -event.revision : event.revision);
+    };
+    for (HistoryEvent &each : own) {
+        if (isOfFeed(each) && each.kind != Change::Kind::Changed && !each.when.isExact()
+            && !isOwnRevision(feed, each.revision))
+            findTrueEvent(each, feed);
+    }
+    own.removeIf([&](const HistoryEvent &each) {
+        return isOfFeed(each)
+               && (each.revision <= revisions.first || each.revision > revisions.second);
+    });
+    QHash<std::pair<QString, qint64>, qsizetype> places;
+    for (qsizetype i = 0; i < own.size(); ++i) {
+        if (isOfFeed(own.at(i)))
+            places.insert(identityOf(own.at(i)), i);
+    }
+    for (const HistoryEvent &event : shared) {
+        const qsizetype place = places.value(identityOf(event), -1);
+        if (place < 0 && !isOwnRevision(feed, event.revision))
+            own.emplaceBack(event).isShared = true;
+        if (place < 0 || own.at(place).when.isExact() || !event.when.isExact())
+            continue;
+        own[place].when = event.when;
+        if (isGone(event.kind))
+            own[place].kind = event.kind;
+    }
+}
+
+QList<JournalEntry> joinedEntries(const QList<JournalEntry> &own, const QList<JournalEntry> &shared,
+                                  const QList<TimeSpan> &observed, TimeSpan times)
+{
+    QList<JournalEntry> all = own;
+    bool isSilent = false;
+    for (const JournalEntry &entry : shared) {
+        const EpochMs time = entry.time.toMSecsSinceEpoch();
+        // The end of a silence belongs to its beginning.
+        const bool isAdded = endsSilence(entry) ? std::exchange(isSilent, false)
+                                                : !isKnownHere(entry, own, observed);
+        isSilent |= isAdded && beginsSilence(entry);
+        if (isAdded && times.first < time && time <= times.second)
+            all += entry;
+    }
+    if (all.size() > own.size())
+        std::ranges::stable_sort(all, {}, &JournalEntry::time);
+    return all;
+}
+
+void joinRecentPast(RecentPast &past, const SharedView &shared, EpochMs now)
+{
+    const EpochMs since = now - inMs(HealthRules::memory);
+    QList<TimeSpan> observed;
+    for (const RegistryPast &each : std::as_const(past.registries))
+        observed += each.observed;
+    for (const EtcdOutages outages =
+             outagesIn(joinedEntries({}, shared.notes, observed, {since, openEnd}));
+         const EtcdOutage &each : outages)
+        addOutage(past.outages, each);
+    for (const Feed &feed : shared.feeds)
+        joinRegistryPast(past, feed, shared.missed.value(feed.source.registry), since);
+    past.answers = shared.answers;
+    past.recording = shared.recording;
+}
+
+} // namespace EtcdRegistry

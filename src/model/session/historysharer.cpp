@@ -1,0 +1,362 @@
+// SPDX-License-Identifier: MIT
+#include "model/session/historysharer.h"
+
+#include "base/json.h"
+#include "base/plaintext.h"
+#include "layout/layouts.h"
+#include "model/history/history.h"
+#include "model/session/session.h"
+#include "registryaccess.h"
+
+#include <QCryptographicHash>
+#include <QJsonDocument>
+#include <QSysInfo>
+#include <QtEndian>
+
+namespace EtcdRegistry {
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+constexpr auto shareInterval = 5s;
+constexpr auto shareLockTtl = 15s;
+constexpr auto standbyInterval = 2s;
+
+static QFuture<Result<void>> sharingDone(const Result<void> &result = {})
+{
+    return ready(result);
+}
+
+static Error sharingProblem(const QString &sentences)
+{
+    return {.code = Error::Code::InvalidArgument, .detail = sentences};
+}
+
+/// Two recorders on one machine differ in their data folders.
+static qint64 recorderOrigin()
+{
+    const QString place = QSysInfo::machineHostName() + ServiceFile::defaultFolder();
+    return qFromBigEndian<qint64>(
+        QCryptographicHash::hash(place.toUtf8(), QCryptographicHash::Sha1).constData());
+}
+
+HistorySharer::HistorySharer(Session &session)
+    : m_session(session)
+    , m_keys(RegistryAccess::connectionTo(session.registry(), {}), SharedKeys::Access::Write)
+{
+    m_timer.setSingleShot(true);
+    m_timer.setTimerType(Qt::PreciseTimer);
+    connect(&m_timer, &QTimer::timeout, this, &HistorySharer::step);
+    connect(&m_renewalTimer, &QTimer::timeout, this, &HistorySharer::renew);
+    m_renewalTimer.start(shareLockTtl / 5);
+    connect(&session, &Session::freshnessChanged, this, &HistorySharer::isSteady);
+    m_timer.start(0ms);
+}
+
+bool HistorySharer::isComplete() const
+{
+    return (m_state == State::Standby || m_state == State::Writing) && m_warnings.isEmpty();
+}
+
+QFuture<void> HistorySharer::stop()
+{
+    if (!m_stopped) {
+        m_stopped.emplace().start();
+        if (!m_isBusy)
+            m_timer.start(0ms);
+    }
+    return m_stopped->future();
+}
+
+void HistorySharer::setState(State state, const QString &news)
+{
+    m_state = state;
+    m_hasWorked |= state != State::Failing;
+    if (std::exchange(m_news, news) != news)
+        Q_EMIT reported(news);
+}
+
+QString HistorySharer::spaceProblem() const
+{
+    for (const Node &node : m_session.nodes()) {
+        if (std::ranges::any_of(node.troubles, tellsNoSpace))
+            return tr("etcd has a space alarm. Compact and defragment it, and disarm the alarm.");
+        if (node.reachable && node.limits.quota > 0
+            && node.databaseSize > node.limits.quota / 5 * 4)
+            return tr("etcd's database is over 80 % of its quota. Compact and defragment it.");
+    }
+    return {};
+}
+
+/// After an interruption, the history first has to find out whether etcd was restored.
+bool HistorySharer::isSteady()
+{
+    if (m_session.freshness() != Session::Freshness::Live)
+        m_steadyFrom = QDeadlineTimer::Forever;
+    else if (m_steadyFrom.isForever())
+        m_steadyFrom.setRemainingTime(m_hasWorked ? shareInterval : 0s);
+    return m_steadyFrom.hasExpired();
+}
+
+void HistorySharer::step()
+{
+    const bool isReady = isSteady() && m_session.knowsPast() && m_session.history().isSettled();
+    // A recorder that ends at once still shares what it has.
+    if (!isReady && (!m_stopped || (!m_hasWorked && !m_session.status().error)))
+        return m_timer.start(200ms);
+    m_isBusy = true;
+    m_isLast = m_stopped.has_value();
+    const QString problem = spaceProblem();
+    (!isReady             ? sharingDone()
+     : !problem.isEmpty() ? sharingDone(sharingProblem(problem))
+     : m_hasLock          ? check()
+                          : acquire())
+        | then(this, [this](const Result<void> &result) { conclude(result); });
+}
+
+void HistorySharer::conclude(const Result<void> &result)
+{
+    if (!result) {
+        const Error &error = result.error();
+        const QString reason =
+            isAccessError(error)
+                ? tr("%1 Grant the user read and write access to the v3 prefix %2.")
+                      .arg(error.message(), sharedHistoryPrefix)
+            : error.code == Error::Code::NotServed
+                ? tr("%1 A shared history needs etcd's v3 API.").arg(error.message())
+                : error.message();
+        const QString news = tr("The history is not being shared. %1").arg(reason);
+        if (!m_hasWorked && (isAccessError(error) || error.code == Error::Code::NotServed)) {
+            Q_EMIT refused(news);
+            return;
+        }
+        if (error.code != Error::Code::Conflict) // the next step shows who has the lock
+            setState(State::Failing, news);
+    }
+    // With another lease, a write that etcd carries out late fails.
+    (result && !m_isLast ? sharingDone() : release()) | then(this, [this](const Result<void> &) {
+        m_isBusy = false;
+        if (m_isLast)
+            m_stopped->finish();
+        else
+            m_timer.start(m_stopped                   ? 0s
+                          : m_state == State::Standby ? standbyInterval
+                                                      : shareInterval);
+    });
+}
+
+HistorySharer::Step HistorySharer::release()
+{
+    m_hasLock = false;
+    m_publisher.reset();
+    if (m_lease.id == 0)
+        return sharingDone();
+    return m_keys.store().revoke(m_lease) | then(this, [this](const Result<void> &revoked) {
+               if (!revoked && revoked.error().code != Error::Code::NotFound)
+                   return revoked;
+               m_lease = {};
+               return Result<void>();
+           });
+}
+
+void HistorySharer::renew()
+{
+    if (!m_hasLock)
+        return;
+    m_keys.store().keepAlive(
+        m_lease, {}, [self = QPointer(this), lease = m_lease](const Result<Renewal> &renewal) {
+            const bool isLost =
+                renewal ? renewal->needsNewLease : renewal.error().code == Error::Code::NotFound;
+            if (self && isLost && self->m_lease == lease)
+                self->m_hasLock = false;
+        });
+}
+
+/// Continues with `next` unless the step has failed.
+static auto andThen(QObject *context, auto next)
+{
+    return then(context, [next](const auto &result) {
+        return result ? next() : sharingDone(result.error());
+    });
+}
+
+HistorySharer::Step HistorySharer::acquire()
+{
+    const auto compare = [this](const Result<qint64> &compaction) {
+        if (!compaction)
+            return sharingDone(compaction.error());
+        m_compaction = *compaction;
+        if (m_exhaustedAt != m_compaction)
+            return lock();
+        return sharingDone(sharingProblem(
+            tr("32 MiB were written since etcd's last compaction, and only a compaction frees "
+               "them. Run etcdctl compact, or start etcd with --auto-compaction-retention.")));
+    };
+    const auto waitOrLock = [this, compare](const Result<std::optional<Entry>> &held) {
+        if (!held || !*held)
+            return held ? m_keys.compaction() | then(this, compare) : sharingDone(held.error());
+        if ((*held)->lease == 0)
+            return sharingDone(sharingProblem(
+                tr("The key %1 has no lease. Delete it.").arg(SharedKeys::lockKey())));
+        const QString holder = QJsonDocument::fromJson((*held)->value)["recorder"_L1].toString();
+        m_warnings.clear();
+        setState(State::Standby, tr("A recorder on %1 is sharing the history. This one takes over "
+                                    "when it stops.")
+                                     .arg(plainText(holder, 64)));
+        return sharingDone();
+    };
+    const auto findLock = [this, waitOrLock] {
+        return m_keys.store().find(SharedKeys::lockKey()) | then(this, waitOrLock);
+    };
+    const Step permitted = m_hasWorked
+                               ? release()
+                               : release() | andThen(this, [this] {
+                                     return m_keys.list() | andThen(this, [this] {
+                                                return m_keys.store().mayWrite(sharedHistoryPrefix);
+                                            });
+                                 });
+    return permitted | andThen(this, findLock);
+}
+
+HistorySharer::Step HistorySharer::lock()
+{
+    const auto confirm = [this](const Result<std::optional<Entry>> &held) {
+        m_hasLock = held && *held && (*held)->lease == m_lease.id;
+        return m_hasLock ? resume()
+                         : sharingDone(held ? Error{.code = Error::Code::Conflict} : held.error());
+    };
+    return m_keys.store().grant(shareLockTtl)
+           | then(this, [this, confirm](const Result<Lease> &lease) {
+                 if (!lease)
+                     return sharingDone(lease.error());
+                 m_lease = *lease;
+                 const QByteArray value =
+                     Json::object({{u"format"_s, QByteArray::number(segmentFormatVersion)},
+                                   {u"recorder"_s, Json::quoted(QSysInfo::machineHostName())}});
+                 // The value does not show whose the key is, as two recorders can share a machine.
+                 return m_keys.store().swap(
+                            {{.key = SharedKeys::lockKey(), .lease = lease->id}, value})
+                        | andThen(this, [this, confirm] {
+                              return m_keys.store().find(SharedKeys::lockKey())
+                                     | then(this, confirm);
+                          });
+             });
+}
+
+HistorySharer::Step HistorySharer::resume()
+{
+    const auto fetch = [this](const Result<QList<Entry>> &listed) {
+        QStringList keys;
+        for (const Entry &each : listed ? *listed : QList<Entry>())
+            keys += each.key;
+        return listed ? m_keys.fetch(keys) : ready(listed);
+    };
+    const auto decode = [this](const Result<QList<Entry>> &segments) {
+        if (!segments)
+            return sharingDone(segments.error());
+        const Publisher::Identity identity{.recorder = QSysInfo::machineHostName(),
+                                           .origin = recorderOrigin(),
+                                           .clusterId = m_keys.clusterId(),
+                                           .lease = m_lease.id};
+        return m_session.history().store().run([identity, all = *segments](HistoryStore &) {
+            QList<Entry> sorted = all;
+            std::ranges::sort(sorted, {}, &Entry::key);
+            return std::make_shared<Publisher>(identity, sorted);
+        }) | then(this, [this](const std::shared_ptr<Publisher> &publisher) {
+                   m_publisher = publisher;
+                   m_nextCheck.setRemainingTime(1min);
+                   m_wouldExpose.clear();
+                   return checkLogins();
+               });
+    };
+    return m_keys.list() | then(this, fetch) | then(this, decode);
+}
+
+/// Once a minute: whether etcd was compacted, and whether somebody has changed the segments.
+HistorySharer::Step HistorySharer::check()
+{
+    if (!m_nextCheck.hasExpired())
+        return checkLogins();
+    m_nextCheck.setRemainingTime(1min);
+    m_wouldExpose.clear();
+    const auto compare = [this](const Result<QList<Entry>> &listed) {
+        if (!listed)
+            return sharingDone(listed.error());
+        QStringList keys;
+        for (const Entry &each : *listed) {
+            if (const RegistryId registry = registryOfSegment(each.key);
+                !registry.isNull() && !m_publisher->newer().contains(registry))
+                keys += each.modRevision == each.createRevision ? each.key : QString();
+        }
+        return keys == m_publisher->keys() ? checkLogins() : resume();
+    };
+    return m_keys.compaction() | then(this, [this, compare](const Result<qint64> &compaction) {
+               m_compaction = compaction ? *compaction : m_compaction;
+               return m_keys.list() | then(this, compare);
+           });
+}
+
+HistorySharer::Step HistorySharer::checkLogins()
+{
+    for (const QList<RegistryId> all = m_session.registries().readable().keys();
+         const RegistryId registry : all) {
+        if (registry.api() != Api::V2 || m_wouldExpose.contains(registry))
+            continue;
+        return m_keys.wouldExpose(layoutOf(registry).prefix(m_session.connection().nameSpace))
+               | then(this, [this, registry](const Result<bool> &wouldExpose) {
+                     if (!wouldExpose)
+                         return sharingDone(wouldExpose.error());
+                     m_wouldExpose.insert(registry, *wouldExpose);
+                     return checkLogins();
+                 });
+    }
+    return publish();
+}
+
+HistorySharer::Step HistorySharer::publish()
+{
+    m_clockAhead = clockAheadOf(m_session.nodes(), m_clockAhead);
+    const QList<RegistryId> exposed = m_wouldExpose.keys(true);
+    const Publisher::Round round{.verdict = m_session.update(),
+                                 .withheld = {exposed.begin(), exposed.end()},
+                                 .compaction = m_compaction,
+                                 .clockAhead = m_clockAhead,
+                                 .isLast = m_isLast};
+    const auto plan = [publisher = m_publisher, round,
+                       checked = m_wouldExpose](Database &database, QList<HistorySource> sources) {
+        sources.removeIf([&checked](const HistorySource &each) {
+            return each.registry.api() == Api::V2 && !checked.contains(each.registry);
+        });
+        return publisher->next(database, sources, round);
+    };
+    const auto write = [this, exposed](const Result<Publisher::Plan> &planned) {
+        if (!planned)
+            return sharingDone(planned.error());
+        if (planned->isOverBudget) {
+            m_exhaustedAt = m_compaction;
+            return acquire();
+        }
+        QStringList warnings = planned->warnings;
+        for (const RegistryId registry : exposed)
+            warnings += tr("%1 is not shared, because it needs a login in v2, and v3 needs none. "
+                           "Enable authentication in v3.")
+                            .arg(RegistryTitles().registry(registry));
+        return m_keys.write(planned->write, m_lease.id, planned->anchor)
+               | andThen(this, [this, warnings, hasMore = planned->hasMore] {
+                     if (hasMore)
+                         return publish();
+                     setState(
+                         State::Writing,
+                         tr("Sharing the history in etcd, below %1.").arg(sharedHistoryPrefix));
+                     for (const QStringList before = std::exchange(m_warnings, warnings);
+                          const QString &warning : warnings) {
+                         if (!before.contains(warning))
+                             Q_EMIT reported(warning);
+                     }
+                     return sharingDone();
+                 });
+    };
+    return m_session.history().read(plan) | then(this, write);
+}
+
+} // namespace EtcdRegistry

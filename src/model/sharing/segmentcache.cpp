@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: MIT
+#include "model/sharing/segmentcache.h"
+
+#include "model/history/batchreader.h"
+#include "model/sharing/sharedkeys.h"
+#include "platform/files.h"
+
+#include <QCryptographicHash>
+#include <QDir>
+#include <QStandardPaths>
+
+namespace EtcdRegistry {
+
+using namespace Qt::StringLiterals;
+
+static QString cacheNameOf(const QString &text)
+{
+    return QString::fromLatin1(
+        QCryptographicHash::hash(text.toUtf8(), QCryptographicHash::Sha1).toHex().left(24));
+}
+
+QString SegmentCache::folderFor(quint64 clusterId, const QSet<QString> &addresses)
+{
+    QStringList sorted = addresses.values();
+    sorted.sort();
+    return QStandardPaths::writableLocation(QStandardPaths::GenericCacheLocation)
+           + "/etcd-registry-browser/shared-history/"_L1
+           + cacheNameOf(QString::number(clusterId) + sorted.join(u' '));
+}
+
+QString SegmentCache::pathOf(const QString &key) const
+{
+    return m_folder + u'/' + cacheNameOf(key) + ".segment"_L1;
+}
+
+QStringList SegmentCache::mirror(const QList<Entry> &listed, bool isComplete)
+{
+    const QMap<QString, Entry> known = std::exchange(m_segments, {});
+    m_bytes = 0;
+    QStringList missing;
+    QSet<QString> paths;
+    for (Entry each : listed) {
+        paths += pathOf(each.key);
+        if (const Entry former = known.value(each.key); former.modRevision == each.modRevision) {
+            each = former;
+        } else if (QFile file(pathOf(each.key));
+                   m_folder.isEmpty() || !file.open(QIODevice::ReadOnly)
+                   || (each.value = file.read(maxSegmentBytes), !isIntactSegment(each))) {
+            missing += each.key;
+            continue;
+        }
+        m_bytes += each.value.size();
+        m_segments.insert(each.key, each);
+    }
+    if (m_folder.isEmpty())
+        return missing;
+    const QDateTime oldest =
+        QDateTime::currentDateTime().addMSecs(-inMs(sharedHistoryAge + baselineInterval));
+    for (const QFileInfoList files = QDir(m_folder).entryInfoList({u"*.segment"_s}, QDir::Files);
+         const QFileInfo &file : files) {
+        if (!paths.contains(file.filePath()) && (isComplete || file.lastModified() < oldest))
+            QFile::remove(file.filePath());
+    }
+    return missing;
+}
+
+void SegmentCache::add(const QList<Entry> &fetched)
+{
+    if (!m_folder.isEmpty() && !fetched.isEmpty() && QDir().mkpath(m_folder))
+        Platform::restrictToOwner(m_folder);
+    for (Entry each : fetched) {
+        // Without its value it counts as damaged, and is not fetched again.
+        if (!isIntactSegment(each))
+            each.value.truncate(64);
+        if ((m_bytes += each.value.size()) > SharedKeys::maxFetchedBytes)
+            each.value.clear();
+        m_segments.insert(each.key, each);
+        if (QFile file(pathOf(each.key));
+            !m_folder.isEmpty() && isIntactSegment(each)
+            && file.open(QIODevice::WriteOnly, QFile::ReadOwner | QFile::WriteOwner))
+            file.write(each.value);
+    }
+}
+
+qint64 SegmentCache::lastLease() const
+{
+    const auto last = std::ranges::max_element(m_segments, {}, &Entry::modRevision);
+    return last == m_segments.end() ? 0 : leaseOfSegment(last->value);
+}
+
+} // namespace EtcdRegistry

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "etcd/values.h"
+
+#include <QMap>
+
+namespace EtcdRegistry {
+
+/// A visitor's copy of the segments that etcd has, so that each is fetched once. A file that is
+/// missing or damaged is fetched again, so nothing reports an error. Waits for the disk; one thread
+/// at a time.
+class SegmentCache
+{
+public:
+    /// The folder of one cluster, below the user's cache.
+    static QString folderFor(quint64 clusterId, const QSet<QString> &addresses);
+
+    /// `folder`: empty to keep the segments in memory only.
+    void setFolder(const QString &folder) { m_folder = folder; }
+    /// Forgets what is not listed, and returns the keys that it lacks. `isComplete`: the listing is
+    /// of all registries, so that other files can be deleted.
+    QStringList mirror(const QList<Entry> &listed, bool isComplete);
+    void add(const QList<Entry> &fetched);
+    QList<Entry> segments() const { return m_segments.values(); } ///< sorted by key
+    qint64 lastLease() const; ///< of the segment that was written last; 0: none
+
+private:
+    QString pathOf(const QString &key) const;
+
+    QString m_folder;
+    QMap<QString, Entry> m_segments;
+    qint64 m_bytes = 0;
+};
+
+} // namespace EtcdRegistry

@@ -1,0 +1,192 @@
+// SPDX-License-Identifier: MIT
+#include "model/sharing/segmentchain.h"
+
+#include "etcd/gatewayjson.h"
+#include "etcd/keyranges.h"
+
+namespace EtcdRegistry {
+
+constexpr qint64 maxMergedBytes = 16 << 10; ///< of each batch that is merged
+constexpr qint64 maxMergedCost = 1 << 20;
+constexpr qsizetype mergedBatches = 24;
+/// A reader whose last batch is still there only has to read those after it.
+constexpr qsizetype unmergedBatches = 12;
+
+static qint64 storedBytes(const QList<Entry> &segments)
+{
+    qint64 bytes = 0;
+    for (const Entry &each : segments)
+        bytes += each.key.size() + each.value.size();
+    return bytes;
+}
+
+static void addDeletion(SharedWrite &write, const KeyRange &range)
+{
+    write.deletions += range;
+    write.puts.removeIf([&range](const Entry &each) {
+        return !intersected({range}, rangeOfKey(each.key)).isEmpty();
+    });
+}
+
+qint64 SharedWrite::bytes() const
+{
+    constexpr qint64 bytesPerKey = 192; // its metadata, and its tombstone
+    return storedBytes(puts) + bytesPerKey * puts.size();
+}
+
+SegmentChain::Link SegmentChain::linkOf(const SharedBatch &batch, const BatchPlace &place,
+                                        const EncodedBatch &encoded)
+{
+    Link link{.place = place,
+              .size = {storedBytes(encoded.segments), encoded.cost},
+              .baselineTime = batch.isBaseline ? std::max<EpochMs>(batch.baselineTime, 1) : 0};
+    for (const Entry &each : encoded.segments)
+        link.keys += each.key;
+    if (constexpr int maxLevel = 9; !batch.isBaseline && link.size.bytes <= maxMergedBytes
+                                    && link.size.cost <= maxMergedCost && place.level < maxLevel)
+        link.small = batch;
+    return link;
+}
+
+void SegmentChain::add(const SharedBatch &batch, const BatchPlace &place,
+                       const EncodedBatch &encoded)
+{
+    m_links += linkOf(batch, place, encoded);
+    applyAnswers(m_answers, batch);
+    m_last = batch.header();
+    m_lease = place.lease;
+    m_sequence = place.sequence;
+}
+
+void SegmentChain::resume(QList<DecodedBatch> batches, SharedWrite &write)
+{
+    for (const DecodedBatch &each : std::as_const(batches)) {
+        const bool follows =
+            each.place.sequence > m_sequence
+            && (isEmpty() ? each.batch.isBaseline
+                          : each.batch.from == m_last.to
+                                || (each.batch.isBaseline && each.batch.from > m_last.to));
+        if (each.fault != DecodedBatch::Fault::None || !follows) {
+            const KeyRange all = rangeOf(sharedPrefixOf(m_registry));
+            return addDeletion(
+                write, isEmpty()
+                           ? all
+                           : KeyRange{GatewayJson::bytesOf(keys().constLast()) + '\0', all.end});
+        }
+        add(each.batch, each.place, {each.segments, each.cost});
+    }
+}
+
+void SegmentChain::append(const SharedBatch &batch, const BatchPlace &place, SharedWrite &write)
+{
+    BatchPlace next = place;
+    next.sequence = m_sequence + 1;
+    const EncodedBatch encoded = encodeBatch(batch, m_registry, next);
+    add(batch, next, encoded);
+    write.puts += encoded.segments;
+}
+
+/// Its first link and its length. Before a later baseline no more will come, so any run is merged.
+std::pair<qsizetype, qsizetype> SegmentChain::mergeableRun() const
+{
+    qsizetype lastBaseline = m_links.size() - 1;
+    while (lastBaseline > 0 && m_links[lastBaseline].baselineTime == 0)
+        --lastBaseline;
+    const qsizetype end = m_links.size() - unmergedBatches;
+    for (qsizetype first = 0, count = 0; first < end; first += std::max<qsizetype>(count, 1)) {
+        const bool isClosed = first < lastBaseline;
+        for (count = 0; count < mergedBatches && first + count < end; ++count) {
+            const Link &link = m_links[first + count];
+            if (!link.small || (!isClosed && link.place.level != m_links[first].place.level))
+                break;
+        }
+        if (count >= (isClosed && first + count < end ? 2 : mergedBatches))
+            return {first, count};
+    }
+    return {};
+}
+
+void SegmentChain::merge(const SharedBatch &last, const BatchPlace &place, SharedWrite &write)
+{
+    const auto [first, count] = mergeableRun();
+    if (count == 0)
+        return;
+    SharedBatch merged = *m_links.at(first).small;
+    BatchPlace own = place;
+    for (qsizetype i = first; i < first + count; ++i) {
+        if (i > first)
+            merged.append(*m_links.at(i).small);
+        own.sequence = m_links.at(i).place.sequence;
+        own.level = std::max(own.level, m_links.at(i).place.level + 1);
+    }
+    merged.compaction = last.compaction;
+    merged.writtenBytes = last.writtenBytes;
+    const EncodedBatch encoded = encodeBatch(merged, m_registry, own);
+    remove(first, count, write);
+    m_links.insert(first, linkOf(merged, own, encoded));
+    write.puts += encoded.segments;
+}
+
+void SegmentChain::remove(qsizetype first, qsizetype count, SharedWrite &write)
+{
+    addDeletion(write,
+                {GatewayJson::bytesOf(m_links.at(first).keys.constFirst()),
+                 GatewayJson::bytesOf(m_links.at(first + count - 1).keys.constLast()) + '\0'});
+    m_links.remove(first, count);
+}
+
+/// 0: there is none.
+qsizetype SegmentChain::secondBaseline() const
+{
+    for (qsizetype i = 1; i < m_links.size(); ++i) {
+        if (m_links[i].baselineTime != 0)
+            return i;
+    }
+    return 0;
+}
+
+EpochMs SegmentChain::secondBaselineTime() const
+{
+    return secondBaseline() == 0 ? 0 : m_links[secondBaseline()].baselineTime;
+}
+
+void SegmentChain::deleteOldest(SharedWrite &write)
+{
+    if (secondBaseline() > 0)
+        remove(0, secondBaseline(), write);
+}
+
+void SegmentChain::clear(SharedWrite &write)
+{
+    if (!isEmpty())
+        remove(0, m_links.size(), write);
+    m_answers.clear();
+}
+
+QStringList SegmentChain::keys() const
+{
+    QStringList keys;
+    for (const Link &link : m_links)
+        keys += link.keys;
+    return keys;
+}
+
+SegmentChain::Size SegmentChain::size() const
+{
+    Size sum;
+    for (const Link &link : m_links)
+        sum = {sum.bytes + link.size.bytes, sum.cost + link.size.cost};
+    return sum;
+}
+
+SegmentChain::Size SegmentChain::growth() const
+{
+    Size sum;
+    for (const Link &link : m_links) {
+        sum = link.baselineTime != 0 ? Size{-link.size.bytes, -link.size.cost}
+                                     : Size{sum.bytes + link.size.bytes, sum.cost + link.size.cost};
+    }
+    return sum;
+}
+
+} // namespace EtcdRegistry
