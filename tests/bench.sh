@@ -72,6 +72,11 @@
 #   recorder-20k   `watch --record --metrics --targets` for a minute, with 20,000 instances and one
 #                  replacement a second: etcd_registry_up is always 1, a new target appears in 5 s,
 #                  and it takes half the CPU time of BASELINE_COMMAND, if that names 1.1.0's command
+#   team-week      the size in etcd of a shared week, in which 2,000 instances are replaced twice a
+#                  day, against 8 MiB
+#   team-heartbeats  what `watch --share` writes while 10,000 documents change every 5 s
+#   team-status    a first `status` from 42,000 shared events on a compacted etcd, against replaying
+#                  them from another etcd with BASELINE_COMMAND, or else with this one
 #   idle-guest     five minutes of an idle session with 100 registrations on the reference cluster,
 #                  by etcd's metrics: failed gRPC calls, and traffic against 10 kB a second
 #   shared-store   windows and commands on an etcd with 300 MB of other programs' values, and on one
@@ -95,7 +100,7 @@ names=("$@")
     select-100k palette-100k hold-10k-v3 hold-5k-v2 failover-list failover-write leases-10k
     status-follower first-verdict compacted-verdict distant-verdict no-quorum doctor-hung
     ten-clusters overview-5k idle-guest keys-1m history-1m history-start history-backfill list-1m
-    history-week
+    history-week team-week team-heartbeats team-status
     shared-store history-growth large-document changing-document highlight-10k join-10k
 )
 
@@ -169,6 +174,10 @@ for name in "${names[@]}"; do
     recorder-20k)
         build bench_recorder
         build/ci/bin/bench_recorder
+        ;;
+    team-week | team-heartbeats | team-status)
+        build bench_team
+        build/ci/bin/bench_team "$name"
         ;;
     idle-guest)
         build bench_guest

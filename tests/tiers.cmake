@@ -26,6 +26,8 @@ set(long_tst_keyreads MOVED largeRangesLoseNoKey referenceCluster treeIsReadWith
 set(long_tst_longlisting WHOLE)
 set(long_tst_registry MOVED lists20000)
 set(long_tst_replace SCALED racesWithoutLosingAnEdit)
+set(long_tst_sharedstories SCALED visitorsAgreeWithTheRecorder)
+set(long_tst_sharedhistory MOVED staysWithinItsLimits)
 set(long_tst_savedlayouts SCALED otherFieldsChangeNoVerdict)
 set(long_tst_rewrites SCALED succeedsInProduction commandsOutrunAnOwner racesWithAnOwner)
 
@@ -35,7 +37,7 @@ foreach(class authchanges authenticatednodes clifailures clifindings cliinput co
         demobuttons demoeffects demonodes demooutages drains everywindow goodguest healthinvariants
         holdingfaults hostile hostilemodels hostilewindow incident invariants livecluster liveproof
         loading names nodechanges npmlife npmreadme paging quiet referencewindow replay rotation
-        sharedstore siblings simulation stress valuerules verdict windowguards wrongnodes)
+        sharedstore siblings simulation stress teamfaults valuerules verdict windowguards wrongnodes)
     set(long_tst_${class} WHOLE)
 endforeach()
 
@@ -66,7 +68,8 @@ set(long_tst_editwindow FIRST editsThroughAConflict drainsAndReportsItsEnd readO
 set(long_tst_excuses FIRST aLeaveExcusesOnlyItsOwnDeletion:v3 aPatternIsNamed)
 set(long_tst_gate FIRST judgesRolloutsAsDocumented)
 set(long_tst_history FIRST marksGaps v2HasOnlyTheNetEffectOfAGap)
-set(long_tst_historyview FIRST showsAnUnwatchedIncident keepsTheBannerShort)
+set(long_tst_historyview FIRST showsAnUnwatchedIncident showsWhatARecorderSaw
+    keepsTheBannerShort)
 set(long_tst_homemade FIRST aDeathJustBeforeSavingIsReported aTestJoinEndsNoMonitoring)
 set(long_tst_inference FIRST isReadOnlyUntilSaved namesWhatItDoesNotRecognise
     doesNotAffectAKnownRegistry)
@@ -103,7 +106,7 @@ set(guard_tests
     tst_ownership_long tst_excuses_long tst_rollback_long)
 
 # These compute and have no deadlines. They run at a low priority, so as not to delay heartbeats.
-set(computing_tests tst_historynoise tst_incidents
+set(computing_tests tst_historynoise tst_incidents tst_sharedhistory tst_sharedstories
     tst_hostilemodels tst_hostiletexts tst_simulation)
 
 # The dev preset has ten job slots, because most tests mainly wait. A test that needs more CPU takes
@@ -148,4 +151,5 @@ set(test_seconds
     tst_sparewindow_long=90 tst_stress=50 tst_tabs=60 tst_tabs_long=120 tst_tour=60 tst_tour_long=70
     tst_undo_long=40 tst_valuerules=40 tst_verdict=390 tst_wait=40 tst_windowguards=50 tst_wires=40
     tst_wrongnodes=90 tst_crowdedpast=100 tst_elections=110 tst_historynoise_long=200
-    tst_incidents_long=90)
+    tst_incidents_long=90 tst_team=90 tst_teamfaults=260 tst_sharedstories_long=90
+    tst_sharedhistory_long=70)

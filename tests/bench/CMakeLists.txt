@@ -49,6 +49,10 @@ target_link_libraries(bench_guest PRIVATE measure testsupport)
 add_executable(bench_history bench_history.cpp)
 target_link_libraries(bench_history PRIVATE EtcdRegistry::Model measure testsupport)
 
+add_executable(bench_team bench_team.cpp)
+target_link_libraries(bench_team PRIVATE EtcdRegistry::Model measure testsupport)
+add_dependencies(bench_team etcd-registry)
+
 add_executable(bench_leases bench_leases.cpp)
 target_link_libraries(bench_leases PRIVATE measure testsupport)
 

@@ -37,7 +37,8 @@ struct Program
 bool runOnce(Program &program)
 {
     const QTemporaryDir home;
-    for (const char *name : {"XDG_DATA_HOME", "XDG_CONFIG_HOME", "XDG_RUNTIME_DIR"})
+    for (const char *name :
+         {"XDG_DATA_HOME", "XDG_CONFIG_HOME", "XDG_CACHE_HOME", "XDG_RUNTIME_DIR"})
         qputenv(name, home.path().toUtf8());
     QProcess process;
     process.setStandardOutputFile(QProcess::nullDevice());

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "layout/nativelayout.h"
 #include "model/connections/profiles.h"
 #include "model/history/historystore.h"
 #include "model/history/journalfiles.h"
@@ -8,6 +9,7 @@
 #include "model/session/settings.h"
 #include "released.h"
 #include "scenario/scenario.h"
+#include "sharedsegments.h"
 #include "testmain.h"
 
 #include <QRegularExpression>
@@ -88,6 +90,43 @@ class TestReleasedFiles : public QObject
     }
 
 private Q_SLOTS:
+    void sharedHistory()
+    {
+        const HistorySource source{nativeLayout().id(Api::V3), nativeLayout().prefix({})};
+        SharedSegments etcd;
+        for (const QJsonArray all =
+                 Released::values(Released::read(u"../1.5.0/shared-history.jsonl"_s));
+             const auto &each : all)
+            etcd.keys.insert(each[u"key"].toString(), {.key = each[u"key"].toString(),
+                                                       .value = QByteArray::fromBase64(
+                                                           each[u"value"].toString().toLatin1())});
+        HistoryStore store;
+        store.open({}, {});
+        etcd.readInto(store);
+        const SharedStatus status = store.shared().status();
+        QCOMPARE(status.recorder + status.warning, u"ops-1"_s);
+        QCOMPARE(status.since, 1'798'700'000'000);
+        QCOMPARE(status.optional, (QSet<ServiceId>{{source.registry, {}, u"job"_s}}));
+
+        const HistorySpan span = joinedSpan(store, {source});
+        QStringList events;
+        for (const HistoryEvent &each : span.events)
+            events += u"%1 %2 %3 %4"_s.arg(each.revision)
+                          .arg(each.when.latest.toMSecsSinceEpoch() - status.since)
+                          .arg(each.instance->service, kindWord(each.entry().kind));
+        QCOMPARE(events, (QStringList{u"7 10000 db expired"_s, u"8 10000 job left"_s,
+                                      u"9 15000 web changed"_s, u"10 15000 web joined"_s}));
+        QCOMPARE(span.notes.value(0).what, JournalEntry::What::Leads);
+        const RecentPast past = joinedPast(store, {source});
+        QVERIFY(past.answers.at({source.registry, {}, u"db"_s})
+                    .dismissal.covers({span.events.first().instance}));
+        QCOMPARE(past.registries.first()
+                     .services.at({source.registry, {}, u"mail"_s})
+                     .departures.value(0)
+                     .exit,
+                 Exit::Expired);
+    }
+
     void comparisonAllowsAdditionsOnly()
     {
         const QByteArray released = R"({"a":1,"b":"<number>","c":[2,"<more>"]})";

@@ -10,6 +10,7 @@
 #include "historyrecords.h"
 #include "isolatedtest.h"
 #include "rawkeys.h"
+#include "teamfixture.h"
 #include "testmain.h"
 #include "testwindow.h"
 
@@ -18,6 +19,7 @@
 #include <QMessageBox>
 #include <QPlainTextEdit>
 #include <QPushButton>
+#include <QScopeGuard>
 #include <QTreeView>
 
 using namespace EtcdRegistry;
@@ -79,6 +81,40 @@ private Q_SLOTS:
             lastColumnOf(view.findChild<QTreeView *>(u"historyEvents"_s)).filter(u"a:80"_s).size(),
             2);
         QVERIFY(!buttonOf(view, offer));
+    }
+
+    void showsWhatARecorderSaw()
+    {
+        EtcdCluster etcd({.v2 = false});
+        QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+        TeamMachine server(etcd.connectionString());
+        server.startRecorder();
+        QVERIFY(server.awaitLog("Sharing") && joinElsewhere(etcd, u"mail"_s, 2, 4));
+        QTRY_COMPARE(sharedEndsIn(etcd), 1);
+        QVERIFY(RawKeys::compact(etcd));
+
+        const QTemporaryDir cache;
+        const auto restore = qScopeGuard(
+            [before = qgetenv("XDG_CACHE_HOME")] { qputenv("XDG_CACHE_HOME", before); });
+        qputenv("XDG_CACHE_HOME", QFile::encodeName(cache.path()));
+        const TestWindow window;
+        QVERIFY(window.open(etcd.connectionString()));
+        QTRY_COMPARE(window->session()->counts().downServices, 1);
+        window.trigger("showHistory");
+        HistoryView &view = window.page().browser()->historyView();
+        auto *incidents = child<QTreeView>(view, u"historyIncidents"_s);
+        QTRY_COMPARE(columnOf(incidents, 3).value(0), u"1 instance of mail expired"_s);
+        const auto *recorder = child<QLabel>(view, u"historyRecorder"_s);
+        QVERIFY(recorder->isVisible() && recorder->text().contains(u" since "));
+        incidents->setCurrentIndex(incidents->model()->index(0, 0));
+        view.setPage(HistoryView::Page::Instances);
+        QTRY_COMPARE(child<QTreeView>(view, u"pastInstances"_s)->model()->rowCount(), 1);
+
+        // The open window follows the recorder's answers, and its end.
+        QCOMPARE(server.run(u"dismiss mail"_s), 0);
+        QTRY_COMPARE(window->session()->counts().downServices, 0);
+        server.recorder->terminate();
+        QTRY_VERIFY(recorder->text().contains(u" until "));
     }
 
     void showsAnUnwatchedIncident()

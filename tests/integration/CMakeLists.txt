@@ -105,6 +105,8 @@ etcd_registry_tests(integration
         resolver
         pastdetection
         savedlayouts
+        team
+        teamfaults
 )
 
 etcd_registry_label(peers gopeer) # it needs what tests/peers.sh installs
@@ -112,4 +114,4 @@ etcd_registry_label(debian installed)
 # tests/lateretcds.sh repeats these with each later etcd
 etcd_registry_label(etcds
     authchanges cli doctor drains goodguest history holding holdingfaults keyreads keywrites live liveproof members
-    moves pastdetection registry replace replay resolver restore rewrites secure sharedstore spares wires wrongnodes)
+    moves pastdetection registry replace replay resolver restore rewrites secure sharedstore spares team wires wrongnodes)

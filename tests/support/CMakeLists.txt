@@ -7,6 +7,8 @@ add_library(testsupport STATIC
     loadrecords.cpp
     paths.cpp paths.h
     seededrandom.h
+    sharedsegments.h
+    teamfixture.h
     standingplots.h
     timedout.h
     volume.h

@@ -26,8 +26,8 @@ Peer::~Peer()
     m_process.waitForFinished();
 }
 
-NpmPeer::NpmPeer(const QString &connection)
-    : Peer(u"node"_s, {sourcePath("tests/interop/peer.js"), connection})
+NpmPeer::NpmPeer(const QString &connection, const QStringList &tlsFiles)
+    : Peer(u"node"_s, QStringList{sourcePath("tests/interop/peer.js"), connection} + tlsFiles)
 {}
 
 QString NpmPeer::whyNot()

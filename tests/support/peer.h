@@ -28,7 +28,8 @@ private:
 class NpmPeer : public Peer
 {
 public:
-    explicit NpmPeer(const QString &connection);
+    /// `tlsFiles`: the CA, the client certificate and its key, or none.
+    explicit NpmPeer(const QString &connection, const QStringList &tlsFiles = {});
 
     /// Why there can be none on this machine; empty: there can.
     static QString whyNot();

@@ -34,6 +34,8 @@ etcd_registry_tests(unit
         historystore
         historytexts
         incidents
+        sharedhistory
+        sharedstories
         journal
         journalentry
         journalmodel

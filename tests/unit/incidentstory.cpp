@@ -15,7 +15,7 @@ static int ttlOfService(int service)
     return std::array{10, 15, 10, 60}.at(service % 4);
 }
 
-static HistorySource sourceIn(Api api)
+HistorySource IncidentStory::sourceIn(Api api)
 {
     return {nativeLayout().id(api), nativeLayout().prefix({})};
 }
@@ -45,9 +45,9 @@ std::set<QString> IncidentStory::namesOf(const Cause &cause)
     return names;
 }
 
-IncidentStory::IncidentStory(QRandomGenerator &random)
+IncidentStory::IncidentStory(QRandomGenerator &random, std::chrono::milliseconds age)
     : m_random(random)
-    , m_start(QDateTime::currentDateTime().addDays(-7).toMSecsSinceEpoch())
+    , m_start(QDateTime::currentMSecsSinceEpoch() - age.count())
 {
     m_store.open({}, {});
     m_monitor.setDevelopment(false);
@@ -317,7 +317,7 @@ void IncidentStory::assess()
     }
 }
 
-void IncidentStory::run()
+void IncidentStory::run(const std::function<void(int)> &afterSecond)
 {
     constexpr int quietEnd = 120;
     for (int end = quietEnd; !m_actions.empty() || m_now < end; ++m_now) {
@@ -332,12 +332,32 @@ void IncidentStory::run()
                 assess();
         }
         assess();
+        if (afterSecond)
+            afterSecond(m_now);
     }
+    flush();
+}
+
+std::map<Api, HistoryStep> IncidentStory::flush()
+{
+    std::map<Api, HistoryStep> written;
     for (auto &[api, step] : m_steps) {
         step.ended = timeOf(m_now).toMSecsSinceEpoch();
         m_store.write(sourceIn(api), {step});
+        written[api] = std::exchange(step, {.from = step.to, .to = step.to, .began = step.ended});
     }
-    m_store.append(m_journal);
+    m_store.append(std::exchange(m_journal, {}));
+    return written;
+}
+
+Baseline IncidentStory::baseline(Api api) const
+{
+    Baseline baseline{.revision = m_steps.at(api).to};
+    for (const Row &row : m_update.registered) {
+        if (row.instance->api == api)
+            baseline.instances += row.instance;
+    }
+    return baseline;
 }
 
 HistorySpan IncidentStory::span(HistoryQuery query)

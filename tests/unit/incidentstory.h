@@ -27,7 +27,10 @@ public:
         bool wasLastBeforeRecovery = false;
     };
 
-    explicit IncidentStory(QRandomGenerator &random);
+    explicit IncidentStory(QRandomGenerator &random,
+                           std::chrono::milliseconds age = std::chrono::days(7));
+
+    static HistorySource sourceIn(Api api);
 
     static QString hostName(int host);
     static ServiceId serviceId(int service);
@@ -41,11 +44,16 @@ public:
     void deploy(int at, int service);
     void elect(int at);
     void addRandomFaults();
-    void run();
+    /// `afterSecond` gets the second that has passed.
+    void run(const std::function<void(int)> &afterSecond = {});
+    /// Stores what has happened so far, which run() does at its end. Returns those steps.
+    std::map<Api, HistoryStep> flush();
+    Baseline baseline(Api api) const;
+    const RowsUpdate &verdict() const { return m_update; }
 
     const QList<Named> &banner() const { return m_banner; } ///< each state once, in order
     HistoryStore &store() { return m_store; }
-    HistorySpan span(HistoryQuery query = {}); ///< a week after the story
+    HistorySpan span(HistoryQuery query = {}); ///< after the story
     QDateTime timeOf(int second) const { return storedTime(m_start + 1000LL * second); }
 
 private:

@@ -9,6 +9,7 @@ tests:
       # Another cluster is partly unreadable from 30m, and unreachable from 50m.
       - { series: 'etcd_registry_complete{connection="b"}', values: 1+0x29 0+0x30 }
       - { series: 'etcd_registry_up{connection="b"}', values: 1+0x49 0+0x10 }
+      - { series: 'etcd_registry_share_ok{connection="b"}', values: 1+0x29 0+0x30 }
     promql_expr_test:
       - { expr: ALERTS, eval_time: 9m, exp_samples: [] }
       - expr: &firing count by (alertname, connection) (ALERTS{alertstate="firing"})
@@ -25,6 +26,7 @@ tests:
         exp_samples:
           - &missing { labels: '{alertname="EtcdRegistryMetricsMissing",connection="a"}', value: 1 }
           - { labels: '{alertname="EtcdRegistryIncomplete",connection="b"}', value: 1 }
+          - { labels: '{alertname="EtcdRegistryNotSharing",connection="b"}', value: 1 }
       - expr: *firing
         eval_time: 52m
         exp_samples:

@@ -1,0 +1,228 @@
+// SPDX-License-Identifier: MIT
+#include "recordingrelay.h"
+#include "teamfixture.h"
+#include "testmain.h"
+
+#include <QSysInfo>
+
+using namespace EtcdRegistry;
+using namespace Qt::StringLiterals;
+
+namespace TeamTests {
+
+constexpr auto sharing = "Sharing the history";
+
+QString withLogin(const EtcdCluster &etcd, const QString &login, const QString &suffix = {})
+{
+    return etcd.connectionString(suffix).replace("://"_L1, "://"_L1 + login + u'@');
+}
+
+bool joinKratos(EtcdCluster &etcd, const QByteArray &name, int ttl)
+{
+    QByteArray document = "{'id':'1','name':'" + name
+                          + "','version':'1','metadata':{},'endpoints':['grpc://10.4.7.9:1']}";
+    return RawKeys::put(etcd, "/microservices/" + name + "/1", document.replace('\'', '"'),
+                        RawKeys::grant(etcd, ttl));
+}
+
+/// watch --record --share, and the commands of other machines.
+class TestTeam : public QObject
+{
+    Q_OBJECT
+private Q_SLOTS:
+    void aFirstVisitKnows()
+    {
+        EtcdCluster etcd({.v2 = false});
+        QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+        QVERIFY(joinElsewhere(etcd, u"web"_s, 1));
+        TeamMachine server(etcd.connectionString());
+        QCOMPARE(server.run(u"watch --record --for 1s"_s), 0);
+        QVERIFY(sharedKeysIn(etcd).isEmpty());
+        QCOMPARE(server.run(u"detect --json"_s), 0);
+        const QByteArray detected = server.output;
+
+        server.startRecorder();
+        QVERIFY(server.awaitLog(sharing));
+        QVERIFY(RawKeys::get(etcd, "/etcd-registry-browser/history/lock"));
+        QVERIFY(joinElsewhere(etcd, u"mail"_s, 2, 4));
+        const qint64 whileRunning = RawKeys::revision(etcd);
+        QTRY_COMPARE(sharedEndsIn(etcd), 1);
+        QVERIFY(RawKeys::compact(etcd));
+        QTRY_COMPARE(server.metric("share_ok") + server.metric("share_writer"), 2);
+        for (const auto events = sharedEventsIn(etcd, nativeLayout().id(Api::V3));
+             const SharedEvent &each : events)
+            QVERIFY(!each.value.contains("hunter2"));
+
+        TeamMachine laptop(server.connection);
+        const QByteArray troubled = laptop.troubled();
+        QVERIFY2(troubled.contains("\"confirmed\":true"), laptop.printed.constData());
+        QCOMPARE(troubled, server.troubled());
+        QCOMPARE(laptop.run(u"status -v"_s), 1);
+        QVERIFY(laptop.printed.contains("Recorded by " + QSysInfo::machineHostName().toUtf8()
+                                        + " since"));
+        QCOMPARE(laptop.run(u"doctor"_s), 1);
+        QVERIFY2(laptop.printed.contains("mail"), laptop.printed.constData());
+        QCOMPARE(laptop.run(u"status --record"_s), 1);
+        QCOMPARE(laptop.events(), server.events());
+        QVERIFY(laptop.output.contains("\"shared\":true") && server.output.contains("hunter2"));
+        QCOMPARE(laptop.run(u"list --json --at rev:%1"_s.arg(whileRunning)), 3);
+        QCOMPARE(laptop.run(u"export --at rev:%1"_s.arg(whileRunning)), 3);
+        laptop.connection += "?history=local"_L1; // nothing of it was stored as its own
+        QCOMPARE(laptop.run(u"status"_s), 0);
+        QCOMPARE(laptop.run(u"detect --json"_s), 0);
+        QVERIFY2(laptop.output.startsWith(detected.trimmed().chopped(2)),
+                 laptop.output.constData());
+
+        QCOMPARE(server.run(u"dismiss mail"_s), 0);
+        QTRY_COMPARE(TeamMachine(server.connection).run(u"status"_s), 0);
+        server.recorder->terminate();
+        QCOMPARE(server.recorder->end().status(), 0);
+        QVERIFY(!RawKeys::get(etcd, "/etcd-registry-browser/history/lock"));
+        TeamMachine late(server.connection);
+        QCOMPARE(late.run(u"status -v"_s), 0);
+        QVERIFY2(late.printed.contains("Dismissed on") && late.printed.contains(" until "),
+                 late.printed.constData());
+    }
+
+    void ownAlarmsAndDocumentsStay()
+    {
+        EtcdCluster etcd({.v2 = false});
+        QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+        TeamMachine server(etcd.connectionString());
+        TeamMachine laptop(server.connection);
+        QVERIFY(joinElsewhere(etcd, u"web"_s, 1));
+        server.startRecorder();
+        QVERIFY(server.awaitLog(sharing) && joinElsewhere(etcd, u"mail"_s, 2, 6));
+        QCOMPARE(laptop.run(u"watch --record --until expired"_s), 0);
+        QCOMPARE(server.run(u"dismiss mail"_s), 0);
+        QTRY_COMPARE(TeamMachine(server.connection).run(u"status"_s), 0);
+        QVERIFY(RawKeys::compact(etcd));
+        QCOMPARE(laptop.run(u"status --record"_s), 1);
+        QCOMPARE(laptop.run(u"history --json"_s), 0);
+        QVERIFY2(!laptop.printed.contains("***") && !laptop.printed.contains("restored"),
+                 laptop.printed.constData());
+    }
+
+    void aReturnVisitFetchesOnlyWhatIsNew()
+    {
+        EtcdCluster etcd({.v2 = false});
+        QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+        TeamMachine server(etcd.connectionString());
+        RecordingRelay relay;
+        TeamMachine laptop(relay.url().toString() + "?wire=gateway&refresh=false"_L1);
+        const auto fetchedBy = [&](const QString &line) {
+            relay.setTarget(etcd.endpoints().constFirst().port());
+            laptop.run(line);
+            return std::ranges::count_if(sharedKeysIn(etcd), [&relay](const Entry &each) {
+                return relay.sent().contains(each.key.toUtf8().toBase64());
+            });
+        };
+        for (int host = 1; host <= 2; ++host) {
+            const qsizetype before = sharedKeysIn(etcd).size();
+            QVERIFY(joinElsewhere(etcd, u"web"_s, host));
+            QCOMPARE(server.run(u"watch --record --share --for 1s"_s), 0);
+            QVERIFY(sharedKeysIn(etcd).size() > before);
+            QCOMPARE(fetchedBy(u"list"_s) + fetchedBy(u"lookup web"_s), 0);
+            QVERIFY(!relay.sent().contains(
+                QByteArray(sharedHistoryPrefix.data()).toBase64().chopped(4)));
+            QCOMPARE(fetchedBy(u"status"_s), sharedKeysIn(etcd).size() - before);
+            QCOMPARE(fetchedBy(u"status"_s), 0);
+        }
+    }
+
+    void followsPermissions()
+    {
+        using Access = EtcdCluster::Access;
+        EtcdCluster etcd({.v2 = false, .program = newestEtcd()});
+        QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+        QVERIFY(etcd.enableAuth(Api::V3, u"ann"_s, u"pw"_s) && joinElsewhere(etcd, u"web"_s, 1));
+        TeamMachine user(withLogin(etcd, u"ann:pw"_s));
+        QCOMPARE(user.run(u"watch --share"_s), 2);
+        QCOMPARE(user.run(u"watch --record --share"_s), 3);
+        QVERIFY2(user.printed.contains("Grant the user read and write access"),
+                 user.printed.constData());
+        TeamMachine server(withLogin(etcd, u"root:root"_s, u"?readonly=true"_s));
+        QCOMPARE(server.run(u"watch --record --share"_s), 3);
+        QVERIFY(sharedKeysIn(etcd).isEmpty());
+
+        server.connection = withLogin(etcd, u"root:root"_s);
+        QVERIFY(joinKratos(etcd, "payroll", 8) && joinElsewhere(etcd, u"mail"_s, 2, 8));
+        server.startRecorder();
+        QTRY_VERIFY(sharedEndsIn(etcd) == 1 && sharedEndsIn(etcd, {Api::V3, u"kratos"_s}) == 1);
+        QVERIFY(RawKeys::compact(etcd));
+        // A registry whose keys have all gone is found through the shared history.
+        QVERIFY(TeamMachine(server.connection).troubled().contains("payroll"));
+
+        TeamMachine unaware(withLogin(etcd, u"ann:pw"_s, u"?layout=native"_s));
+        QCOMPARE(unaware.run(u"status -v"_s), 0);
+        QVERIFY2(!unaware.printed.contains("shared") && !unaware.printed.contains("Recorded"),
+                 unaware.printed.constData());
+        for (const QString &prefix :
+             {u"/etcd-registry-browser/history/v3:native/"_s, QString(sharedHistoryPrefix)}) {
+            QVERIFY(etcd.permit(Access::Read, prefix));
+            TeamMachine laptop(user.connection);
+            QVERIFY2(laptop.troubled().contains("mail"), laptop.printed.constData());
+            QByteArray printed = laptop.printed;
+            QCOMPARE(laptop.run(u"history"_s), 0);
+            printed += laptop.printed;
+            QVERIFY2(!printed.contains("payroll") && !printed.contains("denied")
+                         && !printed.contains("shared history"),
+                     printed.constData());
+        }
+    }
+
+    void keepsAProtectedV2RegistryOutOfAnOpenV3()
+    {
+        EtcdCluster etcd;
+        QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+        if (!etcd.servesV2())
+            QSKIP("This etcd does not serve the v2 API");
+        const Layout::Record record =
+            *nativeLayout().encode({.name = u"web"_s, .hostname = u"10.4.7.1"_s, .port = 80});
+        QVERIFY(etcd.put(Api::V2, record.key, record.value, 600));
+        const auto isShared = [&etcd] {
+            return std::ranges::any_of(sharedKeysIn(etcd), [](const Entry &each) {
+                return each.key.contains("/v2:native/"_L1);
+            });
+        };
+        const QString share = u"watch --record --share --for 1s"_s;
+        QCOMPARE(TeamMachine(etcd.connectionString()).run(share), 0);
+        QVERIFY(isShared());
+
+        QVERIFY(etcd.enableAuth(Api::V2, u"ann"_s, u"pw"_s));
+        TeamMachine server(withLogin(etcd, u"root:root"_s));
+        QCOMPARE(server.run(share), 0);
+        QVERIFY2(server.printed.contains("needs a login in v2"), server.printed.constData());
+        QVERIFY(!isShared());
+
+        QVERIFY(etcd.enableAuth(Api::V3, u"ann"_s, u"pw"_s));
+        QCOMPARE(server.run(share), 0);
+        QVERIFY2(isShared(), server.printed.constData());
+    }
+
+    void aDamagedSegmentChangesNoExitStatus()
+    {
+        EtcdCluster etcd({.v2 = false});
+        QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+        QVERIFY(joinElsewhere(etcd, u"web"_s, 1));
+        TeamMachine server(etcd.connectionString());
+        QCOMPARE(server.run(u"watch --record --share --for 1s"_s), 0);
+        const auto segments = sharedKeysIn(etcd);
+        for (const Entry &each : segments)
+            QVERIFY(RawKeys::put(etcd, each.key.toUtf8(), "\x1b[2J"));
+        TeamMachine laptop(server.connection);
+        for (const QString &line : {u"status"_s, u"history"_s}) {
+            QCOMPARE(laptop.run(line), 0);
+            QCOMPARE(laptop.printed.count("is damaged"), 1);
+        }
+        QCOMPARE(server.run(u"watch --record --share --for 1s"_s), 0);
+        QCOMPARE(laptop.run(u"status"_s), 0);
+        QCOMPARE(laptop.printed.count("is damaged"), 0);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestTeam)
+
+} // namespace TeamTests
+
+#include "tst_team.moc"

@@ -1,0 +1,587 @@
+// SPDX-License-Identifier: MIT
+#include "historyrecords.h"
+#include "model/health/healthmonitor.h"
+#include "model/history/timeline.h"
+#include "model/sharing/segmentcache.h"
+#include "sharedsegments.h"
+#include "testmain.h"
+
+#include <QCryptographicHash>
+#include <QRandomGenerator>
+#include <QTemporaryDir>
+#include <QtEndian>
+
+using namespace EtcdRegistry;
+using namespace EtcdRegistry::HistoryRecords;
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace SharedHistoryTests {
+
+EpochMs ago(std::chrono::milliseconds age)
+{
+    static const EpochMs start = QDateTime::currentMSecsSinceEpoch();
+    return start - age.count();
+}
+
+ServiceId serviceNamed(const QString &name)
+{
+    return {source().registry, {}, name};
+}
+
+/// A native v3 registry, its recorder and what that shares.
+struct Team
+{
+    explicit Team(std::chrono::milliseconds age = 2h)
+        : time(ago(age))
+    {
+        recorder.open({}, {});
+        recorder.write(source(), Baseline{revision}, time, GapReason::Pending);
+    }
+
+    void put(const Layout::Record &written)
+    {
+        const InstancePtr before = registered.value(written.key);
+        const InstancePtr after =
+            instance(written, ++revision, before ? before->createRevision : 0);
+        registered.insert(written.key, after);
+        changes.append({before ? Change::Kind::Changed : Change::Kind::Joined, after, revision});
+    }
+    void join(const QString &service, const QString &host) { put(record(service, host)); }
+    void end(const QString &service, const QString &host, Change::Kind kind = Change::Kind::Expired)
+    {
+        changes.append({kind, registered.take(record(service, host).key), ++revision});
+    }
+
+    /// Records the changes as of this time. Returns the step.
+    HistoryStep recordAt(EpochMs now)
+    {
+        HistoryStep step{.from = std::exchange(recorded, revision),
+                         .to = revision,
+                         .began = std::exchange(time, now),
+                         .ended = now,
+                         .changes = std::exchange(changes, {})};
+        for (RecordedChange &each : step.changes)
+            each.time = now;
+        recorder.write(source(), {step});
+        return step;
+    }
+    Publisher::Plan shareAt(EpochMs now, Publisher::Round round = {})
+    {
+        recordAt(now);
+        round.now = now;
+        return etcd.publish(recorder, {source()}, round);
+    }
+
+    Baseline baseline() const
+    {
+        Baseline all{revision};
+        for (const InstancePtr &each : registered)
+            all.instances += each;
+        return all;
+    }
+    Rows rows() const
+    {
+        QList<Instance> all;
+        for (const InstancePtr &each : registered)
+            all += *each;
+        return sortedRows(all);
+    }
+
+    HistoryStore recorder;
+    SharedSegments etcd;
+    QMap<QString, InstancePtr> registered;
+    QList<RecordedChange> changes;
+    qint64 revision = 1;
+    qint64 recorded = 1;
+    EpochMs time;
+};
+
+struct Visit
+{
+    explicit Visit(const Team &team, const SharedHistory::Context &context = {})
+    {
+        store.open({}, {});
+        store.write(source(), team.baseline(), ago(0s), GapReason::Compacted);
+        team.etcd.readInto(store, context);
+        monitor.setDevelopment(false);
+        monitor.setListed(source().registry, true);
+        judge(team);
+    }
+
+    void judge(const Team &team)
+    {
+        monitor.merge(joinedPast(store, {source()}), {});
+        verdict = monitor.update(verdict.rows, team.rows(), {});
+    }
+    ServiceCounts service(const QString &name) const
+    {
+        const QList<ServiceCounts> all = verdict.services + verdict.unlisted;
+        const auto found = std::ranges::find(all, name, &ServiceCounts::service);
+        return found == all.end() ? ServiceCounts() : *found;
+    }
+    QString state(const QString &name) const
+    {
+        return service(name).service.isEmpty() ? u"none"_s
+               : isQuestion(service(name))     ? u"question"_s
+               : !service(name).reasons        ? u"calm"_s
+                                               : stateWord(stateOf(service(name)));
+    }
+    QStringList events()
+    {
+        QStringList texts;
+        for (const HistorySpan span = joinedSpan(store, {source()});
+             const HistoryEvent &each : span.events)
+            texts += eventText(each).section(u" with"_s, 0, 0);
+        return texts;
+    }
+
+    HistoryStore store;
+    HealthMonitor monitor;
+    RowsUpdate verdict;
+};
+
+/// mail died 20 minutes ago, and web lost one of three 5 minutes ago.
+void addOutage(Team &team, qint64 clockAhead = 0)
+{
+    for (const QString &host : {u"a"_s, u"b"_s, u"c"_s})
+        team.join(u"web"_s, host);
+    team.join(u"mail"_s, u"m"_s);
+    team.shareAt(ago(90min) - clockAhead, {.clockAhead = clockAhead});
+    team.end(u"mail"_s, u"m"_s);
+    team.shareAt(ago(20min) - clockAhead, {.clockAhead = clockAhead});
+    team.end(u"web"_s, u"a"_s);
+    team.shareAt(ago(5min) - clockAhead, {.clockAhead = clockAhead});
+}
+
+/// A segment with this payload, under the key that it needs.
+Entry forged(const Entry &model, const QByteArray &value)
+{
+    return {.key = model.key.chopped(16)
+                   + QString::fromLatin1(
+                       QCryptographicHash::hash(value, QCryptographicHash::Sha1).toHex().left(16)),
+            .value = value};
+}
+
+QByteArray number(qint64 value)
+{
+    value = qToBigEndian(value);
+    return {reinterpret_cast<const char *>(&value), sizeof value};
+}
+
+QList<SharedBatch> batchesOf(const SharedSegments &etcd)
+{
+    qint64 budget = maxSharedCost;
+    QList<SharedBatch> batches;
+    for (const auto all = decodeBatches(etcd.keys.values(), 0, budget);
+         const DecodedBatch &each : all)
+        batches += each.batch;
+    return batches;
+}
+
+QByteArray randomHex(QRandomGenerator &random, qsizetype digits)
+{
+    QByteArray text;
+    while (text.size() < digits)
+        text += QByteArray::number(random.generate64(), 16);
+    return text;
+}
+
+class TestSharedHistory : public QObject
+{
+    Q_OBJECT
+private Q_SLOTS:
+    void aFirstVisitHasTheOutage()
+    {
+        Team team;
+        addOutage(team);
+        Visit visit(team, {.liveLease = team.etcd.lease});
+        QCOMPARE(visit.state(u"mail"_s), u"down"_s);
+        QCOMPARE(visit.service(u"mail"_s).downSince, storedTime(ago(20min)));
+        QCOMPARE(visit.state(u"web"_s), u"degraded"_s);
+        QVERIFY(joinedSpan(visit.store, {source()}).gaps.isEmpty());
+        const SharedStatus status = visit.store.shared().status();
+        QCOMPARE(status.text(),
+                 "Recorded by ops-1 since "_L1 + recentTimeText(storedTime(ago(2h))));
+
+        const auto readCounts = [&](Database &database) {
+            return visit.store.withShared({source()}, [&](const SharedView &shared) {
+                return readTimeline(database, {source()}, {}, shared);
+            });
+        };
+        const Timeline timeline = visit.store.read(readCounts).value();
+        QList<int> counts = timeline.series.first().counts;
+        counts.erase(std::unique(counts.begin(), counts.end()), counts.end());
+        QCOMPARE(counts, (QList{0, 1, 0}));
+    }
+
+    void sharedEvidenceIsNeverStored()
+    {
+        Team team;
+        addOutage(team);
+        Visit visit(team);
+        const ServiceRecords records = visit.monitor.takeChanges();
+        QVERIFY(!records.shortages.empty());
+        for (const auto &[id, shortage] : records.shortages)
+            QVERIFY(shortage.departures.isEmpty());
+        QVERIFY(spanOf(visit.store).events.isEmpty());
+        QVERIFY(!stateOf(visit.store, {storedTime(ago(1h))}).unknown.isEmpty());
+    }
+
+    void whatFollowsAStoppedRecorderIsAQuestion()
+    {
+        Team team;
+        team.join(u"mail"_s, u"m"_s);
+        team.shareAt(ago(1h));
+        team.end(u"mail"_s, u"m"_s);
+        Visit visit(team);
+        QCOMPARE(visit.state(u"mail"_s), u"question"_s);
+        QVERIFY(evidenceText(visit.service(u"mail"_s)).contains(u"watch --record --share"));
+        QCOMPARE(visit.store.shared().status().until, ago(1h));
+        QCOMPARE(joinedSpan(visit.store, {source()}).gaps.size(), 1);
+
+        const Visit tooSoon(team, {.liveLease = team.etcd.lease});
+        QVERIFY(!evidenceText(tooSoon.service(u"mail"_s)).contains(u"--share"));
+
+        team.shareAt(ago(1s));
+        QVERIFY(team.etcd.readInto(visit.store));
+        visit.judge(team);
+        QCOMPARE(visit.state(u"mail"_s), u"down"_s);
+        QCOMPARE(visit.events(), (QStringList{u"m:80 joined"_s, u"m:80 expired"_s}));
+    }
+
+    void aListedRegistryHasTheRecordersReasons()
+    {
+        const HistorySource v2{nativeLayout().id(Api::V2), nativeLayout().prefix({})};
+        Instance mail = *instance(record(u"mail"_s, u"m"_s), 2);
+        mail.api = Api::V2;
+        mail.registry = v2.registry;
+        HistoryStore recorder;
+        recorder.open({}, {});
+        recorder.write(v2, Baseline{2, {PackedInstancePtr(mail)}}, ago(10min),
+                       GapReason::NotReplayable);
+        SharedSegments etcd;
+        for (qint64 i = 1; i <= 20; ++i) {
+            const EpochMs now = ago(10min - i * 3s);
+            HistoryStep step{
+                .from = 2 + 100 * (i - 1), .to = 2 + 100 * i, .isListing = true, .ended = now};
+            if (i == 7) {
+                step.changes.append({Change::Kind::Expired, PackedInstancePtr(mail), step.to});
+                recorder.append(
+                    {JournalEntry::about(mail, JournalEntry::Kind::Expired, storedTime(now))});
+            }
+            recorder.write(v2, {step});
+            etcd.publish(recorder, {v2}, {.isLast = i % 2 == 0, .now = now});
+        }
+        HistoryStore visitor;
+        visitor.open({}, {});
+        visitor.write(v2, Baseline{2002}, ago(0s), GapReason::NotReplayable);
+        etcd.readInto(visitor);
+        const HistorySpan span = joinedSpan(visitor, {v2});
+        QCOMPARE(span.events.size(), 1);
+        QCOMPARE(span.events.first().kind, Change::Kind::Expired);
+        QCOMPARE(span.events.first().when.earliest, storedTime(ago(10min - 21s)));
+        QCOMPARE(span.gaps.size(), 1); // before the recorder began
+    }
+
+    void aWrongClockChangesNothing_data()
+    {
+        QTest::addColumn<qint64>("writerBehind");
+        QTest::addColumn<bool>("isKnown");
+        for (const bool isKnown : {true, false}) {
+            QTest::addRow("slow %d", isKnown) << inMs(25h) << isKnown;
+            QTest::addRow("fast %d", isKnown) << -inMs(25h) << isKnown;
+        }
+    }
+    void aWrongClockChangesNothing()
+    {
+        QFETCH(qint64, writerBehind);
+        QFETCH(bool, isKnown);
+        Team team(2h + 1ms * writerBehind);
+        addOutage(team, writerBehind);
+        if (!isKnown) { // as if etcd had the writer's clock, and told neither
+            team.etcd = {};
+            team.etcd.publish(team.recorder, {source()}, {.now = team.time});
+        }
+        Visit visit(team, {.liveLease = team.etcd.lease});
+        QCOMPARE(visit.state(u"mail"_s), u"down"_s);
+        QCOMPARE(visit.state(u"web"_s), u"degraded"_s);
+        const QDateTime since = visit.service(u"mail"_s).downSince;
+        QVERIFY(isKnown ? since == storedTime(ago(20min)) : since > storedTime(ago(20min)));
+        QVERIFY(since < QDateTime::currentDateTime());
+    }
+
+    void answersAreNotes()
+    {
+        Team team;
+        team.join(u"job"_s, u"j"_s);
+        addOutage(team);
+        team.end(u"job"_s, u"j"_s);
+        team.shareAt(ago(4min));
+        Visit recorder(team);
+        recorder.monitor.dismiss(serviceNamed(u"mail"_s));
+        recorder.monitor.expect(serviceNamed(u"job"_s), {.isOptional = true});
+        recorder.judge(team);
+        team.shareAt(ago(3min), {.verdict = std::make_shared<const RowsUpdate>(recorder.verdict)});
+
+        Visit visit(team);
+        QCOMPARE(visit.state(u"mail"_s), u"calm"_s);
+        QCOMPARE(answerText(visit.service(u"mail"_s)), u"Dismissed on ops-1"_s);
+        QCOMPARE(answerText(visit.service(u"job"_s)), u"Marked optional on ops-1"_s);
+        QCOMPARE(visit.state(u"web"_s), u"degraded"_s);
+        QVERIFY(visit.monitor.takeChanges().dismissals.empty());
+        for (const QString &name : {u"mail"_s, u"job"_s})
+            visit.monitor.expect(serviceNamed(name), {.minimum = 1});
+        visit.judge(team);
+        QCOMPARE(visit.state(u"mail"_s), u"down"_s);
+        QCOMPARE(visit.state(u"job"_s), u"down"_s);
+
+        // A machine that saw them die keeps its alarms.
+        team.etcd.readInto(team.recorder);
+        HealthMonitor observer;
+        observer.setListed(source().registry, true);
+        observer.merge(joinedPast(team.recorder, {source()}), {});
+        QCOMPARE(observer.update({}, team.rows(), {}).counts.downServices, 2);
+
+        // Another recorder keeps them, and the first can take them back.
+        for (const QString &name : {u"ops-2"_s, u"ops-1"_s}) {
+            team.etcd.recorder = name;
+            team.etcd.restart();
+            team.shareAt(team.time + 5000);
+            QCOMPARE(Visit(team).state(u"mail"_s), name == u"ops-2" ? u"calm"_s : u"down"_s);
+        }
+    }
+
+    void aForgeryOverridesNoObservation()
+    {
+        Team truth;
+        Team forger;
+        for (Team *team : {&truth, &forger}) {
+            team->join(u"mail"_s, u"m"_s);
+            team->shareAt(ago(90min));
+        }
+        truth.end(u"mail"_s, u"m"_s);
+        truth.join(u"web"_s, u"a"_s);
+        truth.recordAt(ago(10min));
+        forger.end(u"mail"_s, u"m"_s, Change::Kind::Left);
+        forger.join(u"ghost"_s, u"g"_s);
+        forger.end(u"ghost"_s, u"g"_s);
+        forger.shareAt(ago(50min));
+        forger.etcd.readInto(truth.recorder);
+        const HistorySpan span = joinedSpan(truth.recorder, {source()});
+        QCOMPARE(span.events.size(), 3);
+        QCOMPARE(span.events[1].kind, Change::Kind::Expired);
+        QCOMPARE(span.events[1].when.latest, storedTime(ago(10min)));
+        const RecentPast past = joinedPast(truth.recorder, {source()});
+        for (const auto &[id, service] : past.registries.first().services)
+            QVERIFY(std::ranges::all_of(service.departures, &Lifetime::wasObservedHere));
+    }
+
+    void masksSecrets()
+    {
+        Team team;
+        const auto withDocument = [](const QString &name, const QByteArray &document) {
+            return *nativeLayout().encode(
+                {.name = name, .document = document, .hostname = u"h"_s, .port = 1});
+        };
+        const Layout::Record db = withDocument(u"db"_s, "{\"password\":\"hunter2\"}");
+        team.put(db);
+        team.put(withDocument(u"mq"_s, "{\"url\":\"amqp://app:hunter2@h:1\"}"));
+        team.put({u"services/x/password%3Dhunter2"_s, "{}"});
+        team.put({u"services/x/api_token"_s, "hunter2"});
+        team.shareAt(ago(1h));
+        team.put(withDocument(u"db"_s, "{\"password\":\"hunter22\",\"zone\":\"b\"}"));
+        for (const InstancePtr &each : std::exchange(team.registered, {}))
+            team.changes.append({Change::Kind::Expired, each, ++team.revision});
+        team.shareAt(ago(5min));
+        QByteArray all;
+        for (const auto batches = batchesOf(team.etcd); const SharedBatch &batch : batches) {
+            for (const auto events = batch.state + batch.events; const SharedEvent &each : events)
+                all += each.key + each.value;
+        }
+        QVERIFY2(all.contains("\"password\":\"***\"") && !all.contains("hunter"), all.constData());
+        const Visit visit(team);
+        QCOMPARE(visit.state(u"db"_s), u"down"_s);
+        QCOMPARE(visit.state(u"mq"_s), u"down"_s);
+    }
+
+    void anUnusableSegmentIsAGap_data()
+    {
+        QTest::addColumn<QString>("reason");
+        for (const char *reason : {"is damaged", "a newer release", "another cluster", "bomb"})
+            QTest::newRow(reason) << QString::fromLatin1(reason);
+    }
+    void anUnusableSegmentIsAGap()
+    {
+        QFETCH(QString, reason);
+        Team team;
+        team.join(u"mail"_s, u"m"_s);
+        team.join(u"web"_s, u"old"_s);
+        team.shareAt(ago(90min));
+        team.end(u"web"_s, u"old"_s, Change::Kind::Left);
+        team.join(u"web"_s, u"new"_s);
+        team.shareAt(ago(50min));
+        Entry segment = team.etcd.keys.last();
+        team.end(u"mail"_s, u"m"_s);
+        team.shareAt(ago(5min));
+        team.etcd.keys.remove(segment.key);
+        QByteArray value = segment.value;
+        if (reason == u"is damaged") {
+            segment.value[60] = char(~segment.value.at(60));
+        } else if (reason == u"bomb") {
+            const QByteArray chunk =
+                qCompress(QByteArray(30 << 20, 0)).replace(0, 4, "\0\0\0\1"_ba);
+            segment = forged(segment, value.first(44) + (number(chunk.size()) + chunk).repeated(8));
+            reason = u"is damaged"_s;
+        } else {
+            segment = forged(segment,
+                             value.replace(reason == u"another cluster" ? 12 : 4, 8, number(99)));
+        }
+        team.etcd.keys.insert(segment.key, segment);
+
+        Visit visit(team);
+        QVERIFY(visit.store.shared().status().warning.contains(reason));
+        QCOMPARE(visit.state(u"mail"_s), u"down"_s);
+        QCOMPARE(joinedSpan(visit.store, {source()}).gaps.size(), 1);
+
+        team.etcd.restart();
+        const Publisher::Plan plan = team.shareAt(ago(1min));
+        QCOMPARE(plan.warnings.size(), reason == u"a newer release" ? 1 : 0);
+        QCOMPARE(Visit(team).events().size(), plan.warnings.isEmpty() ? 5 : 3);
+    }
+
+    void keepsAWeekAndAnOlderOutage()
+    {
+        Team team(std::chrono::days(12));
+        team.join(u"mail"_s, u"m"_s);
+        team.recordAt(ago(280h));
+        team.end(u"mail"_s, u"m"_s);
+        team.shareAt(ago(279h), {.now = ago(279h)});
+        HealthMonitor monitor;
+        monitor.setListed(source().registry, true);
+        monitor.restore({.shortages = {{serviceNamed(u"mail"_s),
+                                        {{{.instance = instance(record(u"mail"_s, u"m"_s), 2),
+                                           .ended = {3, ago(279h), ago(279h)},
+                                           .exit = Exit::Expired}},
+                                         1}}}});
+        const auto verdict = std::make_shared<const RowsUpdate>(monitor.update({}, {}, {}));
+        team.join(u"web"_s, u"278"_s);
+        for (int hour = 277; hour >= 0; --hour) {
+            team.join(u"web"_s, QString::number(hour));
+            team.end(u"web"_s, QString::number(hour + 1), Change::Kind::Left);
+            team.shareAt(ago(hour * 1h + 1min), {.verdict = verdict});
+            QVERIFY(batchesOf(team.etcd).first().isBaseline);
+        }
+        QVERIFY2(team.etcd.keys.size() < 50, QByteArray::number(team.etcd.keys.size()));
+        Visit visit(team);
+        QCOMPARE(visit.service(u"mail"_s).downSince, storedTime(ago(279h)));
+        const EpochMs since = visit.store.shared().status().since;
+        QVERIFY(since <= ago(7 * 24h) && since >= ago(8 * 24h + 2h));
+
+        // A recorder that has run for a while shares its last week at once.
+        team.etcd = {};
+        team.shareAt(ago(0s), {.verdict = verdict});
+        Visit later(team);
+        QCOMPARE(later.state(u"mail"_s), u"down"_s);
+        QCOMPARE(later.events().size(), 2 * 7 * 24);
+    }
+
+    void aQuietClusterIsWrittenOnceAnHour()
+    {
+        Team team(5h);
+        team.join(u"web"_s, u"a"_s);
+        for (auto age = 4h + 0min; age > 0min; --age)
+            team.shareAt(ago(age));
+        QCOMPARE(team.etcd.writes, 4);
+        Visit visit(team, {.liveLease = team.etcd.lease});
+        QVERIFY(joinedSpan(visit.store, {source()}).gaps.isEmpty());
+    }
+
+    void dropsChangedDocumentsFirst()
+    {
+        Team team;
+        QRandomGenerator random(1);
+        team.join(u"mail"_s, u"m"_s);
+        for (int round = 30; round > 0; --round) {
+            for (int i = 0; i < 50; ++i)
+                team.put(*nativeLayout().encode(
+                    {.name = u"web"_s,
+                     .document = "{\"load\":\"" + randomHex(random, 2000) + "\"}",
+                     .hostname = QString::number(i),
+                     .port = 1}));
+            if (round == 1)
+                team.end(u"mail"_s, u"m"_s);
+            team.shareAt(ago(round * 5s));
+        }
+        QVERIFY2(team.etcd.writtenBytes < 1 << 20, QByteArray::number(team.etcd.writtenBytes));
+        Visit visit(team);
+        QCOMPARE(visit.state(u"mail"_s), u"down"_s);
+        const HistorySpan span = joinedSpan(visit.store, {source()});
+        QCOMPARE(span.gaps.size(), 1);
+        QCOMPARE(span.gaps.first().revisions.reason, GapReason::UnsharedChanges);
+    }
+
+    void staysWithinItsLimits()
+    {
+        Team team;
+        QTemporaryDir folder;
+        team.recorder.open({.folder = folder.path()}, {});
+        team.recorder.write(source(), Baseline{1}, team.time, GapReason::Pending);
+        QRandomGenerator random(1);
+        const auto churn = [&](qint64 compaction) {
+            const Layout::Record big = *nativeLayout().encode(
+                {.name = u"job"_s,
+                 .document = "{\"a\":\"" + randomHex(random, 1'400'000) + "\"}",
+                 .hostname = u"j"_s,
+                 .port = 80});
+            team.put(big);
+            team.end(u"job"_s, u"j"_s);
+            return team.shareAt(team.time + 5000, {.compaction = compaction});
+        };
+        for (int round = 0; !churn(0).isOverBudget; ++round) {
+            QVERIFY(round < 60 && team.etcd.bytes() <= Publisher::maxBytes);
+            if (round == 20) // what was written still counts
+                team.etcd.restart();
+        }
+        QVERIFY(team.etcd.writtenBytes <= Publisher::maxWrittenBytes);
+        QVERIFY(team.etcd.writtenBytes > Publisher::maxWrittenBytes * 9 / 10);
+        QVERIFY(batchesOf(team.etcd).first().isBaseline);
+        for (const Entry &each : std::as_const(team.etcd.keys))
+            QVERIFY(each.value.size() <= maxSegmentBytes);
+        QVERIFY(churn(0).isOverBudget);
+        QVERIFY(!churn(100).isOverBudget);
+        QCOMPARE(batchesOf(team.etcd).last().to, team.revision);
+
+        for (int i = 0; i < 24; ++i)
+            team.put({u"services/big/%1"_s.arg(i), randomHex(random, 1'400'000)});
+        const Publisher::Plan plan = team.shareAt(team.time + 5000, {.compaction = 200});
+        QVERIFY(plan.warnings.value(0).contains(u"does not fit"));
+        QVERIFY(team.etcd.keys.isEmpty());
+    }
+
+    void cachesSegments()
+    {
+        Team team;
+        addOutage(team);
+        QTemporaryDir folder;
+        QList<Entry> listed = team.etcd.keys.values();
+        for (Entry &each : listed)
+            each = {.key = each.key, .modRevision = 5};
+        SegmentCache first;
+        first.setFolder(folder.path());
+        QCOMPARE(first.mirror(listed, true).size(), 3);
+        first.add(team.etcd.keys.values().first(2));
+
+        SegmentCache second;
+        second.setFolder(folder.path());
+        QCOMPARE(second.mirror(listed, true), QStringList{listed.last().key});
+        QVERIFY(second.mirror({}, true).isEmpty());
+        QVERIFY(QDir(folder.path()).isEmpty());
+    }
+};
+
+QTEST_GUILESS_MAIN(TestSharedHistory)
+
+} // namespace SharedHistoryTests
+
+#include "tst_sharedhistory.moc"
