@@ -64,7 +64,8 @@ QStringList DocCommands::shownIn(const DocPage &page)
 
 QMap<QString, QString> DocCommands::exemptions()
 {
-    return {{u". installer/environment.sh"_s, u"sets up the shell that runs this test"_s},
+    return {{u"etcdctl --user root "_s, u"asks for a password"_s},
+            {u". installer/environment.sh"_s, u"sets up the shell that runs this test"_s},
             {u"./installer/demo.sh"_s, u"installs packages and builds"_s},
             {u"./installer/setup.sh"_s, u"installs packages"_s},
             {u"./tests/bench.sh"_s, u"builds and runs benchmarks"_s},
@@ -132,6 +133,7 @@ QString DocCommands::run(QString command)
 
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
     environment.insert(u"PATH"_s, programPath("") + u':' + environment.value(u"PATH"_s));
+    environment.insert(u"XDG_CACHE_HOME"_s, m_folder.filePath(u"cache"_s));
     environment.insert(u"ETCD_REGISTRY"_s, m_plain.connectionString());
     QProcess shell;
     shell.setProcessEnvironment(environment);
