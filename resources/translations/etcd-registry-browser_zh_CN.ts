@@ -1036,6 +1036,10 @@
         <source>Dismissed the losses of %1, and removed its minimum of %2. dismiss --undo restores it.</source>
         <translation>已忽略 %1 的丢失，并移除了其最少实例数（%2）。dismiss --undo 可将其恢复。</translation>
     </message>
+    <message>
+        <source>Others get a dismissal or an optional mark only if you give it on %1, with the data folder of the recorder that is sharing.</source>
+        <translation>只有在 %1 上、使用正在共享的记录程序的数据文件夹执行时，忽略操作或可选标记才会传给其他人。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Cli::ExportAtCommand</name>
@@ -1357,8 +1361,8 @@
         <translation>部分变化未被确认为故障。可用 status -v 查看原因，并用 dismiss NAME（有意为之）、expect NAME --optional（任务）或 expect NAME --min N（必须运行）作出答复。</translation>
     </message>
     <message>
-        <source>%1 (%2)</source>
-        <translation>%1（%2）</translation>
+        <source>%1 is no longer registered. %2.</source>
+        <translation>%1 已不再注册。%2。</translation>
     </message>
 </context>
 <context>

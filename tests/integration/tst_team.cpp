@@ -95,7 +95,13 @@ private Q_SLOTS:
         QVERIFY(server.awaitLog(sharing) && joinElsewhere(etcd, u"mail"_s, 2, 6));
         QCOMPARE(laptop.run(u"watch --record --until expired"_s), 0);
         QCOMPARE(server.run(u"dismiss mail"_s), 0);
+        QVERIFY(server.printed.contains("the recorder that is sharing"));
         QTRY_COMPARE(TeamMachine(server.connection).run(u"status"_s), 0);
+
+        // A running recorder notices that its keys were deleted, without a further event.
+        for (const auto all = sharedKeysIn(etcd); const Entry &each : all)
+            QVERIFY(etcd.remove(Api::V3, each.key));
+        QTRY_COMPARE(sharedEndsIn(etcd), 1);
         QVERIFY(RawKeys::compact(etcd));
         QCOMPARE(laptop.run(u"status --record"_s), 1);
         QCOMPARE(laptop.run(u"history --json"_s), 0);

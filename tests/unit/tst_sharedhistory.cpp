@@ -211,8 +211,18 @@ private Q_SLOTS:
         };
         const Timeline timeline = visit.store.read(readCounts).value();
         QList<int> counts = timeline.series.first().counts;
-        counts.erase(std::unique(counts.begin(), counts.end()), counts.end());
+        counts.resize(std::unique(counts.begin(), counts.end()) - counts.begin());
         QCOMPARE(counts, (QList{0, 1, 0}));
+    }
+
+    void aHeartbeatIsNotTheLastChange()
+    {
+        Team team;
+        team.join(u"web"_s, u"a"_s);
+        team.shareAt(ago(1h));
+        team.join(u"web"_s, u"a"_s);
+        team.shareAt(ago(1s), {.isLast = true});
+        QCOMPARE(Visit(team).service(u"web"_s).stats.lastChange, (Stamp{2, ago(1h), ago(1h)}));
     }
 
     void sharedEvidenceIsNeverStored()
@@ -391,7 +401,7 @@ private Q_SLOTS:
         team.put({u"services/x/api_token"_s, "hunter2"});
         team.shareAt(ago(1h));
         team.put(withDocument(u"db"_s, "{\"password\":\"hunter22\",\"zone\":\"b\"}"));
-        for (const InstancePtr &each : std::exchange(team.registered, {}))
+        for (const auto all = std::exchange(team.registered, {}); const InstancePtr &each : all)
             team.changes.append({Change::Kind::Expired, each, ++team.revision});
         team.shareAt(ago(5min));
         QByteArray all;
@@ -470,7 +480,7 @@ private Q_SLOTS:
             team.join(u"web"_s, QString::number(hour));
             team.end(u"web"_s, QString::number(hour + 1), Change::Kind::Left);
             team.shareAt(ago(hour * 1h + 1min), {.verdict = verdict});
-            QVERIFY(batchesOf(team.etcd).first().isBaseline);
+            QVERIFY(batchesOf(team.etcd).constFirst().isBaseline);
         }
         QVERIFY2(team.etcd.keys.size() < 50, QByteArray::number(team.etcd.keys.size()));
         Visit visit(team);
@@ -484,6 +494,21 @@ private Q_SLOTS:
         Visit later(team);
         QCOMPARE(later.state(u"mail"_s), u"down"_s);
         QCOMPARE(later.events().size(), 2 * 7 * 24);
+    }
+
+    void waitsBrieflyForAReplay()
+    {
+        Team team;
+        team.join(u"web"_s, u"a"_s);
+        team.shareAt(ago(10min));
+        team.join(u"web"_s, u"b"_s);
+        team.recordAt(ago(9min));
+        team.join(u"web"_s, u"unseen"_s);
+        team.recorder.write(source(), team.baseline(), ago(8min), GapReason::Pending);
+        team.etcd.publish(team.recorder, {source()}, {.now = ago(7min)});
+        QCOMPARE(batchesOf(team.etcd).constLast().to, 3);
+        team.etcd.publish(team.recorder, {source()}, {.now = ago(5min)});
+        QCOMPARE(batchesOf(team.etcd).constLast().to, 4);
     }
 
     void aQuietClusterIsWrittenOnceAnHour()
@@ -545,12 +570,12 @@ private Q_SLOTS:
         }
         QVERIFY(team.etcd.writtenBytes <= Publisher::maxWrittenBytes);
         QVERIFY(team.etcd.writtenBytes > Publisher::maxWrittenBytes * 9 / 10);
-        QVERIFY(batchesOf(team.etcd).first().isBaseline);
+        QVERIFY(batchesOf(team.etcd).constFirst().isBaseline);
         for (const Entry &each : std::as_const(team.etcd.keys))
             QVERIFY(each.value.size() <= maxSegmentBytes);
         QVERIFY(churn(0).isOverBudget);
         QVERIFY(!churn(100).isOverBudget);
-        QCOMPARE(batchesOf(team.etcd).last().to, team.revision);
+        QCOMPARE(batchesOf(team.etcd).constLast().to, team.revision);
 
         for (int i = 0; i < 24; ++i)
             team.put({u"services/big/%1"_s.arg(i), randomHex(random, 1'400'000)});
@@ -570,7 +595,7 @@ private Q_SLOTS:
         SegmentCache first;
         first.setFolder(folder.path());
         QCOMPARE(first.mirror(listed, true).size(), 3);
-        first.add(team.etcd.keys.values().first(2));
+        first.add({team.etcd.keys.value(listed.at(0).key), team.etcd.keys.value(listed.at(1).key)});
 
         SegmentCache second;
         second.setFolder(folder.path());

@@ -9,6 +9,7 @@
 #include "cli/output/resulttable.h"
 #include "model/health/expectedservices.h"
 #include "model/health/review.h"
+#include "model/history/history.h"
 #include "model/join/copyas.h"
 #include "model/rows/permanentkeys.h"
 #include "model/rows/registrytitles.h"
@@ -409,7 +410,13 @@ void ExpectCommand::save(const QMap<ServiceId, QString> &confirmations)
     m_session.health().save() | then(this, [this, output](const QString &error) {
         if (!error.isEmpty())
             complain(error);
-        finish(error.isEmpty() && print(output) ? Done : Failed);
+        const bool isDone = error.isEmpty() && print(output);
+        if (const SharedStatus &shared = m_session.history().shared();
+            isDone && !shared.recorder.isEmpty() && shared.until == 0)
+            complain(tr("Others get a dismissal or an optional mark only if you give it on %1, "
+                        "with the data folder of the recorder that is sharing.")
+                         .arg(plainLine(shared.recorder)));
+        finish(isDone ? Done : Failed);
     });
 }
 

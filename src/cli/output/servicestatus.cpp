@@ -128,16 +128,20 @@ QList<ServiceCounts> absentServices(const Session &session, const Options &optio
 void reportAbsentServices(const Session &session, const Options &options)
 {
     constexpr qsizetype maxNames = 10;
-    const QList<ServiceCounts> absent = absentServices(session, options);
+    QList<ServiceCounts> absent = absentServices(session, options);
     const RegistryTitles titles(session.services() + absent);
-    QStringList names;
-    for (const ServiceCounts &each : absent.first(std::min(absent.size(), maxNames))) {
-        const QString name = plainLine(titles.service(each.id()));
-        names +=
-            each.answeredOn.isEmpty()
-                ? ServiceStatusText::tr("%1 (was %2)").arg(name, QString::number(each.departed))
-                : ServiceStatusText::tr("%1 (%2)").arg(name, answerText(each));
+    const auto isAnswered = [](const ServiceCounts &each) { return !each.answeredOn.isEmpty(); };
+    qsizetype answered = 0;
+    for (const ServiceCounts &each : std::as_const(absent)) {
+        if (isAnswered(each) && ++answered <= maxNames)
+            complain(ServiceStatusText::tr("%1 is no longer registered. %2.")
+                         .arg(plainLine(titles.service(each.id())), answerText(each)));
     }
+    absent.removeIf(isAnswered);
+    QStringList names;
+    for (const ServiceCounts &each : absent.first(std::min(absent.size(), maxNames)))
+        names += ServiceStatusText::tr("%1 (was %2)")
+                     .arg(plainLine(titles.service(each.id())), QString::number(each.departed));
     if (absent.size() > maxNames)
         names.last() = ServiceStatusText::tr("%1 and %2 more")
                            .arg(names.last(), QString::number(absent.size() - maxNames));

@@ -176,7 +176,7 @@ Outcome judgeAbsence(ServiceCounts &service, const ServiceReview &review, const 
 /// A dismissal on the recorder's machine leaves a note, as nobody here has seen the loss.
 void noteDismissals(ServiceCounts &service, const ServiceReview &review, HealthClock &clock)
 {
-    if (service.departed > 0)
+    if (service.departed > 0 || service.expectation.minimum > 0)
         return;
     for (const Process &each : review.notable) {
         if (each.isDismissedThere && each.isOpen()

@@ -153,9 +153,13 @@ private:
         }
         // A replay is about to fill such a gap.
         for (const QList<RevisionGap> gaps = m_feed.gaps(); const RevisionGap &gap : gaps) {
-            if (gap.reason == GapReason::Pending && (gap.to > from || !m_continues) && gap.from < to
-                && m_feed.timeOf(gap.to).latest > storedTime(m_request.now - inMs(2min)))
+            if (gap.reason != GapReason::Pending || (gap.to <= from && m_continues)
+                || gap.from >= to
+                || m_feed.timeOf(gap.to).latest <= storedTime(m_request.now - inMs(2min)))
+                continue;
+            if (gap.from <= from)
                 return false;
+            to = gap.from;
         }
         m_batch.to = to;
         m_batch.time =

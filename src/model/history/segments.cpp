@@ -16,7 +16,7 @@ constexpr QByteArrayView segmentMagic{"\x89"
                                       "ERH"};
 constexpr qsizetype segmentHeaderBytes = 44;
 constexpr qsizetype segmentHashDigits = 16;
-constexpr qint64 recordCost = 200;
+constexpr qint64 recordCost = 400;                 ///< about what its row and its indexes take
 constexpr qint64 maxBatchNumber = qint64(1) << 53; ///< so that no sum overflows
 // qUncompress() has no limit, so only a small input bounds its output: to about 33 MB.
 constexpr qsizetype maxPackedChunk = 32 << 10;

@@ -20,6 +20,17 @@ bool isOwnRevision(const Feed &shared, qint64 revision)
     return own && (own->covers(revision - 1, revision) || revision > own->lastRevision());
 }
 
+/// Whether this machine saw what happened at the revision, or will see it in a moment.
+bool isObservedRevision(const Feed &shared, qint64 revision)
+{
+    const Feed *own = shared.partner.get();
+    return own
+           && (revision > own->lastRevision()
+               || std::ranges::any_of(own->spans, [revision](const CoveredSpan &each) {
+                      return each.began != 0 && each.first < revision && revision <= each.last;
+                  }));
+}
+
 /// For an event that is only the net effect of a gap in the own history.
 void findTrueEvent(HistoryEvent &event, const Feed &feed)
 {
@@ -119,13 +130,25 @@ ServicePast addedBy(const ServicePast &shared, const QList<ServicePast *> &own, 
                 untimed.insert({each.instance->key(), each.ended.revision});
         }
     }
+    // A listing has the revision of the last heartbeat.
+    for (ServicePast *past : own) {
+        if (const Stamp &last = past->lastChange; !last.isExact() && shared.lastChange.isExact()
+                                                  && feed.covers(last.revision, last.revision))
+            past->lastChange = {};
+    }
     ServicePast added{.lastChange = shared.lastChange, .ttl = shared.ttl};
     for (const Lifetime &each : shared.departures) {
+        // A forged start would pass for the replacement of a loss that was observed here.
+        if (each.began.revision > each.ended.revision)
+            continue;
         if (!isOwnRevision(feed, each.ended.revision)
             || untimed.contains({each.instance->key(), each.ended.revision}))
             added.departures.emplaceBack(each).isShared = true;
     }
     joinStarts(own, shared, added);
+    added.starts.removeIf([&feed](QHash<QString, Stamp>::iterator each) {
+        return isObservedRevision(feed, each->revision);
+    });
     return added;
 }
 

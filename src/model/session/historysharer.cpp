@@ -107,9 +107,14 @@ void HistorySharer::step()
     m_isBusy = true;
     m_isLast = m_stopped.has_value();
     const QString problem = spaceProblem();
+    const auto proceed = [this](const Result<std::optional<Entry>> &held) {
+        if (!held)
+            return sharingDone(held.error());
+        return *held && (*held)->lease == m_lease.id ? check() : acquire();
+    };
     (!isReady             ? sharingDone()
      : !problem.isEmpty() ? sharingDone(sharingProblem(problem))
-     : m_hasLock          ? check()
+     : m_hasLock          ? m_keys.store().find(SharedKeys::lockKey()) | then(this, proceed)
                           : acquire())
         | then(this, [this](const Result<void> &result) { conclude(result); });
 }

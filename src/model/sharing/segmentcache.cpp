@@ -68,7 +68,7 @@ void SegmentCache::add(const QList<Entry> &fetched)
 {
     if (!m_folder.isEmpty() && !fetched.isEmpty() && QDir().mkpath(m_folder))
         Platform::restrictToOwner(m_folder);
-    for (Entry each : fetched) {
+    for (QList<Entry> entries = fetched; Entry & each : entries) {
         // Without its value it counts as damaged, and is not fetched again.
         if (!isIntactSegment(each))
             each.value.truncate(64);

@@ -89,7 +89,7 @@ void SharedReader::update(const Scope &scope, qint64 lease)
 {
     using Ranges = Result<QList<KeyRange>>;
     const auto readable =
-        scope.shown.values().contains(true) || m_history.shared().recorder.isEmpty()
+        std::ranges::count(scope.shown, true) > 0 || m_history.shared().recorder.isEmpty()
             ? m_keys.store().readable()
             : ready(Ranges(QList<KeyRange>()));
     const auto lock = lease == 0 ? ready(Result<LeaseTime>(Error{.code = Error::Code::NotFound}))
