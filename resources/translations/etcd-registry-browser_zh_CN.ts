@@ -4920,6 +4920,10 @@ JSON 字段：watch 的各字段，以及 revision。etcd 不存储时间，因�
         <source>Another instance already has the key for %1. Choose another address, or deregister that instance first.</source>
         <translation>%1 对应的键已被另一个实例占用。请选择其他地址，或先注销该实例。</translation>
     </message>
+    <message>
+        <source>The document has *** in place of a secret. Put in the real value before you run this.</source>
+        <translation>文档中的机密已被 *** 代替。请先填入真实的值，再运行此命令。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::EditCommands</name>

@@ -9,6 +9,9 @@
 #include "gui/history/timelineview.h"
 #include "historyrecords.h"
 #include "isolatedtest.h"
+#include "model/edit/edittexts.h"
+#include "model/items/instanceexport.h"
+#include "model/rows/instancecolumn.h"
 #include "rawkeys.h"
 #include "teamfixture.h"
 #include "testmain.h"
@@ -109,6 +112,15 @@ private Q_SLOTS:
         incidents->setCurrentIndex(incidents->model()->index(0, 0));
         view.setPage(HistoryView::Page::Instances);
         QTRY_COMPARE(child<QTreeView>(view, u"pastInstances"_s)->model()->rowCount(), 1);
+
+        // The recorder's mask does not pass for the password.
+        const Rows lost = window->session()->update()->rows;
+        QCOMPARE(
+            instancesAs(u"json"_s, {.rows = lost,
+                                    .columns = {InstanceColumn::Host, InstanceColumn::FixedColumns},
+                                    .fields = {u"password"_s}}),
+            "[\n{\"hostname\":\"10.4.7.2\",\"password\":null}\n]\n");
+        QVERIFY(copyWarning(instancesOf(lost)).contains(u"*** in place of a secret"));
 
         // The open window follows the recorder's answers, and its end.
         QCOMPARE(server.run(u"dismiss mail"_s), 0);

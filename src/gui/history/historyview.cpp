@@ -6,6 +6,7 @@
 #include "gui/keys/parts.h"
 #include "gui/problems/titleline.h"
 #include "gui/style/measures.h"
+#include "gui/widgets/elidedlabel.h"
 #include "gui/widgets/exportdialog.h"
 #include "gui/widgets/noticebar.h"
 #include "model/history/history.h"
@@ -17,7 +18,6 @@
 #include <QDir>
 #include <QElapsedTimer>
 #include <QKeyEvent>
-#include <QLabel>
 #include <QMessageBox>
 #include <QPushButton>
 #include <QSplitter>
@@ -35,7 +35,7 @@ HistoryView::HistoryView(History &history, std::function<QString()> clusterName,
     , m_history(history)
     , m_clusterName(std::move(clusterName))
     , m_title(new TitleLine(tr("History")))
-    , m_recorder(new QLabel)
+    , m_recorder(new ElidedLabel)
     , m_period(new QComboBox)
     , m_splitter(new QSplitter(Qt::Vertical))
     , m_incidents(new IncidentList)

@@ -154,12 +154,17 @@ QString noUndoWarning(const QString &reason)
 
 QString copyWarning(const QList<Instance> &instances)
 {
-    if (std::ranges::none_of(instances, &Instance::hasTtl))
-        return {};
-    return EditText::tr(
-        "Running this on the same cluster takes the live key off its owner's lease or "
-        "TTL: the instance can then expire although it is healthy. To change a "
-        "running instance, edit it instead.");
+    QStringList sentences;
+    if (std::ranges::any_of(instances, &Instance::hasTtl))
+        sentences += EditText::tr(
+            "Running this on the same cluster takes the live key off its owner's lease or "
+            "TTL: the instance can then expire although it is healthy. To change a "
+            "running instance, edit it instead.");
+    if (std::ranges::any_of(instances,
+                            [](const Instance &each) { return gainsMask({}, each.document); }))
+        sentences += EditText::tr("The document has *** in place of a secret. Put in the real "
+                                  "value before you run this.");
+    return sentences.join(u' ');
 }
 
 } // namespace EtcdRegistry

@@ -31,7 +31,8 @@ QString productionJoinWarning();
 QString takenKeyText(const Instance &moved);  ///< why an instance can't move to an existing key
 QString noUndoWarning(const QString &reason); ///< `reason`: why the change is not stored
 
-/// That running a copied command would take one of these keys from its owner; empty: it would not.
+/// That running a copied command would take one of these keys from its owner, or store a mask;
+/// empty: it would not.
 QString copyWarning(const QList<Instance> &instances);
 
 } // namespace EtcdRegistry

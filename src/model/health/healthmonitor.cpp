@@ -38,6 +38,7 @@ static Rows withLastInstances(const Rows &registered, const QList<ServiceCounts>
             Row &row = last.emplaceBack(Row{{}, InstanceState::Down});
             row.instance = each.instance;
             row.older = true;
+            row.isShared = each.isShared;
         }
     }
     if (last.isEmpty())

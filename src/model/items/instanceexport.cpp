@@ -121,6 +121,8 @@ QByteArray jsonOf(const InstanceTable &table, bool withRegistry)
         Json::Fields fields;
         for (const Json::Field &each : cellsOf(row, table, withRegistry)) {
             Json::Field cell = each;
+            if (row.isShared && gainsMask({}, Json::text(cell.value).toUtf8(), cell.name))
+                cell.value = unknown;
             const auto hasItsName = [&](const Json::Field &other) {
                 return other.name == cell.name;
             };

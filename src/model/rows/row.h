@@ -28,6 +28,7 @@ struct Row : PackedLiveInstance
     Reach reach = Reach::Unknown;
     bool isReplaced = false;          ///< its lease is running out, but a newer key has its address
     bool isAcceptedPermanent = false; ///< it has no TTL, and the user has accepted that
+    bool isShared = false; ///< it is lost, and may come from the shared history, which has masks
 
     bool operator==(const Row &) const = default;
 };
