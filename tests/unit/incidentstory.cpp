@@ -165,6 +165,7 @@ void IncidentStory::elect(int second)
         m_journal.append({.time = time,
                           .kind = JournalEntry::Kind::Node,
                           .what = JournalEntry::What::Leads,
+                          .instance = u"node%1"_s.arg(++m_elections % 3),
                           .duration = 7s});
     });
 }

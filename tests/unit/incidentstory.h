@@ -86,6 +86,7 @@ private:
     const EpochMs m_start;
     int m_now = 0;
     int m_leaderlessUntil = 0;
+    int m_elections = 0;
     int m_ports = 0;
     bool m_hasChanged = true;
     QList<Process> m_processes;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "historyrecords.h"
 #include "model/health/healthmonitor.h"
+#include "model/history/sharedjoin.h"
 #include "model/history/timeline.h"
 #include "model/sharing/segmentcache.h"
 #include "sharedsegments.h"
@@ -223,6 +224,13 @@ private Q_SLOTS:
         team.join(u"web"_s, u"a"_s);
         team.shareAt(ago(1s), {.isLast = true});
         QCOMPARE(Visit(team).service(u"web"_s).stats.lastChange, (Stamp{2, ago(1h), ago(1h)}));
+    }
+
+    void aVisitorHasNotSeenTheMomentOfItsArrival()
+    {
+        const JournalEntry late{.time = storedTime(1000), .kind = JournalEntry::Kind::Late};
+        QCOMPARE(joinedEntries({}, {late}, {{1000, 2000}}, {0, 2000}).size(), 1);
+        QCOMPARE(joinedEntries({}, {late}, {{999, 2000}}, {0, 2000}).size(), 0);
     }
 
     void sharedEvidenceIsNeverStored()

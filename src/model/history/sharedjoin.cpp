@@ -93,7 +93,7 @@ bool isKnownHere(const JournalEntry &entry, const QList<JournalEntry> &own,
                                     : each.what == entry.what && each.key == entry.key;
     };
     const auto contains = [time = entry.time.toMSecsSinceEpoch()](const TimeSpan &each) {
-        return each.first <= time && time <= each.second;
+        return each.first < time && time <= each.second;
     };
     return std::ranges::any_of(observed, contains)
            || std::any_of(placeOf(-10s), placeOf(10s), isSame);
