@@ -542,8 +542,12 @@ private Q_SLOTS:
                      .document = "{\"load\":\"" + randomHex(random, 2000) + "\"}",
                      .hostname = QString::number(i),
                      .port = 1}));
-            if (round == 1)
+            if (round == 1) {
+                team.recorder.append(QList<JournalEntry>(
+                    200, JournalEntry::about(*team.registered.value(record(u"mail"_s, u"m"_s).key),
+                                             JournalEntry::Kind::Late, storedTime(ago(8s)))));
                 team.end(u"mail"_s, u"m"_s);
+            }
             team.shareAt(ago(round * 5s));
         }
         QVERIFY2(team.etcd.writtenBytes < 1 << 20, QByteArray::number(team.etcd.writtenBytes));
@@ -552,6 +556,11 @@ private Q_SLOTS:
         const HistorySpan span = joinedSpan(visit.store, {source()});
         QCOMPARE(span.gaps.size(), 1);
         QCOMPARE(span.gaps.first().revisions.reason, GapReason::UnsharedChanges);
+        const auto countLate = [&visit](Database &) {
+            return visit.store.withShared(
+                {source()}, [](const SharedView &shared) { return shared.entries.size(); });
+        };
+        QCOMPARE(visit.store.read(countLate).value(), 200);
     }
 
     void staysWithinItsLimits()

@@ -17,6 +17,8 @@ namespace {
 constexpr int maxBatchVersions = 20'000;
 constexpr int maxBacklogJoins = 50'000;   ///< earlier events would not fit
 constexpr qint64 maxMinorBytes = 1 << 20; ///< between two baselines, before compression
+/// On top of that, as late instances decide which losses form an incident.
+constexpr qint64 reservedLateBytes = 1 << 20;
 constexpr qsizetype maxBatchNotes = 2000;
 
 /// In the order of SharedNote::Kind.
@@ -188,10 +190,10 @@ private:
         }
     }
 
-    /// Whether minor changes have room for so many more bytes, which it then counts.
-    bool takeRoom(qint64 bytes)
+    /// Whether so many more minor bytes stay within the limit. It then counts them.
+    bool takeRoom(qint64 bytes, qint64 limit)
     {
-        const bool fits = m_request.hasRoom && m_batch.minorBytes + bytes <= maxMinorBytes;
+        const bool fits = m_batch.minorBytes + bytes <= limit;
         m_batch.minorBytes += fits ? bytes : 0;
         return fits;
     }
@@ -223,7 +225,8 @@ private:
             if (weight == ChangeWeight::Noise || !version.key.startsWith(m_prefix))
                 continue;
             if (weight == ChangeWeight::Minor
-                && !takeRoom(version.key.size() + version.value.size()))
+                && !takeRoom(version.key.size() + version.value.size(),
+                             m_request.hasRoom ? maxMinorBytes : 0))
                 m_batch.thinned = version.revision;
             else if (mask(version))
                 m_batch.events += version;
@@ -305,7 +308,8 @@ private:
             GatewayJson::bytesOf(note.isAboutInstance() ? entry.key : maskSecrets(entry.instance));
         if (!note.isAboutInstance()
             || (entry.registry == m_feed.source.registry && note.subject.startsWith(m_prefix)
-                && !holdsSecret(note.subject) && takeRoom(note.subject.size())))
+                && !holdsSecret(note.subject)
+                && takeRoom(note.subject.size(), maxMinorBytes + reservedLateBytes)))
             m_batch.notes += note;
     }
 
