@@ -1037,8 +1037,8 @@
         <translation>已忽略 %1 的丢失，并移除了其最少实例数（%2）。dismiss --undo 可将其恢复。</translation>
     </message>
     <message>
-        <source>Others get a dismissal or an optional mark only if you give it on %1, with the data folder of the recorder that is sharing.</source>
-        <translation>只有在 %1 上、使用正在共享的记录程序的数据文件夹执行时，忽略操作或可选标记才会传给其他人。</translation>
+        <source>Dismissals and optional marks reach the team within seconds from the recorder&apos;s data folder on %1. Elsewhere they stay local.</source>
+        <translation>在 %1 上使用记录程序的数据文件夹时，忽略操作和可选标记会在几秒内传给团队；在其他地方则只在本机生效。</translation>
     </message>
 </context>
 <context>

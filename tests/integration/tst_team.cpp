@@ -3,6 +3,7 @@
 #include "teamfixture.h"
 #include "testmain.h"
 
+#include <QDirIterator>
 #include <QSysInfo>
 
 using namespace EtcdRegistry;
@@ -95,7 +96,7 @@ private Q_SLOTS:
         QVERIFY(server.awaitLog(sharing) && joinElsewhere(etcd, u"mail"_s, 2, 6));
         QCOMPARE(laptop.run(u"watch --record --until expired"_s), 0);
         QCOMPARE(server.run(u"dismiss mail"_s), 0);
-        QVERIFY(server.printed.contains("the recorder that is sharing"));
+        QVERIFY(server.printed.contains("reach the team"));
         QTRY_COMPARE(TeamMachine(server.connection).run(u"status"_s), 0);
 
         // A running recorder notices that its keys were deleted, without a further event.
@@ -175,6 +176,21 @@ private Q_SLOTS:
                          && !printed.contains("shared history"),
                      printed.constData());
         }
+
+        // A connection to one registry also deletes its copies.
+        const auto hasCopies = [&unaware] {
+            return QDirIterator(unaware.home.path(), {u"*.segment"_s}, QDir::Files,
+                                QDirIterator::Subdirectories)
+                .hasNext();
+        };
+        QCOMPARE(unaware.run(u"status"_s), 1);
+        QVERIFY(hasCopies());
+        server.recorder->terminate();
+        QCOMPARE(server.recorder->end().status(), 0);
+        for (const auto all = sharedKeysIn(etcd); const Entry &each : all)
+            QVERIFY(etcd.remove(Api::V3, each.key));
+        QCOMPARE(unaware.run(u"status"_s), 0);
+        QVERIFY(!hasCopies());
     }
 
     void keepsAProtectedV2RegistryOutOfAnOpenV3()

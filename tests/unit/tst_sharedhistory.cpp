@@ -611,13 +611,14 @@ private Q_SLOTS:
             each = {.key = each.key, .modRevision = 5};
         SegmentCache first;
         first.setFolder(folder.path());
-        QCOMPARE(first.mirror(listed, true).size(), 3);
+        QCOMPARE(first.mirror(listed).size(), 3);
         first.add({team.etcd.keys.value(listed.at(0).key), team.etcd.keys.value(listed.at(1).key)});
 
         SegmentCache second;
         second.setFolder(folder.path());
-        QCOMPARE(second.mirror(listed, true), QStringList{listed.last().key});
-        QVERIFY(second.mirror({}, true).isEmpty());
+        second.prune(listed);
+        QCOMPARE(second.mirror(listed), QStringList{listed.last().key});
+        second.prune({});
         QVERIFY(QDir(folder.path()).isEmpty());
     }
 };

@@ -413,8 +413,8 @@ void ExpectCommand::save(const QMap<ServiceId, QString> &confirmations)
         const bool isDone = error.isEmpty() && print(output);
         if (const SharedStatus &shared = m_session.history().shared();
             isDone && !shared.recorder.isEmpty() && shared.until == 0)
-            complain(tr("Others get a dismissal or an optional mark only if you give it on %1, "
-                        "with the data folder of the recorder that is sharing.")
+            complain(tr("Dismissals and optional marks reach the team within seconds from the "
+                        "recorder's data folder on %1. Elsewhere they stay local.")
                          .arg(plainLine(shared.recorder)));
         finish(isDone ? Done : Failed);
     });

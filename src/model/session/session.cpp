@@ -276,7 +276,6 @@ void Session::prepareSharedReader()
         return SharedReader::Scope{
             .shown = m_registries.readable(),
             .covers = [this](RegistryId registry) { return m_registries.covers(registry); },
-            .coversAll = m_registries.isAutomatic() && !connection().api,
             .nodes = hasClocks ? nodes() : m_members,
             .cacheFolder = m_history->mayUseDisk() ? m_cacheFolder : QString()};
     };

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/sharing/segmentcache.h"
 
-#include "model/history/batchreader.h"
+#include "model/history/segments.h"
 #include "model/sharing/sharedkeys.h"
 #include "platform/files.h"
 
@@ -33,14 +33,12 @@ QString SegmentCache::pathOf(const QString &key) const
     return m_folder + u'/' + cacheNameOf(key) + ".segment"_L1;
 }
 
-QStringList SegmentCache::mirror(const QList<Entry> &listed, bool isComplete)
+QStringList SegmentCache::mirror(const QList<Entry> &listed)
 {
     const QMap<QString, Entry> known = std::exchange(m_segments, {});
     m_bytes = 0;
     QStringList missing;
-    QSet<QString> paths;
     for (Entry each : listed) {
-        paths += pathOf(each.key);
         if (const Entry former = known.value(each.key); former.modRevision == each.modRevision) {
             each = former;
         } else if (QFile file(pathOf(each.key));
@@ -52,16 +50,21 @@ QStringList SegmentCache::mirror(const QList<Entry> &listed, bool isComplete)
         m_bytes += each.value.size();
         m_segments.insert(each.key, each);
     }
+    return missing;
+}
+
+void SegmentCache::prune(const QList<Entry> &present) const
+{
     if (m_folder.isEmpty())
-        return missing;
-    const QDateTime oldest =
-        QDateTime::currentDateTime().addMSecs(-inMs(sharedHistoryAge + baselineInterval));
+        return;
+    QSet<QString> paths;
+    for (const Entry &each : present)
+        paths += pathOf(each.key);
     for (const QFileInfoList files = QDir(m_folder).entryInfoList({u"*.segment"_s}, QDir::Files);
          const QFileInfo &file : files) {
-        if (!paths.contains(file.filePath()) && (isComplete || file.lastModified() < oldest))
+        if (!paths.contains(file.filePath()))
             QFile::remove(file.filePath());
     }
-    return missing;
 }
 
 void SegmentCache::add(const QList<Entry> &fetched)

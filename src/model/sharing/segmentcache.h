@@ -18,9 +18,10 @@ public:
 
     /// `folder`: empty to keep the segments in memory only.
     void setFolder(const QString &folder) { m_folder = folder; }
-    /// Forgets what is not listed, and returns the keys that it lacks. `isComplete`: the listing is
-    /// of all registries, so that other files can be deleted.
-    QStringList mirror(const QList<Entry> &listed, bool isComplete);
+    /// Forgets what is not listed, and returns the keys that it lacks.
+    QStringList mirror(const QList<Entry> &listed);
+    /// Deletes the files of all other keys. `present` includes the registries that are not shown.
+    void prune(const QList<Entry> &present) const;
     void add(const QList<Entry> &fetched);
     QList<Entry> segments() const { return m_segments.values(); } ///< sorted by key
     qint64 lastLease() const; ///< of the segment that was written last; 0: none

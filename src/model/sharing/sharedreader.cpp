@@ -45,6 +45,11 @@ void SharedReader::read(int attempt)
         if (!keys && keys.error().retryable())
             return fail(keys.error());
         QList<Entry> listed = keys ? *keys : QList<Entry>();
+        m_history.store().run(
+            [cache = m_cache, listed, folder = scope.cacheFolder](HistoryStore &) {
+                cache->setFolder(folder);
+                cache->prune(listed);
+            });
         listed.removeIf([&scope](const Entry &each) {
             const RegistryId registry = registryOfSegment(each.key);
             return registry.isNull() || !checkLayout({.layout = registry.layout()})
@@ -59,15 +64,9 @@ void SharedReader::read(int attempt)
 void SharedReader::fetch(const QList<Entry> &listed, const Scope &scope, int attempt)
 {
     HistoryStore &store = m_history.store();
-    const auto mirror = [cache = m_cache, listed, folder = scope.cacheFolder,
-                         isComplete = scope.coversAll](HistoryStore &) {
-        cache->setFolder(folder);
-        return cache->mirror(listed, isComplete);
-    };
-    if (listed.isEmpty() && !m_hasSegments) {
-        store.run(mirror);
+    const auto mirror = [cache = m_cache, listed](HistoryStore &) { return cache->mirror(listed); };
+    if (listed.isEmpty() && !m_hasSegments)
         return finish({}, false, 1min);
-    }
     m_hasSegments = !listed.isEmpty();
     store.run(mirror) | then(this, [=, this, &store](const QStringList &missing) {
         m_keys.fetch(missing) | then(this, [=, this, &store](const Result<QList<Entry>> &fetched) {

@@ -18,7 +18,6 @@ public:
     {
         QMap<RegistryId, bool> shown{}; ///< see History::setRegistries()
         std::function<bool(RegistryId)> covers{};
-        bool coversAll = false;
         QList<Node> nodes{};
         QString cacheFolder{}; ///< see SegmentCache
     };
