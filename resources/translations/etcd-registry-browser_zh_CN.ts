@@ -14325,20 +14325,28 @@ This can&apos;t be undone.</source>
         <translation>部分共享历史未被使用，因为 %1 由较新的版本写入。请升级本程序。</translation>
     </message>
     <message>
-        <source>Part of the shared history is not used, because %1 is from another cluster. Run watch --record --share to replace it.</source>
-        <translation>部分共享历史未被使用，因为 %1 来自另一个集群。请运行 watch --record --share 将其替换。</translation>
-    </message>
-    <message>
-        <source>Part of the shared history is not used, because %1 is damaged. Run watch --record --share to replace it.</source>
-        <translation>部分共享历史未被使用，因为 %1 已损坏。请运行 watch --record --share 将其替换。</translation>
-    </message>
-    <message>
         <source>Recorded by %1 since %2</source>
         <translation>由 %1 自 %2 起记录</translation>
     </message>
     <message>
         <source>Recorded by %1 from %2 until %3</source>
         <translation>由 %1 记录，从 %2 到 %3</translation>
+    </message>
+    <message>
+        <source>Part of the shared history is not used, because %1 is from another cluster. %2</source>
+        <translation>部分共享历史未被使用，因为 %1 来自另一个集群。%2</translation>
+    </message>
+    <message>
+        <source>Part of the shared history is not used, because %1 is damaged. %2</source>
+        <translation>部分共享历史未被使用，因为 %1 已损坏。%2</translation>
+    </message>
+    <message>
+        <source>Run watch --record --share to replace it.</source>
+        <translation>请运行 watch --record --share 将其替换。</translation>
+    </message>
+    <message>
+        <source>Start the team&apos;s recorder to replace it.</source>
+        <translation>请启动团队的记录程序将其替换。</translation>
     </message>
 </context>
 <context>

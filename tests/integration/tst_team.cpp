@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "leasekeeper.h"
 #include "recordingrelay.h"
 #include "teamfixture.h"
 #include "testmain.h"
@@ -8,22 +9,23 @@
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
 
 namespace TeamTests {
-
-constexpr auto sharing = "Sharing the history";
 
 QString withLogin(const EtcdCluster &etcd, const QString &login, const QString &suffix = {})
 {
     return etcd.connectionString(suffix).replace("://"_L1, "://"_L1 + login + u'@');
 }
 
-bool joinKratos(EtcdCluster &etcd, const QByteArray &name, int ttl)
+/// Returns its lease; 0: it failed.
+qint64 joinKratos(EtcdCluster &etcd, const QByteArray &name, int ttl)
 {
     QByteArray document = "{'id':'1','name':'" + name
                           + "','version':'1','metadata':{},'endpoints':['grpc://10.4.7.9:1']}";
-    return RawKeys::put(etcd, "/microservices/" + name + "/1", document.replace('\'', '"'),
-                        RawKeys::grant(etcd, ttl));
+    document.replace('\'', '"');
+    const qint64 lease = RawKeys::grant(etcd, ttl);
+    return RawKeys::put(etcd, "/microservices/" + name + "/1", document, lease) ? lease : 0;
 }
 
 /// watch --record --share, and the commands of other machines.
@@ -37,13 +39,13 @@ private Q_SLOTS:
         QVERIFY2(etcd.start(), qPrintable(etcd.error()));
         QVERIFY(joinElsewhere(etcd, u"web"_s, 1));
         TeamMachine server(etcd.connectionString());
-        QCOMPARE(server.run(u"watch --record --for 1s"_s), 0);
+        QCOMPARE(server.run(u"watch --record --until joined"_s), 0);
         QVERIFY(sharedKeysIn(etcd).isEmpty());
         QCOMPARE(server.run(u"detect --json"_s), 0);
         const QByteArray detected = server.output;
 
         server.startRecorder();
-        QVERIFY(server.awaitLog(sharing));
+        QVERIFY(server.awaitLog(sharingLog));
         QVERIFY(RawKeys::get(etcd, "/etcd-registry-browser/history/lock"));
         QVERIFY(joinElsewhere(etcd, u"mail"_s, 2, 4));
         const qint64 whileRunning = RawKeys::revision(etcd);
@@ -76,8 +78,7 @@ private Q_SLOTS:
 
         QCOMPARE(server.run(u"dismiss mail"_s), 0);
         QTRY_COMPARE(TeamMachine(server.connection).run(u"status"_s), 0);
-        server.recorder->terminate();
-        QCOMPARE(server.recorder->end().status(), 0);
+        QCOMPARE(server.stopRecorder(), 0);
         QVERIFY(!RawKeys::get(etcd, "/etcd-registry-browser/history/lock"));
         TeamMachine late(server.connection);
         QCOMPARE(late.run(u"status -v"_s), 0);
@@ -93,8 +94,12 @@ private Q_SLOTS:
         TeamMachine laptop(server.connection);
         QVERIFY(joinElsewhere(etcd, u"web"_s, 1));
         server.startRecorder();
-        QVERIFY(server.awaitLog(sharing) && joinElsewhere(etcd, u"mail"_s, 2, 6));
-        QCOMPARE(laptop.run(u"watch --record --until expired"_s), 0);
+        const auto own = laptop.command(u"watch --record --until expired -v"_s);
+        own->start();
+        QTRY_VERIFY(own->errorSoFar().contains("Watching"));
+        QVERIFY(server.awaitLog(sharingLog) && joinElsewhere(etcd, u"mail"_s, 2, 6));
+        QCOMPARE(own->end().status(), 0);
+        QTRY_COMPARE(sharedEndsIn(etcd), 1);
         QCOMPARE(server.run(u"dismiss mail"_s), 0);
         QVERIFY(server.printed.contains("reach the team"));
         QTRY_COMPARE(TeamMachine(server.connection).run(u"status"_s), 0);
@@ -127,7 +132,7 @@ private Q_SLOTS:
         for (int host = 1; host <= 2; ++host) {
             const qsizetype before = sharedKeysIn(etcd).size();
             QVERIFY(joinElsewhere(etcd, u"web"_s, host));
-            QCOMPARE(server.run(u"watch --record --share --for 1s"_s), 0);
+            QVERIFY(server.shareOnce());
             QVERIFY(sharedKeysIn(etcd).size() > before);
             QCOMPARE(fetchedBy(u"list"_s) + fetchedBy(u"lookup web"_s), 0);
             QVERIFY(!relay.sent().contains(
@@ -153,8 +158,13 @@ private Q_SLOTS:
         QVERIFY(sharedKeysIn(etcd).isEmpty());
 
         server.connection = withLogin(etcd, u"root:root"_s);
-        QVERIFY(joinKratos(etcd, "payroll", 8) && joinElsewhere(etcd, u"mail"_s, 2, 8));
+        LeaseKeeper keeper(etcd.endpoints(), {}, u"root"_s, u"root"_s);
+        const qint64 payroll = joinKratos(etcd, "payroll", 8);
+        keeper.keep(payroll, 8s);
         server.startRecorder();
+        QVERIFY(payroll != 0 && server.awaitLog(sharingLog));
+        keeper.drop(payroll);
+        QVERIFY(joinElsewhere(etcd, u"mail"_s, 2, 8));
         QTRY_VERIFY(sharedEndsIn(etcd) == 1 && sharedEndsIn(etcd, {Api::V3, u"kratos"_s}) == 1);
         QVERIFY(RawKeys::compact(etcd));
         // A registry whose keys have all gone is found through the shared history.
@@ -185,8 +195,7 @@ private Q_SLOTS:
         };
         QCOMPARE(unaware.run(u"status"_s), 1);
         QVERIFY(hasCopies());
-        server.recorder->terminate();
-        QCOMPARE(server.recorder->end().status(), 0);
+        QCOMPARE(server.stopRecorder(), 0);
         for (const auto all = sharedKeysIn(etcd); const Entry &each : all)
             QVERIFY(etcd.remove(Api::V3, each.key));
         QCOMPARE(unaware.run(u"status"_s), 0);
@@ -207,18 +216,19 @@ private Q_SLOTS:
                 return each.key.contains("/v2:native/"_L1);
             });
         };
-        const QString share = u"watch --record --share --for 1s"_s;
-        QCOMPARE(TeamMachine(etcd.connectionString()).run(share), 0);
+        // A recorder that ends at once still shares what it has.
+        TeamMachine brief(etcd.connectionString());
+        QCOMPARE(brief.run(u"watch --record --share --until joined"_s), 0);
         QVERIFY(isShared());
 
         QVERIFY(etcd.enableAuth(Api::V2, u"ann"_s, u"pw"_s));
         TeamMachine server(withLogin(etcd, u"root:root"_s));
-        QCOMPARE(server.run(share), 0);
+        QVERIFY(server.shareOnce());
         QVERIFY2(server.printed.contains("needs a login in v2"), server.printed.constData());
         QVERIFY(!isShared());
 
         QVERIFY(etcd.enableAuth(Api::V3, u"ann"_s, u"pw"_s));
-        QCOMPARE(server.run(share), 0);
+        QVERIFY(server.shareOnce());
         QVERIFY2(isShared(), server.printed.constData());
     }
 
@@ -228,7 +238,7 @@ private Q_SLOTS:
         QVERIFY2(etcd.start(), qPrintable(etcd.error()));
         QVERIFY(joinElsewhere(etcd, u"web"_s, 1));
         TeamMachine server(etcd.connectionString());
-        QCOMPARE(server.run(u"watch --record --share --for 1s"_s), 0);
+        QVERIFY(server.shareOnce());
         const auto segments = sharedKeysIn(etcd);
         for (const Entry &each : segments)
             QVERIFY(RawKeys::put(etcd, each.key.toUtf8(), "\x1b[2J"));
@@ -237,7 +247,7 @@ private Q_SLOTS:
             QCOMPARE(laptop.run(line), 0);
             QCOMPARE(laptop.printed.count("is damaged"), 1);
         }
-        QCOMPARE(server.run(u"watch --record --share --for 1s"_s), 0);
+        QVERIFY(server.shareOnce());
         QCOMPARE(laptop.run(u"status"_s), 0);
         QCOMPARE(laptop.printed.count("is damaged"), 0);
     }

@@ -19,8 +19,6 @@ using namespace std::chrono_literals;
 
 namespace TeamFaultsTests {
 
-constexpr auto sharing = "Sharing the history";
-
 QStringList linesWith(const QByteArray &text, const char *part)
 {
     return QString::fromUtf8(text).split(u'\n').filter(QLatin1StringView(part));
@@ -69,7 +67,7 @@ private Q_SLOTS:
         }
         TeamMachine server(etcd.connectionString().replace("://"_L1, "://ops:pw@"_L1));
         server.startRecorder();
-        QVERIFY(server.awaitLog(sharing));
+        QVERIFY(server.awaitLog(sharingLog));
         QTest::qWait(int(inMs(6s))); // a heartbeat shows the TTL of a v2 key
 
         peers[1]->kill();
@@ -107,7 +105,7 @@ private Q_SLOTS:
         std::array<TeamMachine, 2> servers{TeamMachine(etcd.connectionString()),
                                            TeamMachine(etcd.connectionString())};
         servers[0].startRecorder();
-        QVERIFY(servers[0].awaitLog(sharing));
+        QVERIFY(servers[0].awaitLog(sharingLog));
         servers[1].startRecorder();
         QVERIFY(servers[1].awaitLog("takes over when it stops"));
         QTRY_COMPARE(servers[1].metric("share_ok") - servers[1].metric("share_writer"), 1);
@@ -176,7 +174,7 @@ private Q_SLOTS:
         TeamMachine server(etcd.connectionString());
         TeamMachine returning(server.connection);
         server.startRecorder();
-        QVERIFY(server.awaitLog(sharing));
+        QVERIFY(server.awaitLog(sharingLog));
         const QString snapshot = server.home.filePath(u"snapshot"_s);
         const auto etcdctl = [](const QStringList &arguments) {
             QProcess process;
@@ -225,7 +223,7 @@ private Q_SLOTS:
         QVERIFY(joinElsewhere(etcd, u"web"_s, 1));
         TeamMachine server(etcd.connectionString());
         server.startRecorder();
-        QVERIFY(server.awaitLog(sharing));
+        QVERIFY(server.awaitLog(sharingLog));
         const auto size = [&etcd] {
             return etcd.post(u"/v3/maintenance/status"_s, {}).json()[u"dbSize"].toString().toInt();
         };
@@ -261,9 +259,8 @@ private Q_SLOTS:
         };
         TeamMachine server(etcd.connectionString());
         server.startRecorder();
-        QVERIFY(server.awaitLog(sharing) && loseOne(u"web"_s, 1));
-        server.recorder->terminate();
-        QCOMPARE(server.recorder->end().status(), 0);
+        QVERIFY(server.awaitLog(sharingLog) && loseOne(u"web"_s, 1));
+        QCOMPARE(server.stopRecorder(), 0);
         const auto ahead = startSession(server.connection);
         QTRY_VERIFY(ahead->knowsPast());
         QCOMPARE(ahead->counts().shortServices, 1);

@@ -12,6 +12,8 @@
 
 namespace EtcdRegistry {
 
+constexpr auto sharingLog = "Sharing the history";
+
 /// A machine of its own for commands: it shares no data, settings or cache.
 struct TeamMachine
 {
@@ -53,6 +55,19 @@ struct TeamMachine
             qWarning() << recorder->errorSoFar();
         return isThere;
     }
+    /// Returns the recorder's exit status.
+    int stopRecorder()
+    {
+        recorder->terminate();
+        printed = recorder->end().error;
+        return recorder->status();
+    }
+    /// Runs a recorder until it has shared what it knows. Returns whether all went well.
+    [[nodiscard]] bool shareOnce()
+    {
+        startRecorder();
+        return awaitLog(sharingLog) && stopRecorder() == 0;
+    }
     /// Of the recorder; -1: it has none.
     int metric(const QByteArray &name) const
     {
@@ -92,7 +107,7 @@ struct TeamMachine
     QTemporaryDir home;
     std::unique_ptr<Cli> recorder;
     QByteArray output;  ///< of the last run()
-    QByteArray printed; ///< the same with stderr
+    QByteArray printed; ///< the same with stderr, or the log of a stopped recorder
 };
 
 inline QList<Entry> sharedKeysIn(EtcdCluster &etcd)

@@ -23,7 +23,7 @@ static bool namesACommand(const QString &text)
         u"\\bdoctor\\b|\\((dismiss|expect|leave|drain|undrain)\\b|^import reads"
         u"|\\b(etcd-registry|[Rr]un) (detect|dismiss|expect|history|join|list|members|status)\\b"
         u"|--(?!listen-|advertise-|quota-|force-new-|enable-|max-request-"
-        u"|cluster|endpoints|limit)[a-z]"_s);
+        u"|auto-compaction-|cluster|endpoints|limit)[a-z]"_s);
     return text.contains(command);
 }
 
@@ -73,6 +73,7 @@ private Q_SLOTS:
         const QStringList exceptions{
             u"doctor"_s,                           // a search word that finds Problems
             u"The document or name is too long"_s, // the window has no action for this
+            u"Nobody was watching"_s,              // only the command records for a team
             u"Clients of etcd-registry use"_s,     // only the command checks namespaces
             u"The pattern %2 makes"_s,             // only the command sets and removes patterns
         };

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/history/sharedhistory.h"
 
+#include "base/audience.h"
 #include "base/plaintext.h"
 #include "model/history/historyfile.h"
 
@@ -20,16 +21,18 @@ struct SharedHistoryText
 QString faultText(DecodedBatch::Fault fault, const QString &key)
 {
     using enum DecodedBatch::Fault;
-    return (fault == Newer
-                ? SharedHistoryText::tr("Part of the shared history is not used, because "
-                                        "a newer release wrote %1. Upgrade this program.")
-            : fault == Foreign
-                ? SharedHistoryText::tr(
-                    "Part of the shared history is not used, because %1 is from "
-                    "another cluster. Run watch --record --share to replace it.")
+    if (fault == Newer)
+        return SharedHistoryText::tr("Part of the shared history is not used, because a newer "
+                                     "release wrote %1. Upgrade this program.")
+            .arg(plainLine(key));
+    return (fault == Foreign
+                ? SharedHistoryText::tr("Part of the shared history is not used, because %1 is "
+                                        "from another cluster. %2")
                 : SharedHistoryText::tr("Part of the shared history is not used, because %1 is "
-                                        "damaged. Run watch --record --share to replace it."))
-        .arg(plainLine(key));
+                                        "damaged. %2"))
+        .arg(plainLine(key),
+             forAudience(SharedHistoryText::tr("Run watch --record --share to replace it."),
+                         SharedHistoryText::tr("Start the team's recorder to replace it.")));
 }
 
 /// The v2 store begins again after a restore, while its segments stay.
