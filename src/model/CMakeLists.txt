@@ -8,6 +8,7 @@ etcd_registry_library(model
     SOURCES
         base/callin.h
         base/changequeue.cpp base/changequeue.h
+        base/columnformat.h
         base/clusterfile.cpp base/clusterfile.h
         base/documentdifference.cpp base/documentdifference.h
         base/durationtext.cpp base/durationtext.h
@@ -153,7 +154,7 @@ etcd_registry_library(model
         rows/countdown.h
         rows/filteredrows.cpp rows/filteredrows.h
         rows/headline.cpp rows/headline.h
-        rows/instancecolumn.h
+        rows/instancecolumn.cpp rows/instancecolumn.h
         rows/instancefilter.cpp rows/instancefilter.h
         rows/instancestate.cpp rows/instancestate.h
         rows/namefit.cpp rows/namefit.h

@@ -573,8 +573,7 @@ void TestReleasedStores::keepsTheScenarioAndTable()
     Session session(*ConnectionString::parse(etcd.connectionString()));
     session.storeServicesIn(released.data.filePath(u"services"_s), ServiceFile::Access::ReadWrite);
     session.start();
-    InstanceTable now{.columns = std::vector<int>(InstanceColumn::FixedColumns + 2),
-                      .fields = fields};
+    InstanceTable now{.columns = std::vector<int>(InstanceColumn::count() + 2), .fields = fields};
     std::iota(now.columns.begin(), now.columns.end(), 0);
     const auto exported = [&] {
         now.rows = session.update()->rows;

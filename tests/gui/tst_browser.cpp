@@ -516,9 +516,9 @@ void TestBrowser::remembersFieldColumns()
     show(rowsWithFields(pathsOf(20)));
     auto *model = static_cast<InstanceModel *>(m_table->model());
     m_browser->instances()->columns()->setFields({u"zone"_s, u"weight"_s});
-    const int weight = InstanceModel::FixedColumns + 1;
+    const int weight = InstanceColumn::count() + 1;
     m_table->header()->resizeSection(weight, 177);
-    m_table->header()->resizeSection(InstanceModel::FixedColumns, 133);
+    m_table->header()->resizeSection(InstanceColumn::count(), 133);
     m_table->sortByColumn(weight, Qt::DescendingOrder);
     m_browser->instances()->columns()->setFields({u"zone"_s, u"weight"_s, u"version"_s});
     QCOMPARE(m_table->columnWidth(weight), 177);
@@ -531,9 +531,9 @@ void TestBrowser::remembersFieldColumns()
     m_browser->show();
     drainEvents();
     const auto *table = m_browser->instances()->table();
-    QCOMPARE(table->model()->columnCount(), InstanceModel::FixedColumns + 4);
+    QCOMPARE(table->model()->columnCount(), InstanceColumn::count() + 4);
     QCOMPARE(table->columnWidth(weight), 177);
-    QCOMPARE(table->columnWidth(InstanceModel::FixedColumns), 133);
+    QCOMPARE(table->columnWidth(InstanceColumn::count()), 133);
     QCOMPARE(table->header()->sortIndicatorSection(), weight);
     const auto &order = static_cast<const InstanceModel *>(table->model())->order();
     QCOMPARE(order.field, u"weight"_s);
@@ -550,7 +550,7 @@ void TestBrowser::hidesColumns()
     auto *columns = m_browser->instances()->columns();
     const int width = m_table->columnWidth(host);
     m_table->setCurrentIndex(m_table->model()->index(0, InstanceModel::Port));
-    for (int column = host; column < InstanceModel::FixedColumns; ++column)
+    for (int column = host; column < InstanceColumn::count(); ++column)
         columns->toggle(column);
     const std::vector<int> least{InstanceModel::State, InstanceModel::Service};
     QCOMPARE(m_table->visibleColumns(), least);
@@ -842,7 +842,7 @@ void TestBrowser::fitsItsColumns()
         drainEvents();
         const TableView *table = m_browser->instances()->table();
         QList<int> widths;
-        for (int column = 0; column < InstanceModel::FixedColumns; ++column)
+        for (int column = 0; column < InstanceColumn::count(); ++column)
             widths.append(table->columnWidth(column));
         return widths;
     };
@@ -1063,11 +1063,11 @@ void TestBrowser::explainsItsWords()
 void TestBrowser::restoresALayoutWithoutTheRegistryColumn()
 {
     using enum InstanceColumn::Column;
-    QStandardItemModel former(0, FixedColumns + 1);
+    QStandardItemModel former(0, InstanceColumn::count() + 1);
     QTreeView saved;
     saved.setModel(&former);
-    saved.header()->moveSection(FixedColumns, UpFor);
-    saved.setColumnWidth(FixedColumns, 133);
+    saved.header()->moveSection(InstanceColumn::count(), UpFor);
+    saved.setColumnWidth(InstanceColumn::count(), 133);
     ViewSettings view = m_settings->view(u"former"_s);
     view.instanceFields.set({u"zone"_s});
     view.hasDefaultFields.set(false);
@@ -1079,9 +1079,10 @@ void TestBrowser::restoresALayoutWithoutTheRegistryColumn()
     m_browser->show();
     show(rowsWithFields({u"a/x/1"_s, u"b/x/1"_s}));
     const TableView *table = m_browser->instances()->table();
-    QTRY_VERIFY(!table->isColumnHidden(FixedColumns));
-    QCOMPARE_LT(table->header()->visualIndex(FixedColumns), table->header()->visualIndex(UpFor));
-    QCOMPARE(table->columnWidth(FixedColumns), 133);
+    QTRY_VERIFY(!table->isColumnHidden(InstanceColumn::count()));
+    QCOMPARE_LT(table->header()->visualIndex(InstanceColumn::count()),
+                table->header()->visualIndex(UpFor));
+    QCOMPARE(table->columnWidth(InstanceColumn::count()), 133);
 }
 
 void TestBrowser::copiesNodes()

@@ -115,11 +115,10 @@ private Q_SLOTS:
 
         // The recorder's mask does not pass for the password.
         const Rows lost = window->session()->update()->rows;
-        QCOMPARE(
-            instancesAs(u"json"_s, {.rows = lost,
-                                    .columns = {InstanceColumn::Host, InstanceColumn::FixedColumns},
-                                    .fields = {u"password"_s}}),
-            "[\n{\"hostname\":\"10.4.7.2\",\"password\":null}\n]\n");
+        QCOMPARE(instancesAs(u"json"_s, {.rows = lost,
+                                         .columns = {InstanceColumn::Host, InstanceColumn::count()},
+                                         .fields = {u"password"_s}}),
+                 "[\n{\"hostname\":\"10.4.7.2\",\"password\":null}\n]\n");
         QVERIFY(copyWarning(instancesOf(lost)).contains(u"*** in place of a secret"));
 
         // The open window follows the recorder's answers, and its end.

@@ -104,10 +104,11 @@ void TestOverview::answersWithoutAClick()
     QCOMPARE(panel.selectedRows().size(), 1);
     using enum InstanceColumn::Column;
     QCOMPARE(table.visibleColumns(),
-             (std::vector<int>{State, Url, FixedColumns, FixedColumns + 1, UpFor, LivesOn}));
+             (std::vector<int>{State, Url, InstanceColumn::count(), InstanceColumn::count() + 1,
+                               UpFor, LivesOn}));
     QCOMPARE(panel.columns()->wanted(),
              (std::vector<int>{State, Host, Port, Url, UpFor, LivesOn, LastBeat, Store,
-                               FixedColumns, FixedColumns + 1}));
+                               InstanceColumn::count(), InstanceColumn::count() + 1}));
 
     // No action applies to a row that is out of sight.
     const auto *leave = window->findChild<QAction *>(u"leaveAction"_s);

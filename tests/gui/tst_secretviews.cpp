@@ -117,10 +117,9 @@ void TestSecretViews::hidesARotatedSecret()
 
     const QString report = markdownReport(*await(session.history().span({})), {}, {});
     QVERIFY2(report.contains("(secret)"_L1) && !report.contains("MARK"_L1), qPrintable(report));
-    const InstanceTable table{
-        session.rows(),
-        {InstanceColumn::Host, InstanceColumn::Url, InstanceColumn::FixedColumns},
-        {u"metadata.token"_s}};
+    const InstanceTable table{session.rows(),
+                              {InstanceColumn::Host, InstanceColumn::Url, InstanceColumn::count()},
+                              {u"metadata.token"_s}};
     QCOMPARE(instancesAs(u"csv"_s, table).count("MARK"), 0);
     QCOMPARE(instancesAs(u"json"_s, table).count("MARK"), 2);
 

@@ -167,7 +167,7 @@ void TestHostileModels::isExported()
     const Instance instance = hostileInstance(text);
     const InstanceTable table{
         .rows = {rowOf(instance)},
-        .columns = {InstanceModel::Service, InstanceModel::Url, InstanceModel::FixedColumns},
+        .columns = {InstanceModel::Service, InstanceModel::Url, InstanceColumn::count()},
         .fields = {text},
         .now = Instance::Clock::now()};
     for (const QString &suffix : {u"csv"_s, u"tsv"_s, u"json"_s}) {

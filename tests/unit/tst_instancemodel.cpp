@@ -294,14 +294,13 @@ void TestInstanceModel::addsFields()
     ModelWatch watch(model);
     shown.show(makeRows({u"a/x/1"_s}, start), start);
     model.setFields({u"zone"_s, u"nothing"_s});
-    QCOMPARE(model.registryColumn(), InstanceModel::FixedColumns + 2);
-    QCOMPARE(textAt(model, 0, InstanceModel::FixedColumns), u"z1"_s);
-    QCOMPARE(textAt(model, 0, InstanceModel::FixedColumns + 1), QString());
-    QCOMPARE(model.headerData(InstanceModel::FixedColumns, Qt::Horizontal, Qt::DisplayRole),
-             u"Zone"_s);
-    model.sort(InstanceModel::FixedColumns, Qt::AscendingOrder);
+    QCOMPARE(model.registryColumn(), InstanceColumn::count() + 2);
+    QCOMPARE(textAt(model, 0, InstanceColumn::count()), u"z1"_s);
+    QCOMPARE(textAt(model, 0, InstanceColumn::count() + 1), QString());
+    QCOMPARE(model.headerData(InstanceColumn::count(), Qt::Horizontal, Qt::DisplayRole), u"Zone"_s);
+    model.sort(InstanceColumn::count(), Qt::AscendingOrder);
     model.setFields({});
-    QCOMPARE(model.registryColumn(), int(InstanceModel::FixedColumns));
+    QCOMPARE(model.registryColumn(), InstanceColumn::count());
     QCOMPARE(watch.resets, 0);
 }
 
@@ -419,7 +418,7 @@ void TestInstanceModel::mergesWhateverComes()
             shown.source.setStateFilter(state);
             break;
         case 3:
-            model.sort(random.bounded(int(InstanceModel::FixedColumns)),
+            model.sort(random.bounded(InstanceColumn::count()),
                        random.bounded(2) ? Qt::AscendingOrder : Qt::DescendingOrder);
             break;
         default: {

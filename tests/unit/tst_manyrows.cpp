@@ -123,7 +123,7 @@ void TestManyRows::sortsMany()
     std::shuffle(all.begin(), all.end(), QRandomGenerator(3));
     for (const RowOrder &order :
          {RowOrder{}, RowOrder{InstanceModel::Host, Qt::DescendingOrder},
-          RowOrder{InstanceModel::FixedColumns, Qt::AscendingOrder, u"zone"_s}}) {
+          RowOrder{InstanceColumn::count(), Qt::AscendingOrder, u"zone"_s}}) {
         const std::vector<int> sorted = order.sorted(rows, all);
         QCOMPARE(sorted.size(), all.size());
         QVERIFY(
@@ -231,7 +231,7 @@ void TestManyRows::worksOnManyAsIfTheyWereFew()
             shown.source.setStateFilter(state);
             break;
         case 3:
-            order = {.column = int(random.bounded(int(InstanceModel::FixedColumns))),
+            order = {.column = int(random.bounded(InstanceColumn::count())),
                      .order = random.bounded(2) ? Qt::AscendingOrder : Qt::DescendingOrder};
             model.sort(order.column, order.order);
             break;

@@ -320,13 +320,13 @@ void TestWindowTexts::exportsATable()
                       .host = u"10.0.0.5:8080"_s,
                       .port = u"8080"_s,
                       .document = R"({"zone":"=1+1","weight":1.0,"tags":["a"]})"};
-    InstanceTable table{
-        .rows = {rowOf(instance)},
-        .columns = {InstanceColumn::Port, InstanceColumn::State, InstanceColumn::Service,
-                    InstanceColumn::UpFor, InstanceColumn::LivesOn, InstanceColumn::FixedColumns,
-                    InstanceColumn::FixedColumns + 1, InstanceColumn::FixedColumns + 2},
-        .fields = {u"weight"_s, u"zone"_s, u"none"_s},
-        .now = start};
+    InstanceTable table{.rows = {rowOf(instance)},
+                        .columns = {InstanceColumn::Port, InstanceColumn::State,
+                                    InstanceColumn::Service, InstanceColumn::UpFor,
+                                    InstanceColumn::LivesOn, InstanceColumn::count(),
+                                    InstanceColumn::count() + 1, InstanceColumn::count() + 2},
+                        .fields = {u"weight"_s, u"zone"_s, u"none"_s},
+                        .now = start};
     instance.hasTtl = true;
     instance.expires = start + 2500ms;
     table.rows.append(rowOf(instance));
@@ -360,7 +360,7 @@ void TestWindowTexts::exportsATable()
         instance.registry = registry;
         table.rows.append(rowOf(instance));
     }
-    table.columns = {InstanceColumn::Service, InstanceColumn::FixedColumns};
+    table.columns = {InstanceColumn::Service, InstanceColumn::count()};
     table.fields = {u"root"_s};
     QCOMPARE(instancesAs(u"tsv"_s, table), "namespace\tservice\troot\tlayout\troot_\n"
                                            "shop\tweb\t1\tnative\t\n"

@@ -21,11 +21,10 @@ using namespace Qt::StringLiterals;
 void addColumnSwitches(QMenu &menu, HiddenColumns hidden, const InstanceColumns *table,
                        QObject *context, const std::function<void(int)> &toggle)
 {
-    const QStringList titles = InstanceModel::fixedTitles();
-    for (int column = 0; column < InstanceModel::FixedColumns; ++column) {
+    for (int column = 0; column < InstanceColumn::count(); ++column) {
         if (column == InstanceModel::State || column == InstanceModel::Service)
             continue;
-        const QString &title = titles[column];
+        const QString title = InstanceColumn::titleOf(column);
         const bool hasRoom = !table || table->hasRoom(column);
         QAction *action = menu.addAction(
             hasRoom ? title : InstanceColumns::tr("%1 (does not fit)", "a column").arg(title));
@@ -57,18 +56,13 @@ InstanceColumns::InstanceColumns(TableView &table, InstanceModel &model, QObject
 
 std::optional<ColumnFormat> InstanceColumns::formatOf(int column) const
 {
-    using Format = ColumnFormat;
-    constexpr std::array<Format, InstanceModel::FixedColumns> fixed{
-        Format{5},         serviceFormat,         Format::name(19, 14),
-        Format::number(9), Format::name(28, 29),  Format::number(14, 2),
-        Format{23, 14},    Format::number(13, 3), Format{8, 0, 1}};
     if (column >= m_model.registryColumn())
         return std::nullopt;
-    if (column >= InstanceModel::FixedColumns) // the last field goes first
-        return Format::name(13, 14, 3 + m_model.registryColumn() - column);
+    if (column >= InstanceColumn::count()) // the last field goes first
+        return ColumnFormat::name(13, 14, 3 + m_model.registryColumn() - column);
     const bool isHidden = column == InstanceModel::Service ? !m_model.scope().service.isNull()
                                                            : m_hidden.contains(column);
-    return isHidden ? std::nullopt : std::optional(fixed.at(size_t(column)));
+    return isHidden ? std::nullopt : std::optional(InstanceColumn::specOf(column).format);
 }
 
 void InstanceColumns::update()
@@ -107,31 +101,39 @@ void InstanceColumns::restore(const ViewSettings &view)
     m_fitter.rearrange([&] {
         m_model.setFields({}); // else those that are there would keep their places
         m_model.setFields(view.instanceFields.value());
-        QHeaderView &header = *m_table.header();
-        const bool hasOldWidths = view.instanceColumns.isSet()
-                                      ? !view.columnWidths.isSet()
-                                      : view.columnWidths.value().isEmpty();
-        if (!header.restoreState(view.instanceColumns.value()) || !hasOldWidths)
-            return;
-        header.setStretchLastSection(false);
-        if (const double unit = view.columnUnit.value(); unit > 0 && unit != Measures::unit())
-            Measures::refitColumns(header, unit);
-        adoptStoredWidths();
+        restoreHeader(view);
     });
     update();
 }
 
-/// Settings of 1.3.0 and earlier have all widths. The user has set those that were not the default.
-void InstanceColumns::adoptStoredWidths()
+/// The header's state has columns by index, so those of the fields shift when one is added.
+void InstanceColumns::restoreHeader(const ViewSettings &view)
 {
-    constexpr std::array defaults{5, 18, 19, 9, 34, 14, 23, 13, 8, 17}; // the last: any field
-    const QHeaderView &header = *m_table.header();
-    for (int column = InstanceModel::Host; column < m_model.registryColumn(); ++column) {
-        const int characters = defaults.at(std::min(size_t(column), defaults.size() - 1));
-        const int width = header.sectionSize(column);
-        const int usual = Measures::characters(characters);
+    // Settings of 1.3.0 and earlier have all widths. The user has set those that were not these.
+    constexpr std::array oldWidths{5, 18, 19, 9, 34, 14, 23, 13, 8, 17}; // the last: any field
+    constexpr int oldCount = oldWidths.size() - 1;
+    QHeaderView stored(Qt::Horizontal);
+    if (!stored.restoreState(view.instanceColumns.value()))
+        return;
+    const bool hasOldWidths = view.instanceColumns.isSet() ? !view.columnWidths.isSet()
+                                                           : view.columnWidths.value().isEmpty();
+    const double unit = view.columnUnit.value();
+    const int firstField = std::clamp(stored.count() - int(m_model.fields().size()) - 1, oldCount,
+                                      InstanceColumn::count());
+    QHeaderView &header = *m_table.header();
+    for (int i = 0, place = 0; i < stored.count(); ++i) {
+        const int was = stored.logicalIndex(i);
+        const int column = was < firstField ? was : was - firstField + InstanceColumn::count();
+        if (column >= header.count())
+            continue;
+        header.moveSection(header.visualIndex(column), place++);
+        if (was == stored.sortIndicatorSection())
+            m_table.sortByColumn(column, stored.sortIndicatorOrder());
+        const int width =
+            qRound(stored.sectionSize(was) * (unit > 0 ? Measures::unit() / unit : 1));
+        const int usual = Measures::characters(oldWidths.at(size_t(std::min(was, oldCount))));
         const int tolerance = Measures::characters(2);
-        if (width > 0
+        if (hasOldWidths && column >= InstanceModel::Host && width > 0
             && (width < usual - tolerance
                 || width > std::max(usual, header.sectionSizeHint(column)) + tolerance))
             m_fitter.setUserWidth(column, width);
@@ -151,14 +153,14 @@ std::vector<int> InstanceColumns::wanted() const
         const int column = header.logicalIndex(place);
         const bool isHidden = column == InstanceModel::Service
                                   ? !m_model.scope().service.isNull()
-                                  : column < InstanceModel::FixedColumns && m_hidden.bits != 0
+                                  : column < InstanceColumn::count() && m_hidden.bits != 0
                                         && m_hidden.contains(column);
         if (column != m_model.registryColumn() && !isHidden)
             columns.push_back(column);
     }
     if (m_fieldSource == FieldSource::Layouts) // scripts rely on the places of the fixed columns
         std::stable_partition(columns.begin(), columns.end(),
-                              [](int column) { return column < InstanceModel::FixedColumns; });
+                              [](int column) { return column < InstanceColumn::count(); });
     return columns;
 }
 
@@ -224,7 +226,7 @@ void InstanceColumns::showFields(const QStringList &fields)
         if (m_fieldSource != FieldSource::Layouts)
             return;
         // They belong beside the address.
-        for (int column = InstanceModel::FixedColumns; column < header.count(); ++column) {
+        for (int column = InstanceColumn::count(); column < header.count(); ++column) {
             const int place = header.visualIndex(column);
             header.moveSection(place, std::min(place, header.visualIndex(InstanceModel::UpFor)));
         }

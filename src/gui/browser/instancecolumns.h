@@ -61,7 +61,7 @@ private:
     void showFields(const QStringList &fields);
     void showDefaultFields();
     std::optional<ColumnFormat> formatOf(int column) const;
-    void adoptStoredWidths();
+    void restoreHeader(const ViewSettings &view);
     void showMenu(const QPoint &position);
 
     TableView &m_table;

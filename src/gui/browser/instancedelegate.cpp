@@ -7,6 +7,7 @@
 #include "gui/style/painting.h"
 #include "model/edit/probe.h"
 #include "model/items/instancemodel.h"
+#include "model/items/tablemodel.h"
 
 #include <QMouseEvent>
 #include <QPainter>
@@ -129,14 +130,11 @@ void InstanceDelegate::paintCell(QPainter &painter, const QRect &rect,
     case InstanceModel::LivesOn:
         paintLife(painter, rect, option, index);
         break;
-    case InstanceModel::Port:
-    case InstanceModel::UpFor:
-    case InstanceModel::LastBeat:
-        paintFigures(painter, rect, index);
-        break;
     default:
-        paintName(painter, rect, option, index);
-        break;
+        if (index.data(TableModel::NumberRole).toBool())
+            paintFigures(painter, rect, index);
+        else
+            paintName(painter, rect, option, index);
     }
 }
 

@@ -314,10 +314,9 @@ bool InstancePanel::showsInstances() const
 /// table that is sorted by a column that changes with time alone.
 void InstancePanel::hold()
 {
-    const int column = m_table->header()->sortIndicatorSection();
-    m_model.setHeld(
-        m_hovered
-        || (m_table->selectionModel()->hasSelection() && InstanceColumn::movesByItself(column)));
+    const bool reorders = InstanceColumn::timingOf(m_table->header()->sortIndicatorSection())
+                          == InstanceColumn::Spec::Timing::Reorders;
+    m_model.setHeld(m_hovered || (reorders && m_table->selectionModel()->hasSelection()));
 }
 
 /// Remembers the selected row if it is among those removed: its owner may put the key back, and the

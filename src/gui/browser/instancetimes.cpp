@@ -19,6 +19,10 @@ InstanceTimes::InstanceTimes(TableView &table, InstanceModel &model, InstanceDel
     , m_delegate(delegate)
     , m_session(session)
 {
+    for (int column = 0; column < InstanceColumn::count(); ++column) {
+        if (InstanceColumn::timingOf(column) != InstanceColumn::Spec::Timing::None)
+            m_timedColumns += column;
+    }
     m_fadeTimer.setInterval(40ms);
     connect(&m_fadeTimer, &QTimer::timeout, this, &InstanceTimes::show);
     connect(&session, &Session::ticked, this, &InstanceTimes::show);
@@ -54,8 +58,8 @@ void InstanceTimes::show()
             m_table.updateCells(m_model.index(row, 0),
                                 m_model.index(row, m_model.columnCount() - 1));
         else if (times.last() != m_times[i])
-            m_table.updateCells(m_model.index(row, InstanceModel::UpFor),
-                                m_model.index(row, InstanceModel::LastBeat));
+            m_table.updateCells(m_model.index(row, m_timedColumns.constFirst()),
+                                m_model.index(row, m_timedColumns.constLast()));
     }
     m_times = times;
     m_firstTime = first;
@@ -67,11 +71,12 @@ void InstanceTimes::show()
 
 InstanceTimes::Times InstanceTimes::timesOf(int row) const
 {
-    const auto text = [&](int column) { return m_model.index(row, column).data().toString(); };
+    QStringList texts;
+    for (const int column : m_timedColumns)
+        texts += m_model.index(row, column).data().toString();
     const QModelIndex life = m_model.index(row, InstanceModel::LivesOn);
     const double pixels = m_table.columnWidth(InstanceModel::LivesOn) * m_table.devicePixelRatioF();
-    return {.texts = {text(InstanceModel::UpFor), text(InstanceModel::LivesOn),
-                      text(InstanceModel::LastBeat)},
+    return {.texts = texts,
             .bar = qRound(life.data(InstanceModel::LifeRole).toDouble() * pixels),
             .freshness =
                 m_delegate.isFlashing() ? life.data(InstanceModel::FreshnessRole).toDouble() : 0};

@@ -3,9 +3,8 @@
 
 #include <QList>
 #include <QObject>
+#include <QStringList>
 #include <QTimer>
-
-#include <array>
 
 namespace EtcdRegistry {
 
@@ -34,7 +33,7 @@ private:
     /// What changes with time in a visible row. While it stays equal, nothing is repainted.
     struct Times
     {
-        std::array<QString, 3> texts;
+        QStringList texts;
         int bar = 0; ///< pixels
         double freshness = 0;
 
@@ -48,6 +47,7 @@ private:
     InstanceModel &m_model;
     InstanceDelegate &m_delegate;
     const Session &m_session;
+    QList<int> m_timedColumns;
     QTimer m_fadeTimer;   ///< runs while a row in sight fades
     QList<Times> m_times; ///< of the visible rows, as painted last
     int m_firstTime = -1; ///< the row of the first of m_times; -1: rows have changed since

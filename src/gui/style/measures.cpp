@@ -222,7 +222,7 @@ void fit(QWidget &form)
         resizeOnScreen(form, scale(form.size()));
 }
 
-void refitColumns(QHeaderView &header, double before)
+static void refitColumns(QHeaderView &header, double before)
 {
     const Scale scale{before, unit()};
     QList<int> hidden; // a hidden section has no size

@@ -2,7 +2,6 @@
 #pragma once
 
 class QFont;
-class QHeaderView;
 class QBoxLayout;
 class QLayout;
 class QSize;
@@ -55,8 +54,6 @@ void fit(QWidget &form);
 /// Converts the lengths of a widget that was made when a unit had `before` pixels: its limits, and
 /// those of its layout, columns and text. The widgets in it are left alone.
 void refit(QWidget &widget, double before);
-/// The same for the columns alone.
-void refitColumns(QHeaderView &header, double before);
 /// Sets the margins and the spacing of a dialog's outermost layout.
 void fitDialog(QLayout &layout);
 QBoxLayout *withoutGaps(QBoxLayout *layout); ///< removes its margins and spacing, and returns it

@@ -5,7 +5,7 @@
 #include "gui/widgets/scrollview.h"
 #include "gui/widgets/signlabel.h"
 #include "model/facts/instancefacts.h"
-#include "model/items/instancemodel.h"
+#include "model/rows/instancecolumn.h"
 #include "model/rows/servicestate.h"
 
 #include <QDialogButtonBox>
@@ -61,10 +61,9 @@ SignsDialog::SignsDialog(QWidget *parent)
                          .arg("held:yes"_L1));
     add(tr("Pale row"), tr("Last known value: the instance is no longer registered, or the cluster "
                            "is not responding."));
-    const QStringList titles = InstanceModel::fixedTitles();
-    for (int column = 0; column < InstanceModel::FixedColumns; ++column) {
-        if (const QString meaning = InstanceModel::meaningOf(column); !meaning.isEmpty())
-            add(titles[column], meaning);
+    for (int column = 0; column < InstanceColumn::count(); ++column) {
+        if (const QString meaning = InstanceColumn::meaningOf(column); !meaning.isEmpty())
+            add(InstanceColumn::titleOf(column), meaning);
     }
     add(tr("Instance"), tr("One running copy of a service: a key in etcd, with its address."));
     add(tr("Join, leave"), tr("An instance joins when its key is written (registered) and leaves "

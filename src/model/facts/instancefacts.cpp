@@ -6,7 +6,7 @@
 #include "layout/semantics.h"
 #include "model/base/durationtext.h"
 #include "model/base/timetext.h"
-#include "model/items/instancemodel.h"
+#include "model/rows/instancecolumn.h"
 #include "model/rows/registrytitles.h"
 
 #include <QCoreApplication>
@@ -205,8 +205,8 @@ QList<Fact> explainedWords()
 QString meaningOfLabel(const QString &label)
 {
     const QList<Fact> columns{
-        {InstanceFactsText::tr("Expires in"), InstanceModel::meaningOf(InstanceModel::LivesOn)},
-        {InstanceFactsText::tr("API"), InstanceModel::meaningOf(InstanceModel::Store)}};
+        {InstanceFactsText::tr("Expires in"), InstanceColumn::meaningOf(InstanceColumn::LivesOn)},
+        {InstanceFactsText::tr("API"), InstanceColumn::meaningOf(InstanceColumn::Store)}};
     for (const auto &[word, meaning] : explainedWords() + columns) {
         if (word == label)
             return meaning;

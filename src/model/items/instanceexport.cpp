@@ -5,7 +5,6 @@
 #include "base/plaintext.h"
 #include "layout/semantics.h"
 #include "model/base/savefile.h"
-#include "model/rows/countdown.h"
 #include "model/rows/instancecolumn.h"
 #include "model/rows/instancefilter.h"
 #include "model/rows/registrytitles.h"
@@ -21,12 +20,6 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr char unknown[] = "null";
-
-QByteArray seconds(Instance::Clock::duration duration)
-{
-    const auto ms = std::chrono::duration_cast<std::chrono::milliseconds>(duration).count();
-    return QByteArray::number(double(std::max<qint64>(ms, 0)) / 1000, 'f', 1);
-}
 
 /// What the table shows of a document's field, as its owner wrote it: a number stays a number.
 QByteArray valueOf(const Row &row, const QString &field)
@@ -53,52 +46,12 @@ bool needsRegistry(const InstanceTable &table)
 /// The cells of a row: names, which are the same for all rows, and values.
 Json::Fields cellsOf(const Row &row, const InstanceTable &table, bool withRegistry)
 {
-    const Instance &instance = *row.instance;
     Json::Fields cells;
     for (const int column : table.columns) {
-        switch (column) {
-        case InstanceColumn::State:
-            cells.append({u"state"_s, Json::quoted(stateWord(row.state))});
-            break;
-        case InstanceColumn::Service:
-            cells.append({u"namespace"_s, Json::quoted(instance.nameSpace)});
-            cells.append({u"service"_s, Json::quoted(instance.service)});
-            break;
-        case InstanceColumn::Host:
-            cells.append({u"hostname"_s, Json::quoted(instance.hostname)});
-            break;
-        case InstanceColumn::Port:
-            cells.append({u"port"_s, Json::fault(instance.port.toUtf8())
-                                         ? Json::quoted(instance.port)
-                                         : instance.port.toUtf8()});
-            break;
-        case InstanceColumn::Url:
-            cells.append({u"url"_s, Json::quoted(instance.url)});
-            break;
-        case InstanceColumn::UpFor:
-            cells.append({u"seenForSeconds"_s, row.state == InstanceState::Down
-                                                       || row.firstSeen == BootClock::time_point()
-                                                   ? unknown
-                                                   : seconds(table.now - row.firstSeen)});
-            break;
-        case InstanceColumn::LivesOn:
-            cells.append({u"expiresInSeconds"_s, !instance.hasTtl ? "\"never\""
-                                                 : hasCountdown(row, table.now)
-                                                     ? seconds(*instance.expires - table.now)
-                                                     : unknown});
-            break;
-        case InstanceColumn::LastBeat: {
-            const auto beat = lastBeat(instance);
-            cells.append({u"lastBeatSecondsAgo"_s, beat && hasCountdown(row, table.now)
-                                                       ? seconds(table.now - *beat)
-                                                       : unknown});
-            break;
-        }
-        case InstanceColumn::Store:
-            cells.append({u"store"_s, instance.api == Api::V2 ? "\"v2\"" : "\"v3\""});
-            break;
-        default:
-            const QString &field = table.fields[column - InstanceColumn::FixedColumns];
+        if (column < InstanceColumn::count()) {
+            cells += InstanceColumn::specOf(column).exported(row, {table.now});
+        } else {
+            const QString &field = table.fields.at(column - InstanceColumn::count());
             cells.append({field, valueOf(row, field)});
         }
     }
@@ -108,8 +61,8 @@ Json::Fields cellsOf(const Row &row, const InstanceTable &table, bool withRegist
                 name += u'_';
             cells.append({name, Json::quoted(value)});
         };
-        add(u"layout"_s, instance.registry.layout());
-        add(u"root"_s, instance.registry.root());
+        add(u"layout"_s, row.instance->registry.layout());
+        add(u"root"_s, row.instance->registry.root());
     }
     return cells;
 }

@@ -336,7 +336,7 @@ void InstanceModel::setOrder(int column, Qt::SortOrder order)
 {
     m_sorter.setOrder({.column = column < 0 || column == registryColumn() ? int(Service) : column,
                        .order = order,
-                       .field = m_fields.value(column - FixedColumns),
+                       .field = m_fields.value(column - InstanceColumn::count()),
                        .groupsByPlace = false});
 }
 
@@ -371,12 +371,12 @@ void InstanceModel::setFields(const QStringList &fields)
 void InstanceModel::replaceFields(const QStringList &fields)
 {
     const RowOrder order = m_sorter.order();
-    if (order.column >= FixedColumns && !fields.contains(order.field))
+    if (order.column >= InstanceColumn::count() && !fields.contains(order.field))
         setOrder(Service, Qt::AscendingOrder);
     for (int i = int(m_fields.size()) - 1; i >= 0; --i) {
         if (fields.contains(m_fields[i]))
             continue;
-        beginRemoveColumns({}, FixedColumns + i, FixedColumns + i);
+        beginRemoveColumns({}, InstanceColumn::count() + i, InstanceColumn::count() + i);
         m_fields.removeAt(i);
         endRemoveColumns();
     }
@@ -387,8 +387,9 @@ void InstanceModel::replaceFields(const QStringList &fields)
         m_fields.append(field);
         endInsertColumns();
     }
-    if (const auto at = m_fields.indexOf(order.field); order.column >= FixedColumns && at >= 0)
-        setOrder(FixedColumns + int(at), order.order); // the column may have moved
+    if (const auto at = m_fields.indexOf(order.field);
+        order.column >= InstanceColumn::count() && at >= 0)
+        setOrder(InstanceColumn::count() + int(at), order.order); // the column may have moved
 }
 
 int InstanceModel::rowCount(const QModelIndex &parent) const

@@ -63,7 +63,7 @@ public:
     void setFields(const QStringList &fields); ///< duplicates don't count; new fields go to the end
     const QStringList &fields() const { return m_fields; }
     /// It follows the fields, because stored layouts refer to the other columns by index.
-    int registryColumn() const { return FixedColumns + int(m_fields.size()); }
+    int registryColumn() const { return InstanceColumn::count() + int(m_fields.size()); }
     const RowOrder &order() const { return m_sorter.order(); }
 
     /// While held, rows keep their places even if the values that they are sorted by change.
@@ -88,9 +88,6 @@ public:
     QVariant data(const QModelIndex &index, int role) const override;
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
     void sort(int column, Qt::SortOrder order) override;
-    static QStringList fixedTitles(); ///< by column
-    /// A sentence for a column whose title does not say enough.
-    static QString meaningOf(int column);
 
 Q_SIGNALS:
     /// The rows shown, or their order, may have changed. It follows a finished change, so a view
@@ -114,7 +111,7 @@ private:
     void reorder(std::vector<int> order);
     void tellChanged(const std::vector<int> &rows);
     QString text(const Row &row, int column) const;
-    QString addressOf(const PackedInstance &instance) const;
+    QString addressOf(const Row &shown) const;
     QString twinMarkOf(int row) const;
     QVariant life(const PackedInstance &instance) const;
     double freshness(const Row &row) const;

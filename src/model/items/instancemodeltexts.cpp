@@ -2,7 +2,6 @@
 // The members of InstanceModel that supply the contents of cells and headers.
 #include "base/plaintext.h"
 #include "layout/semantics.h"
-#include "model/base/durationtext.h"
 #include "model/base/shortener.h"
 #include "model/items/instancemodel.h"
 #include "model/items/tablemodel.h"
@@ -14,9 +13,9 @@ using namespace Qt::StringLiterals;
 using std::chrono::duration_cast;
 using std::chrono::milliseconds;
 
-static QString fullAddressOf(const PackedInstance &instance)
+static QString fullAddressOf(const Row &row)
 {
-    return instance.view(PackedInstance::Url).isEmpty() ? instance.host() : instance.url();
+    return InstanceColumn::specOf(InstanceColumn::Url).text(row, {});
 }
 
 QVariant InstanceModel::data(const QModelIndex &index, int role) const
@@ -30,24 +29,26 @@ QVariant InstanceModel::data(const QModelIndex &index, int role) const
     case Qt::DisplayRole:
         if (index.column() == LivesOn && (isGone || isExpired))
             return isGone ? tr("gone") : tr("Paused, expired");
-        if (isExpired && (index.column() == UpFor || index.column() == LastBeat))
+        if (isExpired
+            && InstanceColumn::timingOf(index.column()) != InstanceColumn::Spec::Timing::None)
             return QString();
         return plainLine(text(row, index.column()));
     case TableModel::ShownRole:
-        return index.column() == Url ? plainLine(addressOf(*row.instance)) : QVariant();
+        return index.column() == Url ? plainLine(addressOf(row)) : QVariant();
     case TableModel::NameRole:
         return index.column() == Service;
     case TableModel::PlaceRole:
         if (index.column() == Service)
             return m_titles.place(ServiceId::of(*row.instance), m_scope);
         return index.column() == Url ? twinMarkOf(index.row()) : QString();
+    case TableModel::NumberRole:
     case Qt::TextAlignmentRole:
         return headerData(index.column(), Qt::Horizontal, role);
     case Qt::ToolTipRole:
         if (index.column() == Url)
             return plainTip(endpointsOf(*row.instance).join(u'\n'));
         if (index.column() != State && index.column() != LivesOn)
-            return meaningOf(index.column());
+            return InstanceColumn::meaningOf(index.column());
         if (isExpired)
             return tr("Your registration has expired. Resume its heartbeat to register it again.");
         if (isGone)
@@ -92,48 +93,12 @@ QVariant InstanceModel::data(const QModelIndex &index, int role) const
 
 QString InstanceModel::text(const Row &row, int column) const
 {
-    const PackedInstance &instance = *row.instance;
-    const bool isUrgent = row.state == InstanceState::Late || row.state == InstanceState::Expiring
-                          || row.state == InstanceState::Paused;
-    const auto timeText = isUrgent ? &durationText : &wholeDurationText;
-    const auto since = [this](Clock::time_point then) {
-        return wholeDurationText(duration_cast<milliseconds>(m_now - then));
-    };
-    switch (column) {
-    case State:
-        return stateName(row.state);
-    case Service:
-        return instance.service;
-    case Host:
-        return instance.hostname();
-    case Port:
-        return instance.port();
-    case Url:
-        return fullAddressOf(instance);
-    case UpFor:
-        if (row.state == InstanceState::Down || row.firstSeen == BootClock::time_point())
-            return {};
-        return row.older ? tr("> %1").arg(since(row.firstSeen)) : since(row.firstSeen);
-    case LivesOn:
-        if (row.state == InstanceState::Down)
-            return tr("gone");
-        if (!instance.hasTtl)
-            return tr("never");
-        return hasCountdown(row, m_now) && !m_silentSince
-                   ? timeText(duration_cast<milliseconds>(*instance.expires - m_now))
-                   : QString();
-    case LastBeat: {
-        const auto beat = lastBeat(instance);
-        return beat && hasCountdown(row, m_now) && !m_silentSince ? since(*beat) : QString();
-    }
-    case Store:
-        return instance.api == Api::V2 ? u"v2"_s : u"v3"_s;
-    default:
-        if (column == registryColumn())
-            return m_titles.place(ServiceId::of(instance));
-        return maskField(m_fields[column - FixedColumns],
-                         columnText(row, m_fields[column - FixedColumns]));
-    }
+    if (column < InstanceColumn::count())
+        return InstanceColumn::specOf(column).text(row, {m_now, m_silentSince.has_value()});
+    if (column == registryColumn())
+        return m_titles.place(ServiceId::of(*row.instance));
+    const QString &field = m_fields.at(column - InstanceColumn::count());
+    return maskField(field, columnText(row, field));
 }
 
 static QString schemeOf(const QString &address)
@@ -144,17 +109,17 @@ static QString schemeOf(const QString &address)
 
 /// Without its scheme, if no row has another one. The first rows stand for all: another scheme is
 /// never removed, so addresses that differ still do.
-QString InstanceModel::addressOf(const PackedInstance &instance) const
+QString InstanceModel::addressOf(const Row &shown) const
 {
     constexpr int maxSamples = 300;
     if (!m_scheme) {
         QSet<QString> schemes;
         for (int i = 0; i < std::min(rowCount(), maxSamples); ++i)
-            schemes.insert(schemeOf(fullAddressOf(*row(i).instance)));
+            schemes.insert(schemeOf(fullAddressOf(row(i))));
         schemes.remove(QString());
         m_scheme = schemes.size() == 1 ? *schemes.cbegin() : QString();
     }
-    const QString address = fullAddressOf(instance);
+    const QString address = fullAddressOf(shown);
     return address.startsWith(*m_scheme) ? address.sliced(m_scheme->size()) : address;
 }
 
@@ -174,7 +139,7 @@ QString InstanceModel::twinMarkOf(int row) const
             const bool isSibling = i >= 0 && i < rows.size() && std::abs(i - index) <= maxDistance
                                    && ServiceId::of(*rows[i].instance) == service;
             if (isSibling) {
-                const QString address = fullAddressOf(*rows[i].instance);
+                const QString address = fullAddressOf(rows[i]);
                 byAddress[address.sliced(schemeOf(address).size())] += i;
             }
             return isSibling;
@@ -217,40 +182,19 @@ double InstanceModel::freshness(const Row &row) const
     return std::clamp(1 - age / 500, 0.0, 1.0);
 }
 
-QStringList InstanceModel::fixedTitles()
-{
-    return {QString(),      tr("Service"),    tr("Host"),           tr("Port"), tr("Address"),
-            tr("Seen for"), tr("Expires in"), tr("Last heartbeat"), tr("API")};
-}
-
-QString InstanceModel::meaningOf(int column)
-{
-    switch (column) {
-    case UpFor:
-        return tr("Time since this app first saw the instance. > means it was registered before "
-                  "this app connected.");
-    case LivesOn:
-        return tr("Time until the instance expires, unless a heartbeat renews it.");
-    case LastBeat:
-        return tr("Time since the last heartbeat.");
-    case Store:
-        return tr("The etcd API used for the key. v2 and v3 have separate keyspaces.");
-    default:
-        return {};
-    }
-}
-
 QVariant InstanceModel::headerData(int section, Qt::Orientation orientation, int role) const
 {
     if (orientation != Qt::Horizontal)
         return {};
-    if (role == Qt::TextAlignmentRole) {
-        const bool number = section == Port || section == UpFor || section == LastBeat;
-        return int(Qt::AlignVCenter | (number ? Qt::AlignRight : Qt::AlignLeft));
-    }
-    const QString field = m_fields.value(section - FixedColumns);
+    const bool isNumber = section >= 0 && section < InstanceColumn::count()
+                          && InstanceColumn::specOf(section).format.isNumber;
+    if (role == TableModel::NumberRole)
+        return isNumber;
+    if (role == Qt::TextAlignmentRole)
+        return int(Qt::AlignVCenter | (isNumber ? Qt::AlignRight : Qt::AlignLeft));
+    const QString field = m_fields.value(section - InstanceColumn::count());
     if (role == Qt::ToolTipRole)
-        return field.isEmpty() ? meaningOf(section) : plainTip(field);
+        return field.isEmpty() ? InstanceColumn::meaningOf(section) : plainTip(field);
     if (role == TableModel::ColumnKeyRole && !field.isEmpty())
         return QString(u'.' + field);
     if (role == Qt::AccessibleTextRole && section == State)
@@ -259,9 +203,11 @@ QVariant InstanceModel::headerData(int section, Qt::Orientation orientation, int
         return {};
     if (section == registryColumn())
         return m_titles.registries().size() > 1 ? tr("Registry") : tr("Namespace");
-    const QStringList titles = fixedTitles();
     if (field.isEmpty())
-        return titles.value(section);
+        return InstanceColumn::titleOf(section);
+    QStringList titles;
+    for (int column = 0; column < InstanceColumn::count(); ++column)
+        titles += InstanceColumn::titleOf(column);
     // "Zone" for metadata.zone, unless another column would read the same
     const auto lastName = [](const QString &path) { return path.section(u'.', -1).toLower(); };
     const QString name = field.section(u'.', -1);

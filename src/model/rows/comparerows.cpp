@@ -11,57 +11,16 @@ namespace EtcdRegistry {
 
 namespace {
 
-template <typename T>
-int compareValues(const T &a, const T &b)
-{
-    return a < b ? -1 : b < a ? 1 : 0;
-}
-
-/// Values that are not known come last.
-template <typename T>
-int compareValues(const std::optional<T> &a, const std::optional<T> &b)
-{
-    if (a && b)
-        return compareValues(*a, *b);
-    return a ? -1 : b ? 1 : 0;
-}
-
 int compareRows(const Row &a, const Row &b, int column, const RowOrder &order)
 {
-    const PackedInstance &left = *a.instance, &right = *b.instance;
-    const auto compareTexts = [&](PackedInstance::Text text) {
-        return compareNatural(left.view(text), right.view(text));
-    };
-    switch (column) {
-    case InstanceColumn::State:
-        return compareValues(severityOf(a.state), severityOf(b.state));
-    case InstanceColumn::Service:
-        if (const int c = order.groupsByPlace ? 0 : compareNames(left.service, right.service))
-            return c;
-        if (left.registry != right.registry)
-            return compareValues(left.registry, right.registry);
-        if (left.nameSpace.isEmpty() != right.nameSpace.isEmpty())
-            return left.nameSpace.isEmpty() ? 1 : -1; // last, as in the tree
-        if (const int c = compareNames(left.nameSpace, right.nameSpace))
-            return c;
-        return compareNames(left.service, right.service);
-    case InstanceColumn::Host:
-        return compareTexts(PackedInstance::Hostname);
-    case InstanceColumn::Port:
-        return compareTexts(PackedInstance::Port);
-    case InstanceColumn::Url:
-        return compareTexts(PackedInstance::Url);
-    case InstanceColumn::UpFor:
-        return compareValues(b.firstSeen, a.firstSeen);
-    case InstanceColumn::LivesOn:
-        return compareValues(left.expires, right.expires);
-    case InstanceColumn::LastBeat:
-        return compareValues(lastBeat(right), lastBeat(left));
-    case InstanceColumn::Store:
-        return compareValues(left.api, right.api);
-    default:
+    if (column >= InstanceColumn::count())
         return compareNatural(columnText(a, order.field), columnText(b, order.field));
+    if (column == InstanceColumn::Service && !order.groupsByPlace) {
+        if (const int byName = compareNames(a.instance->service, b.instance->service))
+            return byName;
     }
+    const InstanceColumn::Spec &spec = InstanceColumn::specOf(column);
+    return spec.compare ? spec.compare(a, b) : compareNatural(spec.text(a, {}), spec.text(b, {}));
 }
 
 /// Whether row `a` comes before row `b`. `c`: the result of comparing them by the order's column.
@@ -126,7 +85,7 @@ bool RowOrder::less(const Rows &rows, int a, int b) const
 std::vector<int> RowOrder::sorted(const Rows &rows, std::vector<int> indexes,
                                   const std::stop_token &stop) const
 {
-    if (column < InstanceColumn::FixedColumns) {
+    if (column < InstanceColumn::count()) {
         restoreOrder(
             indexes, [&](int a, int b) { return less(rows, a, b); }, stop);
         return indexes;

@@ -29,7 +29,8 @@ void RowSorter::apply(const RowsUpdate &update)
     m_rows = update.rows;
     insert(update.added);
     m_isStale =
-        m_isStale || !update.changed.empty() || InstanceColumn::movesByItself(m_order.column);
+        m_isStale || !update.changed.empty()
+        || InstanceColumn::timingOf(m_order.column) == InstanceColumn::Spec::Timing::Reorders;
     if (isFirst)
         sort(Reason::User);
     else if (m_isStale && !m_isHeld && !m_pause.isActive() && !m_job.isRunning())
@@ -101,7 +102,7 @@ void RowSorter::insert(std::vector<int> added)
     constexpr size_t maxInlineDocuments = 100; // comparing a field is slower
     if (added.empty())
         return;
-    const bool isByField = m_order.column >= InstanceColumn::FixedColumns;
+    const bool isByField = m_order.column >= InstanceColumn::count();
     if (added.size() > (isByField ? maxInlineDocuments : RowJob::maxInlineRows)) {
         m_sorted.insert(m_sorted.end(), added.begin(), added.end());
         m_isStale = true;
