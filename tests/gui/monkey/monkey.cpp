@@ -11,6 +11,7 @@
 #include <QHeaderView>
 #include <QLineEdit>
 #include <QMenu>
+#include <QMetaProperty>
 #include <QPlainTextEdit>
 #include <QPointer>
 #include <QTest>
@@ -129,6 +130,8 @@ void Monkey::takeStep()
     if (!window.isActiveWindow()) {
         m_log.add(u"activate "_s + nameOf(window));
         window.activateWindow();
+    } else if (chance(8)) {
+        turnWheel(window);
     } else if (&window == &m_mainWindow) {
         useMainWindow();
     } else {
@@ -303,6 +306,41 @@ void Monkey::useAnyControl(const QWidget &window)
     const bool isButton = control->inherits("QAbstractButton");
     const QPoint nearLeft(std::min(control->width(), control->height()) / 2, control->height() / 2);
     click(*control, isButton ? nearLeft : anyPointIn(*control), nameOf(*control));
+}
+
+/// Fails the test if that changes an input without the focus.
+void Monkey::turnWheel(const QWidget &window)
+{
+    QWidgetList targets = usableIn<QWidget>(window);
+    targets.removeIf([](const QWidget *each) {
+        return !isControl(each) && !each->inherits("QAbstractSpinBox")
+               && each->objectName() != "qt_scrollarea_viewport"_L1;
+    });
+    if (targets.isEmpty())
+        return;
+    const QPointer<const QWidget> target = pick(targets);
+    const QPoint position = anyPointIn(*target);
+    const QPoint notches(0,
+                         QWheelEvent::DefaultDeltasPerStep * pick(std::array{-20, -3, -1, 1, 3}));
+    const QString what = u"turn the wheel by %1 over %2"_s.arg(notches.y()).arg(nameOf(*target));
+    if (!pointAt(*target, position, what))
+        return;
+    const auto valueOf = [&target] {
+        const QWidget *input = target;
+        while (input && !input->inherits("QComboBox") && !input->inherits("QAbstractSpinBox"))
+            input = input->parentWidget();
+        return input && !input->hasFocus() ? input->metaObject()->userProperty().read(input)
+                                           : QVariant();
+    };
+    const QVariant before = valueOf();
+    QWheelEvent turn(target->mapTo(&window, position), target->mapToGlobal(position), {}, notches,
+                     Qt::NoButton, chance(85) ? Qt::NoModifier : Qt::ShiftModifier,
+                     Qt::NoScrollPhase, false);
+    QSpontaneKeyEvent::setSpontaneous(&turn); // or it would not reach a parent
+    QCoreApplication::instance()->notify(window.windowHandle(), &turn);
+    ++m_wheelTurns;
+    if (target)
+        QCOMPARE(valueOf(), before);
 }
 
 void Monkey::typeInto(QWidget &field)

@@ -24,6 +24,7 @@ public:
 
     void step();
     const QSet<QByteArray> &usedWindows() const { return m_usedWindows; } ///< their classes
+    int wheelTurns() const { return m_wheelTurns; }
 
 private:
     void takeStep();
@@ -37,6 +38,7 @@ private:
     void useHeader(QHeaderView &header);
     void useAnyDocument(QWidget &window);
     void useAnyControl(const QWidget &window);
+    void turnWheel(const QWidget &window);
     void typeInto(QWidget &field);
     void pressAnyKey(QWidget &window);
     void triggerAnyAction();
@@ -53,6 +55,7 @@ private:
     QRandomGenerator &m_random;
     StepLog &m_log;
     QSet<QByteArray> m_usedWindows;
+    int m_wheelTurns = 0;
     QTimer m_blockedTimer;
 };
 

@@ -119,10 +119,11 @@ void TestMonkey::usesTheWindow()
         }
         QTest::qWait(random.bounded(50) == 0 ? 250 : random.bounded(5));
     }
-    qInfo("%d steps\nwindows: %s\nmodels: %s", log.count(),
+    qInfo("%d steps, %d with the wheel\nwindows: %s\nmodels: %s", log.count(), monkey.wheelTurns(),
           sortedNames(monkey.usedWindows()).constData(),
           sortedNames(audit.testedClasses()).constData());
     QVERIFY(monkey.usedWindows().size() > 1);
+    QVERIFY(monkey.wheelTurns() > 0);
     QVERIFY(audit.testedClasses().contains("EtcdRegistry::InstanceModel"));
     log.add(u"close the window"_s);
 }
