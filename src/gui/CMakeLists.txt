@@ -24,6 +24,7 @@ etcd_registry_library(gui
         style/theme.cpp style/theme.h
         style/zoom.cpp style/zoom.h
         widgets/actionmenu.cpp widgets/actionmenu.h
+        widgets/announce.h
         widgets/chip.cpp widgets/chip.h
         widgets/columnfitter.cpp widgets/columnfitter.h
         widgets/columnwidths.cpp widgets/columnwidths.h

@@ -73,6 +73,7 @@ etcd_registry_tests(gui
         crowdedviews
         inspect
         heartbeatwindow
+        hosts
 )
 
 etcd_registry_label(debian start)

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "crowdedcluster.h"
+#include "crowdedwindow.h"
 #include "gui/browser/commands.h"
 #include "gui/edit/confirmdialog.h"
 #include "gui/edit/editcommands.h"
@@ -45,11 +45,11 @@ class TestCrowdedDialogs : public IsolatedTest
         }
         return texts;
     }
-    static QStringList shownColumn(const DialogTable &table, int column)
+    static QStringList shownColumn(DialogTable &table, int column)
     {
         QStringList texts;
         for (int row = 0; row < table.topLevelItemCount(); ++row)
-            texts += table.shownText(table.model()->index(row, column));
+            texts += paintedCell(table, row, column);
         return texts;
     }
 
@@ -90,7 +90,7 @@ private Q_SLOTS:
             QCOMPARE(services.size(), 13);
             QVERIFY2(services.removeDuplicates() == 0, qPrintable(services.join(u'\n')));
 
-            const auto *list = child<InstanceList>(*dialog, {});
+            auto *list = child<InstanceList>(*dialog, {});
             QStringList rows = shownColumn(*list, 0);
             const QStringList addresses = shownColumn(*list, 1);
             for (qsizetype i = 0; i < instances.size(); ++i) {

@@ -578,7 +578,9 @@ void TestMainWindow::exportsTheTable()
     const QString path = m_folder.filePath(u"shown.json"_s);
     dialog->selectFile(path);
     static_cast<QDialog *>(dialog)->accept();
-    QTRY_VERIFY(the<StatusLine>()->currentMessage().startsWith(u"Exported 1 instance"_s));
+    QTRY_VERIFY(child<QLabel>(*the<StatusLine>(), u"statusMessage"_s)
+                    ->text()
+                    .startsWith(u"Exported 1 instance"_s));
     QFile file(path);
     QVERIFY(file.open(QIODevice::ReadOnly));
     const auto shown = QJsonDocument::fromJson(file.readAll()).array();

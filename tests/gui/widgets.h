@@ -4,6 +4,7 @@
 #include "base/connectionstring.h"
 #include "gui/browser/instancepanel.h"
 #include "gui/widgets/mnemonic.h"
+#include "model/items/tablemodel.h"
 #include "model/session/settings.h"
 
 #include <QLabel>
@@ -46,8 +47,12 @@ inline QString consequencesIn(const QWidget &window)
     for (const QTreeWidget *table : window.findChildren<QTreeWidget *>(QStringLiteral("traffic"))) {
         for (int row = 0; table->isVisible() && row < table->topLevelItemCount(); ++row) {
             QStringList cells;
+            const QTreeWidgetItem &item = *table->topLevelItem(row);
             for (int column = 0; column < table->columnCount(); ++column)
-                cells += table->topLevelItem(row)->text(column);
+                cells += item.text(column);
+            if (const QString place = item.data(0, TableModel::PlaceRole).toString();
+                !place.isEmpty())
+                cells.first().prepend(place + QStringLiteral(" / "));
             cells.removeAll(QString());
             rows += cells.join(u", ");
         }

@@ -322,6 +322,16 @@ void CrowdedCluster::crashService()
     crash([](const Instance &each) { return each.path == crashingService; });
 }
 
+QString CrowdedCluster::busiestHost() const
+{
+    const auto weightOf = [this](const Instance &each) {
+        return each.registry == "acme"_L1
+                   ? std::ranges::count(m_instances, each.host, &Instance::host)
+                   : 0;
+    };
+    return std::ranges::max_element(m_instances, {}, weightOf)->host;
+}
+
 void CrowdedCluster::killHost()
 {
     crash([](const Instance &each) { return each.host == doomedHost; });

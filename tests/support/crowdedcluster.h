@@ -53,6 +53,7 @@ public:
     EtcdCluster &etcd() { return m_etcd; }
     QString connectionString() const { return m_etcd.connectionString(); }
     const QList<Instance> &instances() const { return m_instances; }
+    QString busiestHost() const; ///< of those with an instance of the inferred, read-only registry
 
     // For CrowdedPast, and only for instances with a lease.
     bool add(const Instance &instance);

@@ -81,6 +81,7 @@ constexpr auto actionIcons = std::to_array<std::pair<QLatin1StringView, QLatin1S
     {"copyRows"_L1, "copy"_L1},
     {"export"_L1, "export"_L1},
     {"refresh"_L1, "refresh"_L1},
+    {"testConnection"_L1, "heartbeat"_L1},
     {"pause"_L1, "pause"_L1},
     {"journal"_L1, "journal"_L1},
     {"present"_L1, "present"_L1},
@@ -106,23 +107,23 @@ constexpr auto actionIcons = std::to_array<std::pair<QLatin1StringView, QLatin1S
     {"compare"_L1, "duplicate"_L1},
 });
 
-/// Why an action that changes the cluster is disabled; empty for all others.
-QString writeRefusalOf(const QString &id, const SessionPage::Refusals &refusals)
+/// Why an action is disabled although it has something to act on; empty: it is not.
+QString refusalOf(const QString &id, const SessionPage::Refusals &refusals)
 {
     if (id == "newKey"_L1 || id == "revokeLease"_L1)
         return refusals.anyKey;
     if (id == "editKey"_L1 || id == "deleteKeys"_L1)
         return refusals.selectedKey;
-    if (id == "joinLike"_L1 || id == "leave"_L1 || id == "beat"_L1)
-        return refusals.selection;
     if (id == "join"_L1 || id == "openScenario"_L1 || id == "editScenario"_L1)
         return refusals.connection;
     const std::initializer_list<std::pair<QLatin1StringView, const QString &>> others{
-        {"edit"_L1, refusals.edit},        {"weight"_L1, refusals.weight},
-        {"drain"_L1, refusals.drain},      {"undrain"_L1, refusals.undrain},
-        {"undo"_L1, refusals.undo},        {"accept"_L1, refusals.accept},
-        {"optional"_L1, refusals.expect},  {"required"_L1, refusals.expect},
-        {"monitoring"_L1, refusals.expect}};
+        {"edit"_L1, refusals.edit},          {"weight"_L1, refusals.weight},
+        {"drain"_L1, refusals.drain},        {"undrain"_L1, refusals.undrain},
+        {"undo"_L1, refusals.undo},          {"accept"_L1, refusals.accept},
+        {"optional"_L1, refusals.expect},    {"required"_L1, refusals.expect},
+        {"monitoring"_L1, refusals.expect},  {"inspect"_L1, refusals.inspect},
+        {"joinLike"_L1, refusals.selection}, {"leave"_L1, refusals.leave},
+        {"beat"_L1, refusals.leave}};
     for (const auto &[name, refusal] : others) {
         if (id == name)
             return refusal;
@@ -296,6 +297,8 @@ QStringList Actions::synonymsOf(const QAction &action)
         {u"showAsServices"_s, {tr("layout"), tr("format")}},
         {u"showProblems"_s, {tr("doctor")}},
         {u"showNodes"_s, {tr("members")}},
+        {u"present"_s, {tr("wall"), tr("full screen"), tr("dashboard")}},
+        {u"drain"_s, {tr("maintenance")}},
         {u"notify"_s, {tr("notifications"), tr("alerts")}},
     };
     return synonyms.value(idOf(&action));
@@ -407,7 +410,7 @@ void Actions::enable(SessionPage::Offers offers, const SessionPage::Refusals &re
     m_offers = offers;
     for (QAction *action : std::as_const(m_actions)) {
         const SessionPage::Offer need = needOf(action);
-        QString refusal = writeRefusalOf(idOf(action), refusals);
+        QString refusal = refusalOf(idOf(action), refusals);
         const bool isForbidden = !refusal.isEmpty(); // then its keys are of no use either
         if (refusal.isEmpty() && need != SessionPage::Offer::None && !offers.testFlag(need))
             refusal = hintFor(offers ? need : SessionPage::Offer::Page);

@@ -47,16 +47,19 @@ QList<QAction *> contextMenu(const Actions &actions, const SessionPage &page)
     const auto only = [&actions](bool isWanted, QLatin1StringView id) {
         return isWanted ? QList{actions[id]} : QList<QAction *>();
     };
+    const bool isGroup = selection.areHosts || !selection.groupName.isEmpty();
     QList<QList<QAction *>> groups{
-        only(true, "inspect"_L1) + only(isPossible(editRefusal), "edit"_L1)
+        only(!isGroup, "inspect"_L1) + only(!isGroup && isPossible(editRefusal), "edit"_L1)
             + only(isPossible(weightRefusal), "weight"_L1)
             + (isPossible(drainRefusal) ? drainActions(actions) : QList<QAction *>())
             + only(page.offers().testFlag(SessionPage::Offer::Held), "beat"_L1)
             + only(isWritable, "leave"_L1),
-        only(isWritable, "join"_L1) + only(isWritable, "joinLike"_L1),
-        only(!selection.areHosts, "monitoring"_L1) + only(!selection.areHosts, "notifyService"_L1),
-        {actions["showKey"_L1], actions["probe"_L1], actions.menu("copy"_L1)->menuAction()}};
-    groups.last() += only(actions["openUrl"_L1]->isEnabled(), "openUrl"_L1);
+        only(isWritable, "join"_L1) + only(isWritable && !isGroup, "joinLike"_L1),
+        only(!isGroup, "monitoring"_L1) + only(!isGroup, "notifyService"_L1)
+            + only(selection.isInTree && selection.place.isRegistry(), "hideRegistry"_L1),
+        only(!isGroup, "showKey"_L1) + only(true, "probe"_L1)
+            + QList{actions.menu("copy"_L1)->menuAction()}
+            + only(!isGroup && actions["openUrl"_L1]->isEnabled(), "openUrl"_L1)};
 
     qsizetype excess = -maxEntries;
     for (const QList<QAction *> &group : std::as_const(groups))

@@ -7,6 +7,7 @@
 #include "gui/browser/commands.h"
 #include "gui/browser/instancepanel.h"
 #include "gui/browser/panels.h"
+#include "gui/connections/testdialog.h"
 #include "gui/demo/demopanel.h"
 #include "gui/edit/editcommands.h"
 #include "gui/overview/summaryview.h"
@@ -211,6 +212,8 @@ void PageActions::setUpDemoActions()
 
 void PageActions::setUpViewActions()
 {
+    on("testConnection"_L1,
+       [this] { (new TestDialog(m_page->session()->connection(), m_page))->open(); });
     on("refresh"_L1, [this] { m_page->session()->refresh(); });
     on("pause"_L1, [this](bool paused) { m_page->session()->setPaused(paused); });
     on("exportView"_L1, [this] {

@@ -5,10 +5,12 @@
 #include "gui/style/measures.h"
 #include "gui/widgets/rowdelegate.h"
 #include "model/base/fuzzymatch.h"
+#include "model/items/tablemodel.h"
 
 #include <QCoreApplication>
 #include <QHeaderView>
 #include <QKeyEvent>
+#include <QLabel>
 #include <QLineEdit>
 #include <QScopedValueRollback>
 #include <QTreeWidget>
@@ -18,21 +20,18 @@
 
 namespace EtcdRegistry {
 
-constexpr int matchesShown = 12;
-constexpr size_t mostFound = 50;
+using namespace Qt::StringLiterals;
 
 Palette::Palette(const QList<PaletteEntry> &entries, QWidget *parent)
     : QDialog(parent, Qt::Dialog | Qt::FramelessWindowHint) // Qt::Popup hinders input methods
     , m_entries(entries)
     , m_field(new QLineEdit)
     , m_list(new QTreeWidget)
+    , m_hint(new QLabel)
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Find anything"));
-    for (const PaletteEntry &entry : entries)
-        m_names.append(entry.text.toLower());
-
-    m_field->setPlaceholderText(tr("An action, service, namespace, connection or setting"));
+    m_field->setPlaceholderText(tr("A service, host, action, connection or setting"));
     m_field->setAccessibleName(tr("Name"));
     m_list->setAccessibleName(tr("Search results"));
     m_list->setColumnCount(2);
@@ -45,26 +44,30 @@ Palette::Palette(const QList<PaletteEntry> &entries, QWidget *parent)
     m_list->header()->setSectionResizeMode(0, QHeaderView::Stretch);
     m_list->header()->setSectionResizeMode(1, QHeaderView::ResizeToContents);
     m_list->ensurePolished(); // so that frameWidth() is right
-    m_list->setFixedHeight(2 * m_list->frameWidth() + matchesShown * Measures::rowHeight());
+    m_hint->setObjectName(u"paletteHint"_s);
+    m_hint->setForegroundRole(QPalette::PlaceholderText);
+    m_hint->setWordWrap(true);
+    connect(m_list, &QTreeWidget::currentItemChanged, this, &Palette::showHint);
     connect(m_field, &QLineEdit::textChanged, this, &Palette::search);
     connect(m_field, &QLineEdit::returnPressed, this, &Palette::choose);
     connect(m_list, &QTreeWidget::itemClicked, this, &Palette::choose);
 
     auto *card = new QFrame;
+    card->setObjectName(u"paletteCard"_s);
     card->setProperty("card", true);
     Measures::withoutGaps(new QVBoxLayout(this))->addWidget(card);
     auto *layout = new QVBoxLayout(card);
     Measures::fitDialog(*layout);
     layout->addWidget(m_field);
     layout->addWidget(m_list);
-    Measures::resizeOnScreen(*this, 112);
+    layout->addWidget(m_hint);
+    search({});
     if (parent) {
-        const QWidget *window = parent->window();
+        QWidget *window = parent->window();
         move(window->mapToGlobal(
             QPoint((window->width() - width()) / 2,
                    std::clamp(window->height() - height(), 0, Measures::units(80)))));
     }
-    search({});
 }
 
 bool Palette::event(QEvent *event)
@@ -76,28 +79,64 @@ bool Palette::event(QEvent *event)
 
 void Palette::search(const QString &text)
 {
-    const QString wanted = text.simplified().toLower();
+    constexpr int maxRows = 12;
+    constexpr size_t maxFound = 50;
+    const QStringList words = text.toLower().replace(u'/', u' ').split(u' ', Qt::SkipEmptyParts);
     std::vector<std::pair<int, int>> found; // the negative score, so that the best come first
-    for (int i = 0; i < int(m_names.size()); ++i) {
-        int score = fuzzyScore(wanted, m_names.at(i));
-        for (const QString &synonym : m_entries.at(i).synonyms) {
-            if (synonym.startsWith(wanted))
-                score = std::max(score, fuzzyScore(wanted, synonym));
+    for (int i = 0; i < int(m_entries.size()); ++i) {
+        const PaletteEntry &entry = m_entries.at(i);
+        const QString context = entry.place.toLower() + u' ' + entry.synonyms.join(u' ');
+        int score = wordsScore(words, entry.name.toLower(), context);
+        for (const QString &synonym : entry.synonyms) {
+            if (synonym.startsWith(words.join(u' ')))
+                score = std::max(score, wordsScore(words, synonym, {}));
         }
         if (score > 0)
-            found.emplace_back(wanted.isEmpty() ? 0 : -score, i);
+            found.emplace_back(-score, i);
     }
-    const auto shown = found.begin() + std::ptrdiff_t(std::min(found.size(), mostFound));
+    const auto isLoose = [](const auto &each) { return isLooseFit(-each.first); };
+    if (!std::ranges::all_of(found, isLoose))
+        std::erase_if(found, isLoose);
+    const auto shown = found.begin() + std::ptrdiff_t(std::min(found.size(), maxFound));
     std::ranges::partial_sort(found, shown);
     m_list->clear();
     for (auto each = found.begin(); each != shown; ++each) {
-        const PaletteEntry &entry = m_entries[each->second];
+        const PaletteEntry &entry = m_entries.at(each->second);
         auto *item =
-            new QTreeWidgetItem(m_list, {plainLine(entry.text), plainText(entry.kind, 48)});
+            new QTreeWidgetItem(m_list, {plainLine(entry.name), plainText(entry.note, 48)});
         item->setData(0, Qt::UserRole, each->second);
+        item->setData(0, TableModel::NameRole, true);
+        item->setData(0, TableModel::PlaceRole, plainLine(entry.place));
+        item->setData(0, TableModel::SignRole, entry.sign ? int(*entry.sign) : -1);
+        item->setData(0, Qt::AccessibleDescriptionRole,
+                      plainLine(QStringList{entry.place, entry.note}.join(u", ")));
+        item->setForeground(1, palette().placeholderText());
         item->setTextAlignment(1, Qt::AlignRight | Qt::AlignVCenter);
     }
     m_list->setCurrentItem(m_list->topLevelItem(0));
+    m_list->setVisible(!found.empty());
+    m_list->setFixedHeight(2 * m_list->frameWidth()
+                           + std::min(int(found.size()), maxRows) * Measures::rowHeight());
+    showHint();
+}
+
+const PaletteEntry *Palette::current() const
+{
+    const QTreeWidgetItem *item = m_list->currentItem();
+    return item ? &m_entries.at(item->data(0, Qt::UserRole).toInt()) : nullptr;
+}
+
+void Palette::showHint()
+{
+    const PaletteEntry *entry = current();
+    m_hint->setText(!entry                      ? tr("Nothing found. Try fewer words.")
+                    : !entry->refusal.isEmpty() ? entry->refusal
+                    : std::holds_alternative<QAction *>(entry->target) ? tr("Enter runs it.")
+                                                                       : tr("Enter opens it."));
+    m_field->setAccessibleDescription(m_hint->text());
+    m_hint->parentWidget()->layout()->activate(); // or the dialog keeps its minimum height
+    layout()->activate();
+    Measures::resizeOnScreen(*this, 112);
 }
 
 void Palette::keyPressEvent(QKeyEvent *event)
@@ -119,10 +158,9 @@ void Palette::keyPressEvent(QKeyEvent *event)
 
 void Palette::choose()
 {
-    const QTreeWidgetItem *item = m_list->currentItem();
-    if (!item)
+    if (!current() || !current()->refusal.isEmpty())
         return;
-    const PaletteEntry::Target target = m_entries[item->data(0, Qt::UserRole).toInt()].target;
+    const PaletteEntry::Target target = current()->target;
     accept();
     Q_EMIT chosen(target);
 }

@@ -12,6 +12,7 @@
 #include <variant>
 
 class QAction;
+class QLabel;
 class QLineEdit;
 class QTreeWidget;
 
@@ -23,11 +24,12 @@ struct SettingName
     QString text;
 };
 
-/// A tab and, optionally, a part of its registries.
+/// A tab and, optionally, a part of its registries or a host.
 struct PageScope
 {
     QPointer<SessionPage> page;
-    std::optional<Scope> scope;
+    std::optional<Scope> scope{};
+    QString host{};
 };
 
 /// Something that the palette finds by its name.
@@ -37,15 +39,18 @@ struct PaletteEntry
     /// one that is not saved), or a setting to change.
     using Target = std::variant<QAction *, PageScope, Profile, SettingName>;
 
-    QString text;
-    QString kind; ///< what it is, or the keys that do the same
+    QString name;
+    QString place; ///< dimmed: its namespace or menu, or what it is
     Target target;
-    QStringList synonyms; ///< in lower case
+    QString note{}; ///< at the right: its state, or the keys that do the same
+    std::optional<InstanceState> sign{};
+    QStringList synonyms{}; ///< in lower case; they are searched, not shown
+    QString refusal{};      ///< why it can't be chosen now
 };
 
-/// Finds actions, services, namespaces, connections and settings by a few characters of their
-/// names. It is a popup over its parent: show it with show(). A click elsewhere closes it, and it
-/// then deletes itself.
+/// Finds actions, services, namespaces, hosts, connections and settings by words of their names
+/// and places, in any order. It is a popup over its parent: show it with show(). A click elsewhere
+/// closes it, and it then deletes itself.
 class Palette : public QDialog
 {
     Q_OBJECT
@@ -61,12 +66,14 @@ protected:
 
 private:
     void search(const QString &text);
+    void showHint();
+    const PaletteEntry *current() const;
     void choose();
 
     QList<PaletteEntry> m_entries;
-    QStringList m_names; ///< of the entries, in lower case
     QLineEdit *m_field;
     QTreeWidget *m_list;
+    QLabel *m_hint;
     bool m_isPassing = false; ///< a key is with the list, which returns what it has no use for
 };
 

@@ -4,12 +4,15 @@
 #include "gui/actions/actions.h"
 #include "gui/browser/browser.h"
 #include "model/connections/profiles.h"
+#include "model/items/summarymodel.h"
 #include "model/rows/registrytitles.h"
 #include "model/session/session.h"
 #include "model/session/settings.h"
 
 #include <QAction>
 #include <QMenu>
+
+#include <numeric>
 
 namespace EtcdRegistry {
 
@@ -18,26 +21,52 @@ using namespace Qt::StringLiterals;
 /// `namesCluster`: other clusters are open too.
 static void addPageEntries(QList<PaletteEntry> &entries, SessionPage *page, bool namesCluster)
 {
-    const QString cluster = page->title();
-    const auto add = [&](const QString &text, const QString &kind, const Scope &scope) {
-        entries.append({text, namesCluster ? cluster : kind, PageScope{page, scope}});
+    const auto within = [&](const QString &place) {
+        return !namesCluster     ? place
+               : place.isEmpty() ? page->title()
+                                 : QString(page->title() + placeSeparator + place);
     };
     if (namesCluster)
-        entries.append({cluster, Palette::tr("open tab"), PageScope{page, {}}});
-    QSet<ServiceId> groups;
-    const QList<ServiceCounts> &services = page->session()->services();
-    const RegistryTitles titles(services);
-    for (const ServiceCounts &each : services) {
-        const Scope scope = Scope::of(each.id());
-        for (Scope group = scope.parent(); group.nameSpace && !groups.contains(group.serviceId());
-             group = group.parent()) {
-            groups.insert(group.serviceId());
-            if (!group.isRegistry() || titles.registries().size() > 1)
-                add(group.isRegistry() ? titles.label(group.registry)
-                                       : titles.briefPlace(group.serviceId()),
-                    group.isRegistry() ? Palette::tr("registry") : Palette::tr("namespace"), group);
+        entries.append(
+            {page->title(), Palette::tr("Open tab"), PageScope{page}, {}, page->health().sign});
+    const Session &session = *page->session();
+    const RegistryTitles titles(session.services());
+    SummaryRequest request{.rows = session.update()->rows,
+                           .services = session.services(),
+                           .causes = session.update()->causes,
+                           .shown = std::vector<int>(size_t(session.update()->rows.size()))};
+    std::iota(request.shown.begin(), request.shown.end(), 0);
+    for (const Summary::Kind kind : {Summary::Kind::Service, Summary::Kind::Host}) {
+        request.kind = kind;
+        SummaryModel model(kind);
+        model.setNow(session.now(), session.isSilent());
+        model.apply(summarize(request, {}), titles, {});
+        for (int row = 0; row < model.rowCount(); ++row) {
+            const ServiceCounts &totals = model.at(row).totals;
+            const QString trouble =
+                model.index(row, Summary::Status).data(TableModel::ShownRole).toString();
+            const bool isHost = kind == Summary::Kind::Host;
+            if (!totals.service.isEmpty())
+                entries.append({totals.service,
+                                within(isHost ? Palette::tr("Host") : titles.place(totals.id())),
+                                isHost ? PageScope{page, {}, totals.service}
+                                       : PageScope{page, Scope::of(totals.id())},
+                                trouble.isEmpty() ? instancesText(totals.counts.total()) : trouble,
+                                model.sign(row)});
         }
-        add(titles.placeAndName(each.id()), Palette::tr("service"), scope);
+    }
+    QSet<ServiceId> groups;
+    for (const ServiceCounts &each : session.services()) {
+        for (Scope group = Scope::of(each.id()).parent();
+             group.nameSpace && !groups.contains(group.serviceId()); group = group.parent()) {
+            groups.insert(group.serviceId());
+            if (!group.isRegistry())
+                entries.append({titles.briefPlace(group.serviceId()),
+                                within(Palette::tr("Namespace")), PageScope{page, group}});
+            else if (titles.registries().size() > 1)
+                entries.append({titles.label(group.registry), within(Palette::tr("Registry")),
+                                PageScope{page, group}});
+        }
     }
 }
 
@@ -59,13 +88,13 @@ QList<PaletteEntry> paletteEntries(const Actions &actions, const QList<SessionPa
             action->isEnabled() || (!synonyms.isEmpty() && actions["refresh"_L1]->isEnabled());
         if (!isOffered || action->menu() || action == actions["find"_L1])
             continue;
-        QString text =
-            Palette::tr("%1: %2").arg(Actions::menuOf(*action), Actions::nameOf(*action));
-        if (!synonyms.isEmpty())
-            text = Palette::tr("%1 / %2").arg(text, synonyms.first());
-        const QString obstacle = action->toolTip().section(u'\n', 0, 0);
-        entries.append(
-            {text, action->isEnabled() ? Actions::keysOf(*action) : obstacle, action, synonyms});
+        entries.append({Actions::nameOf(*action),
+                        Actions::menuOf(*action),
+                        action,
+                        Actions::keysOf(*action),
+                        {},
+                        synonyms,
+                        action->isEnabled() ? QString() : action->toolTip().section(u'\n', 0, 0)});
     }
     QList<SessionPage *> ordered = pages;
     std::stable_partition(ordered.begin(), ordered.end(), std::mem_fn(&SessionPage::isCurrent));
@@ -74,11 +103,11 @@ QList<PaletteEntry> paletteEntries(const Actions &actions, const QList<SessionPa
     Profiles profiles;
     profiles.load(); // if it is broken, the start page says so
     for (const Profile &profile : profiles.all())
-        entries.append({profile.name, Palette::tr("saved connection"), profile});
+        entries.append({profile.name, Palette::tr("Saved connection"), profile});
     for (const QString &connection : settings.recent.value())
-        entries.append({connection, Palette::tr("connection"), Profile{.connection = connection}});
+        entries.append({connection, Palette::tr("Connection"), Profile{.connection = connection}});
     for (const QString &name : settingNames)
-        entries.append({name, Palette::tr("setting"), SettingName{name}});
+        entries.append({name, Palette::tr("Setting"), SettingName{name}});
     return entries;
 }
 

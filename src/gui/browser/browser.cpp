@@ -91,20 +91,18 @@ Browser::Browser(Session &session, Settings &settings, const QString &connection
     m_tree->populate();
     connect(m_tree, &ServiceTree::scopeChanged, this, &Browser::applyScope);
     connect(m_instances, &InstancePanel::selectionChanged, this, [this] {
-        const Rows rows = m_instances->selectedRows();
-        if (rows.size() > 1) {
-            m_joined.reset();
-            m_details->setRows(rows);
-        } else if (const auto row =
-                       rows.isEmpty() ? m_instances->currentRow() : rows.constFirst()) {
-            // A row that arrives above the highlighted one is no choice by the user.
-            if (!m_details->row() || m_details->row()->instance->id() != row->instance->id())
-                m_joined.reset();
-            m_details->setRow(row);
-        } else if (!m_instances->showsInstances()) {
-            m_details->setRow({});
-        } else {
+        const Rows rows = m_instances->detailedRows();
+        if (rows.isEmpty() && m_instances->showsInstances()
+            && !m_instances->table()->selectionModel()->hasSelection()) {
             m_details->drop();
+        } else {
+            // A row that arrives above the highlighted one is no choice by the user.
+            if (rows.size() > 1
+                || (rows.size() == 1
+                    && (!m_details->row()
+                        || m_details->row()->instance->id() != rows.constFirst().instance->id())))
+                m_joined.reset();
+            m_details->setRows(rows);
         }
         Q_EMIT selectionChanged();
     });
@@ -372,8 +370,7 @@ void Browser::applyScope(const Scope &scope)
     m_instances->setScope(scope);
     m_journal->setScope(scope);
     placeTools();
-    const Rows rows = m_instances->selectedRows();
-    rows.size() > 1 ? m_details->setRows(rows) : m_details->setRow(m_instances->currentRow());
+    m_details->setRows(m_instances->detailedRows());
     Q_EMIT selectionChanged();
 }
 

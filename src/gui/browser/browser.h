@@ -77,10 +77,11 @@ public:
     void focusPage();
     void exportPage(); ///< the history, or the main table of another page
 
-    void setScope(const Scope &scope); ///< and shows the services page
-    void choose(const Scope &scope);   ///< and the first instance in it
-    void widenScope();                 ///< one level up in the tree
-    void travel(int steps);            ///< through the scopes that were shown; negative: back
+    void setScope(const Scope &scope);  ///< and shows the services page
+    void choose(const Scope &scope);    ///< and the first instance in it
+    void openHost(const QString &host); ///< with all its instances, whatever the filter was
+    void widenScope();                  ///< one level up in the tree
+    void travel(int steps);             ///< through the scopes that were shown; negative: back
     /// Chooses an instance that was joined just now, as soon as it is seen, unless the user chooses
     /// something else meanwhile.
     void chooseJoined(const Instance &instance);

@@ -67,7 +67,9 @@ void Browser::setUpRail()
         badge->setVisible(count > 0);
         badge->setProperty("error", m_problems->errorCount() > 0);
         badge->style()->polish(badge); // for the style sheet to see the property
-        problems->setAccessibleDescription(count > 0 ? badge->text() : QString());
+        problems->setAccessibleDescription(count == 0   ? QString()
+                                           : count == 1 ? tr("1 problem")
+                                                        : tr("%L1 problems").arg(count));
     });
     connect(m_problems, &ProblemsView::nodesRequested, this, &Browser::showNodes);
     connect(m_problems, &ProblemsView::instancesRequested, this, &Browser::showInstances);
@@ -203,7 +205,15 @@ void Browser::exportPage()
 void Browser::setScope(const Scope &scope)
 {
     setPage(Page::Services);
+    m_instances->closeHost(); // first, as its filter may hide that place in the tree
     m_tree->setScope(scope);
+}
+
+void Browser::openHost(const QString &host)
+{
+    setScope({});
+    Q_EMIT clearFilterRequested();
+    m_instances->openHost(host);
 }
 
 void Browser::showProblems(const QList<ServiceId> &services)

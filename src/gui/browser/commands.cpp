@@ -8,6 +8,7 @@
 #include "gui/edit/editcommands.h"
 #include "gui/widgets/exportdialog.h"
 #include "gui/widgets/noticebar.h"
+#include "layout/editrules.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
 #include "model/edit/edittexts.h"
@@ -205,14 +206,19 @@ void Commands::leave(const QList<Instance> &instances, const QString &groupName,
         startLeave(instances, groupName, hiddenInstances, m_settings.confirmLeaving.value());
 }
 
-void Commands::startLeave(const QList<Instance> &instances, const QString &groupName,
+void Commands::startLeave(const QList<Instance> &selected, const QString &groupName,
                           int hiddenInstances, bool asksAlways)
 {
+    QList<Instance> instances = selected;
+    const qsizetype spared = instances.removeIf(
+        [](const Instance &each) { return !editRefusal(each.registry).isEmpty(); });
+    if (instances.isEmpty())
+        return m_notice->show(editRefusal(selected.value(0).registry), {}, {});
     const bool isProduction = m_session.guards().isProduction;
     const Consent consent = m_session.writeGuard().requiredConsent();
     const QSet<InstanceId> ours = m_session.model().ourInstances();
     const auto isOurs = [&](const Instance &instance) { return ours.contains(instance.id()); };
-    const bool asks = isProduction || !groupName.isEmpty() || asksAlways;
+    const bool asks = isProduction || !groupName.isEmpty() || asksAlways || spared > 0;
     const bool waits = (isProduction || !asks) && !std::ranges::all_of(instances, isOurs);
     const auto proceed = [=, this] {
         waits ? m_stack.leaveSoon(instances, consent)
@@ -220,7 +226,7 @@ void Commands::startLeave(const QList<Instance> &instances, const QString &group
     };
     if (!asks)
         return proceed();
-    auto *dialog = new LeaveDialog(m_session, instances, m_window);
+    auto *dialog = new LeaveDialog(m_session, selected, m_window);
     dialog->requireName(groupName);
     dialog->setHiddenInstances(hiddenInstances);
     connect(dialog, &QDialog::accepted, this, proceed);

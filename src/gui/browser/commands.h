@@ -65,7 +65,7 @@ private:
     void confirmJoin(JoinDialog *dialog, const QList<Service> &services, bool takeOver);
     void join(JoinDialog *dialog, const QList<Service> &services, bool takeOver);
     void taken(JoinDialog *dialog, RegistryId registry, const Service &service, const Error &error);
-    void startLeave(const QList<Instance> &instances, const QString &groupName, int hiddenInstances,
+    void startLeave(const QList<Instance> &selected, const QString &groupName, int hiddenInstances,
                     bool asksAlways);
     void showCountdown();
     void followLeave(Batch *batch, const QList<Instance> &instances, Consent consent);

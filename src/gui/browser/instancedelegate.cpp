@@ -182,7 +182,7 @@ void InstanceDelegate::paintLife(QPainter &painter, const QRect &rect,
         return;
     }
     const InstanceState state = stateAt(index);
-    const QString text = index.data().toString();
+    const QString text = Theme::elided(painter, index.data().toString(), rect.width());
     const QFontMetrics metrics = painter.fontMetrics();
     QRect number = rect;
     number.setWidth(

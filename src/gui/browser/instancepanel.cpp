@@ -193,7 +193,7 @@ void InstancePanel::setUpSummaries()
     m_modes->add(u"servicesMode"_s, tr("Services"));
     m_modes->add(u"instancesMode"_s, tr("Instances"));
     m_modes->add(u"hostsMode"_s, tr("Hosts"));
-    connect(m_modes, &ViewSwitch::currentChanged, this, &InstancePanel::dropHostFilter);
+    connect(m_modes, &ViewSwitch::currentChanged, this, &InstancePanel::closeHost);
     connect(m_modes, &ViewSwitch::currentChanged, this, &InstancePanel::summarize);
     for (const SummaryView *view : {m_overview, m_hosts})
         connect(view->selectionModel(), &QItemSelectionModel::selectionChanged, this,
@@ -202,24 +202,28 @@ void InstancePanel::setUpSummaries()
     connect(m_overview, &SummaryView::opened, this, [this](const ServiceCounts &service) {
         Q_EMIT scopeRequested(Scope::of(service.id()));
     });
-    connect(m_hosts, &SummaryView::opened, this, [this](const ServiceCounts &host) {
-        setMode(Mode::Instances);
-        m_openedHost = host.id();
-        // The row has counted only what the user's filter shows.
-        m_typedFilter = InstanceFilter::parse(m_filterText) ? m_filterText : QString();
-        const QString term =
-            host.service.isEmpty() ? u"!host:/^[^:]/"_s : u"host:\"%1\""_s.arg(host.service);
-        m_hostFilter = QString(term + u' ' + m_typedFilter).trimmed();
-        m_table->clearSelection();
-        m_toHighlight = Highlight::All;
-        Q_EMIT filterRequested(m_hostFilter);
-    });
+    connect(m_hosts, &SummaryView::opened, this,
+            [this](const ServiceCounts &host) { openHost(host.service); });
+}
+
+void InstancePanel::openHost(const QString &host)
+{
+    closeHost();
+    setMode(Mode::Instances);
+    m_openedHost = host;
+    m_typedFilter = InstanceFilter::parse(m_filterText) ? m_filterText : QString();
+    const QString term = host.isEmpty() ? u"!host:/^[^:]/"_s : u"host:\"%1\""_s.arg(host);
+    m_hostFilter = QString(term + u' ' + m_typedFilter).trimmed();
+    m_table->clearSelection();
+    m_toHighlight = Highlight::All;
+    Q_EMIT filterRequested(m_hostFilter);
 }
 
 /// The user has not typed that filter, so it must not hide an outage in the next view.
-void InstancePanel::dropHostFilter()
+void InstancePanel::closeHost()
 {
     if (hasHostFilter()) {
+        m_table->clearSelection(); // it stood for the host
         Q_EMIT filterRequested(m_typedFilter);
         // The field applies its text only later.
         m_session.model().filteredRows().setFilter(InstanceFilter::parse(m_typedFilter).value());
@@ -233,6 +237,11 @@ bool InstancePanel::hasHostFilter() const
 {
     const auto filter = InstanceFilter::parse(m_hostFilter);
     return filter && !filter->isEmpty() && *filter == m_model.source().filter();
+}
+
+bool InstancePanel::isHostHighlighted() const
+{
+    return hasHostFilter() && std::ssize(m_table->selectedRows()) == m_model.rowCount();
 }
 
 Banner *InstancePanel::banner() const
@@ -260,6 +269,7 @@ Selection InstancePanel::selection() const
         for (const Row &row : std::as_const(selection.rows))
             services.insert(ServiceId::of(*row.instance));
         selection.services = services.values();
+        selection.areHosts = selection.rows.size() > 1 && isHostHighlighted();
         return selection;
     }
     const SummaryView *view = mode() == Mode::Hosts ? m_hosts : m_overview;
@@ -342,7 +352,7 @@ void InstancePanel::chooseReturned()
 void InstancePanel::setScope(const Scope &scope)
 {
     m_awaited = {};
-    dropHostFilter();
+    closeHost();
     m_toHighlight = scope.service.isNull() ? Highlight::None : Highlight::First;
     m_banner->setScope(scope);
     m_model.setScope(scope);
@@ -369,8 +379,10 @@ void InstancePanel::summarize()
 {
     const StateCounts counts = m_model.scopeCounts();
     m_modes->setVisible(m_model.scope().service.isNull());
+    m_heading->setHost(hasHostFilter() ? m_openedHost : QString());
     m_chips->refresh(width() - m_modes->sizeHint().width()
-                     - Measures::characters(m_modes->isHidden() ? 44 : 28));
+                         - Measures::characters(m_modes->isHidden() ? 44 : 28),
+                     !hasHostFilter());
     const QString givenUp = m_model.source().filter().fault();
     if (!showsInstances()
         || !givenUp.isEmpty()) { // actions must not apply to rows that are out of sight
@@ -399,10 +411,10 @@ void InstancePanel::summarize()
         m_stack->setCurrentWidget(m_nothingMatches);
     } else if (hasHostFilter() && m_filterFault.isEmpty()
                && std::ranges::none_of(m_session.rows(), [this](const Row &row) {
-                      return row.instance->hostname() == m_openedHost.name;
+                      return row.instance->hostname() == m_openedHost;
                   })) {
         m_nothingMatches->setText(tr("No instances on this host"),
-                                  lostOnHostText(m_model, m_openedHost.name));
+                                  lostOnHostText(m_model, m_openedHost));
         m_stack->setCurrentWidget(m_nothingMatches);
     } else if (m_session.update()->rows.isEmpty() && !serviceInScope(m_model)) {
         m_nothingJoined->refresh();
@@ -463,6 +475,15 @@ QList<Row> InstancePanel::selectedRows() const
             rows.append(m_model.row(row));
     }
     return rows;
+}
+
+Rows InstancePanel::detailedRows() const
+{
+    const Selection selected{.rows = selectedRows()};
+    if (selected.rows.size() > 1)
+        return selected.hasSeveralServices() || isHostHighlighted() ? Rows() : selected.rows;
+    const std::optional<Row> current = currentRow();
+    return selected.rows.isEmpty() && current ? Rows{*current} : selected.rows;
 }
 
 InstanceTable InstancePanel::shown() const

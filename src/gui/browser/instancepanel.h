@@ -46,8 +46,10 @@ public:
     InstanceColumns *columns() const { return m_columns; }
     InstanceTimes *times() const { return m_times; }
     QList<Row> selectedRows() const; ///< of the table of instances
-    InstanceTable shown() const;     ///< what the table shows now, or would if it had more room
-    QString selectedText() const;    ///< the selected rows of it, for a spreadsheet
+    /// For the details: those of one service, or else the current one. None for an opened host.
+    Rows detailedRows() const;
+    InstanceTable shown() const;  ///< what the table shows now, or would if it had more room
+    QString selectedText() const; ///< the selected rows of it, for a spreadsheet
     Selection selection() const;
     TableView *currentTable() const; ///< of the mode, even while an empty state covers it
     Banner *banner() const;          ///< for the browser to place above the table and the details
@@ -58,6 +60,8 @@ public:
     void enter(); ///< gives the keyboard to the table, in which a row is then selected
 
     void setScope(const Scope &scope);
+    void openHost(const QString &host); ///< highlights its instances that the filter shows
+    void closeHost();
     void setFilterText(const QString &text) { m_filterText = text; } ///< as it is in the field
     void setFilterFault(const QString &fault); ///< see FilterField::faultChanged()
 
@@ -84,8 +88,8 @@ private:
     enum class Highlight : quint8 { None, First, All };
 
     void setUpSummaries();
-    void dropHostFilter();
     bool hasHostFilter() const;
+    bool isHostHighlighted() const;
     void hold();
     void summarize();
     void highlightOpened();
@@ -101,7 +105,7 @@ private:
     QString m_filterText;
     QString m_typedFilter; ///< the user's part of m_hostFilter
     QString m_hostFilter;
-    ServiceId m_openedHost; ///< that of m_hostFilter
+    QString m_openedHost; ///< that of m_hostFilter
     ScopeHeading *m_heading;
     SignLabel *m_explanation;
     StateChips *m_chips;

@@ -19,7 +19,6 @@
 #include <QClipboard>
 #include <QCompleter>
 #include <QGuiApplication>
-#include <QPainter>
 #include <QPushButton>
 
 namespace EtcdRegistry {
@@ -49,8 +48,6 @@ JoinDialog::JoinDialog(const ConnectionString &connection, QWidget *parent)
     m_ui->form->setMinimumWidth(std::max(m_ui->form->minimumWidth(), needed));
     auto *view = new ScrollView(m_ui->columns, 0);
     view->setFocusPolicy(Qt::NoFocus); // it follows the focus
-    view->viewport()->setAutoFillBackground(false);
-    m_ui->columns->setAutoFillBackground(false);
     m_ui->outer->insertWidget(1, view, 1);
     m_ui->footer->setAlignment(m_ui->buttons, Qt::AlignRight);
     setAttribute(Qt::WA_DeleteOnClose);
@@ -197,12 +194,6 @@ void JoinDialog::showHeadline()
                             : count == 1
                                 ? tr("Register an instance on %1").arg(m_cluster)
                                 : tr("Register %1 on %2").arg(instancesText(count), m_cluster));
-}
-
-/// It has the background of a confirmation.
-void JoinDialog::paintEvent(QPaintEvent *)
-{
-    QPainter(this).fillRect(rect(), palette().base());
 }
 
 /// Not QFormLayout::setRowVisible(), which corrupts the heap in Qt 6.4.

@@ -65,9 +65,6 @@ Q_SIGNALS:
     /// `takeOver`: replace what others have registered at the keys of these services.
     void joinRequested(const QList<EtcdRegistry::Service> &services, bool takeOver);
 
-protected:
-    void paintEvent(QPaintEvent *event) override;
-
 private:
     void start(JoinForm form, int port);
     void showHeadline();

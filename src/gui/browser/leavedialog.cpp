@@ -3,6 +3,7 @@
 
 #include "base/plaintext.h"
 #include "gui/edit/instancelist.h"
+#include "layout/editrules.h"
 #include "model/edit/edittexts.h"
 #include "model/rows/instancestate.h"
 #include "model/rows/rowoverlay.h"
@@ -26,9 +27,17 @@ static QString addressesNote(const QList<Instance> &instances, const QSet<Instan
     return LeaveDialog::tr("Leaving: %1.").arg(addresses.join(LeaveDialog::tr(", ")));
 }
 
-LeaveDialog::LeaveDialog(Session &session, const QList<Instance> &instances, QWidget *parent)
+LeaveDialog::LeaveDialog(Session &session, const QList<Instance> &selected, QWidget *parent)
     : ConfirmDialog(tr("Leave"), session.writeGuard(), parent)
 {
+    QList<Instance> instances;
+    QList<EditStep> refused;
+    for (const Instance &each : selected) {
+        if (const QString refusal = editRefusal(each.registry); refusal.isEmpty())
+            instances += each;
+        else
+            refused.append({EditStep::Status::Refused, refusal, {.instance = each}});
+    }
     const RegistryTitles titles = session.edits().titles();
     auto *list = new InstanceList(tr("Key"), instances, titles);
     for (qsizetype row = 0; row < instances.size(); ++row)
@@ -39,7 +48,7 @@ LeaveDialog::LeaveDialog(Session &session, const QList<Instance> &instances, QWi
     const int count = int(instances.size());
     const QString question =
         tr("Deregister %1 from %2?")
-            .arg(instancesTitle(instances, titles), session.writeGuard().title());
+            .arg(shareTitle(count, selected, titles), session.writeGuard().title());
     const QString addresses = addressesNote(instances, session.model().ourInstances());
     const auto show = [=, this](EditPlan plan) {
         if (!addresses.isEmpty())
@@ -49,7 +58,11 @@ LeaveDialog::LeaveDialog(Session &session, const QList<Instance> &instances, QWi
              .button = count == 1 ? tr("&Leave") : tr("&Leave (%1)").arg(instancesText(count)),
              .plan = plan,
              .hint = undoHint(plan),
-             .showsNotes = true});
+             .showsNotes = true,
+             .spared = refused.size() == 1
+                           ? tr("1 instance stays registered.")
+                           : tr("%L1 instances stay registered.").arg(refused.size()),
+             .obstacles = obstaclesOf(refused, titles)});
     };
     show(session.edits().leavePlan(instances));
     connect(&session, &Session::guardsChanged, this, &QDialog::reject); // it asks by the old ones

@@ -14,7 +14,7 @@ class LeaveDialog : public ConfirmDialog
 {
     Q_OBJECT
 public:
-    LeaveDialog(Session &session, const QList<Instance> &instances, QWidget *parent = nullptr);
+    LeaveDialog(Session &session, const QList<Instance> &selected, QWidget *parent = nullptr);
 };
 
 } // namespace EtcdRegistry

@@ -54,6 +54,17 @@ ScopeHeading::ScopeHeading(const InstanceModel &model)
     connect(this, &QLabel::linkActivated, this, widen, Qt::QueuedConnection);
 }
 
+void ScopeHeading::setHost(const QString &host)
+{
+    if (std::exchange(m_host, host) != host)
+        refresh();
+}
+
+QString ScopeHeading::title() const
+{
+    return plainLine(m_host.isEmpty() ? lastNameOf(m_model.scope(), m_model.titles()) : m_host);
+}
+
 QString ScopeHeading::scopeName() const
 {
     const Scope &scope = m_model.scope();
@@ -87,6 +98,8 @@ static QStringList serviceFacts(const ServiceCounts &service)
 
 QString ScopeHeading::countsLine() const
 {
+    if (!m_host.isEmpty())
+        return tr("%Ln shown", nullptr, m_model.rowCount());
     const Scope &scope = m_model.scope();
     const StateCounts counts = m_model.scopeCounts();
     QStringList parts;
@@ -110,7 +123,9 @@ QString ScopeHeading::countsLine() const
 /// Links to the levels above the scope. Where they have no room, the first ones give way.
 QString ScopeHeading::placeMarkup(double room) const
 {
-    const QList<Scope> path = pathTo(m_model);
+    QList<Scope> path = pathTo(m_model);
+    if (!m_host.isEmpty()) // it is one level below
+        path += m_model.scope();
     const qsizetype first = path.size() > 2 ? 1 : 0; // "All services" only if it is the only one
     const QString link = u"<a href='#%1' style='text-decoration:none; color:%2'>%3</a>"_s;
     const QString dim = palette().color(QPalette::PlaceholderText).name();
@@ -130,23 +145,22 @@ QString ScopeHeading::placeMarkup(double room) const
 
 QString ScopeHeading::fittedTitle(const QFont &font, int room) const
 {
-    const QString title = plainLine(lastNameOf(m_model.scope(), m_model.titles()));
-    if (Theme::textWidth(font, title) <= room)
-        return title;
+    if (Theme::textWidth(font, title()) <= room)
+        return title();
     QStringList siblings;
     for (const ServiceCounts &each : m_model.services()) {
         if (each.registry == m_model.scope().registry
             && each.nameSpace == m_model.scope().nameSpace)
             siblings += plainLine(each.service);
     }
-    return Theme::shortened(font, title, room, Shortener(siblings));
+    return Theme::shortened(font, title(), room, Shortener(siblings));
 }
 
 void ScopeHeading::refresh()
 {
     QFont large = Theme::titleFont(font());
     const QString counts = plainLine(u"\u00a0\u00a0\u00a0"_s + countsLine());
-    const QString name = plainLine(lastNameOf(m_model.scope(), m_model.titles()));
+    const QString name = title();
     const double needed =
         std::max(Theme::textWidth(large, name) + Theme::textWidth(font(), counts),
                  Theme::textWidth(font(), m_model.titles().place(m_model.scope().serviceId())
@@ -157,10 +171,10 @@ void ScopeHeading::refresh()
     const int room = contentsRect().width();
     if (Theme::textWidth(large, name) > room) // it shrinks before it is shortened
         large.setPointSizeF(QFontInfo(font()).pointSizeF());
-    const QString title = fittedTitle(large, room);
+    const QString fitted = fittedTitle(large, room);
     QString shown = counts; // it loses whole parts, as half a number would be a wrong one
     while (!shown.isEmpty()
-           && Theme::textWidth(font(), shown) > room - Theme::textWidth(large, title))
+           && Theme::textWidth(font(), shown) > room - Theme::textWidth(large, fitted))
         shown.truncate(
             std::max({shown.lastIndexOf(u" · "), shown.lastIndexOf(u": "), qsizetype(0)}));
     const QString place = placeMarkup(room);
@@ -173,11 +187,11 @@ void ScopeHeading::refresh()
             place.isEmpty() ? place
                             : u"<div style='color:%1; margin-bottom:%2px'>\u200b%3</div>"_s.arg(
                                 dim, QString::number(Measures::hairGap()), place),
-            QString::number(QFontInfo(large).pointSizeF()), title.toHtmlEscaped(),
+            QString::number(QFontInfo(large).pointSizeF()), fitted.toHtmlEscaped(),
             shown.toHtmlEscaped());
     if (heading != text()) // the same text would be laid out again
         setText(heading);
-    const bool isCut = title != name || shown != counts || place.startsWith(u'…');
+    const bool isCut = fitted != name || shown != counts || place.startsWith(u'…');
     setToolTip(isCut ? plainTip(scopeName() + u'\n' + countsLine()) : QString());
     setFocusPolicy(place.contains("<a "_L1) ? Qt::StrongFocus : Qt::NoFocus);
 }

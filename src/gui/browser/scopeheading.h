@@ -15,6 +15,7 @@ public:
 
     QString scopeName() const;
     void refresh();
+    void setHost(const QString &host); ///< the opened one, which is then the title; empty: none
 
 Q_SIGNALS:
     void scopeRequested(const EtcdRegistry::Scope &scope);
@@ -23,11 +24,13 @@ protected:
     void resizeEvent(QResizeEvent *event) override;
 
 private:
+    QString title() const;
     QString countsLine() const;
     QString placeMarkup(double room) const;
     QString fittedTitle(const QFont &font, int room) const;
 
     const InstanceModel &m_model;
+    QString m_host;
 };
 
 } // namespace EtcdRegistry

@@ -100,6 +100,8 @@ void ServiceTree::followModel()
                               : tr("Show %n new services", nullptr, m_model.waiting()));
     if (!selectionModel()->hasSelection())
         selectScope();
+    if (wasFiltered && !m_isFiltered) // the rows that have returned may have pushed it away
+        scrollTo(currentIndex());
     setScope(m_scope); // it may be resolved now
 }
 

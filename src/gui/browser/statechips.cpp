@@ -39,7 +39,7 @@ StateChips::StateChips(const InstanceModel &model, FilteredRows &rows)
     }
 }
 
-void StateChips::refresh(int width)
+void StateChips::refresh(int width, bool isOfScope)
 {
     const StateCounts counts = m_model.scopeCounts();
     const auto isDegraded = [this](const ServiceCounts &each) {
@@ -52,7 +52,7 @@ void StateChips::refresh(int width)
                                                        : counts[*state]);
         chip->setChecked(chip->state() == m_model.source().stateFilter());
         const bool countsServices = !state || *state == InstanceState::Down;
-        const bool isOfUse = !countsServices || m_model.scope().service.isNull();
+        const bool isOfUse = isOfScope && (!countsServices || m_model.scope().service.isNull());
         chip->setVisible((chip->count() > 0 && isOfUse) || chip->isChecked());
         width -= chip->isHidden() ? 0 : chip->widthFor(true) + Measures::narrowGap();
     }

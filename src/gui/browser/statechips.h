@@ -18,8 +18,10 @@ public:
     /// It counts the scope of `model`, and sets the state filter of `rows`.
     StateChips(const InstanceModel &model, FilteredRows &rows);
 
-    void refresh(int width); ///< in pixels; the least important chips lose their names first
-    void setPale(bool pale); ///< see Chip::setPale()
+    /// They count the whole scope, so they are hidden unless `isOfScope`: the heading names that.
+    void refresh(int width,
+                 bool isOfScope); ///< in pixels; the least important chips lose their names first
+    void setPale(bool pale);      ///< see Chip::setPale()
 
 private:
     const InstanceModel &m_model;

@@ -175,7 +175,7 @@ QString ComparisonView::summary() const
     if (const int gone = m_outcome->counts[InstanceState::Down]; gone > 0)
         trouble.prepend(tr("%L1 no longer registered").arg(gone));
     if (const std::optional<QDateTime> since = m_session.silentSince())
-        sentences += tr("Their state is unknown since %1.").arg(clockText(*since));
+        sentences += tr("Their state is unknown since %1.").arg(recentTimeText(*since));
     else if (!trouble.isEmpty())
         sentences += trouble.join(u" · "_s);
     return sentences.join(u'\n');

@@ -43,7 +43,6 @@ DetailsPanel::DetailsPanel(Session &session, QWidget *parent)
     Measures::fit(*content);
     auto *scroll = new ScrollView(content, 0);
     scroll->setFocusPolicy(Qt::NoFocus);
-    content->setBackgroundRole(QPalette::Base);
     Measures::withoutGaps(new QVBoxLayout(this))->addWidget(scroll);
 
     m_ui->closeDetails->setIcon(Theme::icon("close"_L1));

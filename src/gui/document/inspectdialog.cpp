@@ -56,8 +56,6 @@ InspectDialog::InspectDialog(Session &session, QWidget *parent)
     m_ui->setupUi(this);
     Measures::fit(*this);
     setAttribute(Qt::WA_DeleteOnClose);
-    setBackgroundRole(QPalette::Base);
-    setAutoFillBackground(true);
     m_ui->outer->insertWidget(0, m_details, 1);
     m_details->useInWindow(*m_ui->review, *m_ui->editButton);
     m_details->listenForSearch(this);

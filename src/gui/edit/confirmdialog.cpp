@@ -3,16 +3,15 @@
 
 #include "base/plaintext.h"
 #include "gui/style/colors.h"
-#include "gui/style/icons.h"
 #include "gui/style/measures.h"
 #include "gui/widgets/scrollview.h"
 #include "gui/widgets/writeguards.h"
+#include "model/items/tablemodel.h"
 #include "ui_confirmdialog.h"
 
 #include <QAction>
 #include <QHeaderView>
 #include <QKeyEvent>
-#include <QPainter>
 #include <QPushButton>
 #include <QStyle>
 
@@ -22,13 +21,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-enum TrafficColumn : quint8 {
-    TrafficService,
-    TrafficCount,
-    TrafficEffect,
-    TrafficRemark,
-    TrafficSign
-};
+enum TrafficColumn : quint8 { TrafficService, TrafficCount, TrafficEffect, TrafficRemark };
 
 } // namespace
 
@@ -48,11 +41,13 @@ ConfirmDialog::ConfirmDialog(const QString &title, const WriteGuard &guard, QWid
     m_notes->setAccessibleName(tr("Warnings"));
     m_notes->setMinimumHeight(Measures::rowHeight());
     m_ui->column->insertWidget(place, m_notes);
-    m_notes->viewport()->setAutoFillBackground(false);
-    m_ui->notes->setAutoFillBackground(false);
-    m_ui->traffic->setHeaderLabels(
-        {tr("Service"), tr("Instances"), tr("In traffic"), QString(), QString()});
-    m_ui->traffic->header()->moveSection(TrafficSign, 0);
+    m_ui->traffic->setHeaderLabels({tr("Service"), QString(), tr("In traffic"), QString()});
+    m_ui->traffic->hideColumn(TrafficCount);
+    m_ui->spared->setSign(InstanceState::Late);
+    connect(m_ui->traffic->header(), &QHeaderView::sectionResized, this, [this] {
+        m_ui->obstacles->setColumnMinimumWidth( // they continue the table
+            0, std::min(m_ui->traffic->columnWidth(TrafficService), width() / 2));
+    });
     m_ui->prompt->setTextInteractionFlags(Qt::NoTextInteraction);
     m_ui->details->hide();
     m_confirm->setObjectName(u"confirmButton"_s);
@@ -89,6 +84,7 @@ void ConfirmDialog::setHiddenInstances(int count)
 void ConfirmDialog::setCountTitle(const QString &title)
 {
     m_ui->traffic->headerItem()->setText(TrafficCount, title);
+    m_ui->traffic->showColumn(TrafficCount);
 }
 
 QString ConfirmDialog::undoHint(const EditPlan &plan) const
@@ -136,10 +132,11 @@ void ConfirmDialog::showTraffic()
     strong.setWeight(QFont::DemiBold);
     table->clear();
     for (const TrafficChange &change : std::as_const(m_content.plan.traffic)) {
-        auto *item =
-            new QTreeWidgetItem(table, {change.title, QLocale().toString(change.affected),
-                                        u"%L1 → %L2"_s.arg(change.before).arg(change.after)});
-        item->setToolTip(TrafficService, plainTip(change.title));
+        auto *item = new QTreeWidgetItem(
+            table, {plainLine(change.service.name), QLocale().toString(change.affected),
+                    u"%L1 → %L2"_s.arg(change.before).arg(change.after)});
+        item->setData(TrafficService, TableModel::NameRole, true);
+        item->setData(TrafficService, TableModel::PlaceRole, change.place);
         if (change.isEmptied) {
             item->setFont(TrafficEffect, strong);
             item->setForeground(TrafficEffect, Theme::color(Theme::Role::Error, palette()));
@@ -148,10 +145,8 @@ void ConfirmDialog::showTraffic()
         } else if (change.after < change.before && change.after < change.minimum) {
             item->setText(TrafficRemark, tr("Must run: %L1").arg(change.minimum));
         }
-        if (!item->text(TrafficRemark).isEmpty()) {
-            item->setIcon(TrafficSign, Theme::stateIcon(InstanceState::Late));
-            item->setForeground(TrafficRemark, Theme::color(InstanceState::Late, palette()));
-        }
+        if (!item->text(TrafficRemark).isEmpty())
+            item->setData(TrafficRemark, TableModel::SignRole, int(InstanceState::Late));
     }
     table->fitColumns();
     const auto heightOf = [table](int rows) {
@@ -163,9 +158,29 @@ void ConfirmDialog::showTraffic()
     table->setVisible(table->topLevelItemCount() > 0);
 }
 
+void ConfirmDialog::showObstacles()
+{
+    while (const std::unique_ptr<QLayoutItem> cell{m_ui->obstacles->takeAt(0)})
+        delete cell->widget();
+    for (int row = 0; const Obstacle &obstacle : std::as_const(m_content.obstacles)) {
+        auto *instances = new SignLabel;
+        instances->setText(obstacle.instances);
+        instances->setContentsMargins(Measures::signColumn(), 0, Measures::gap(), 0);
+        auto *reason = new FieldMessage;
+        m_ui->obstacles->addWidget(instances, row, 0, Qt::AlignTop);
+        m_ui->obstacles->addWidget(reason, row++, 1, Qt::AlignTop);
+        reason->setHelp(obstacle.reason);
+        reason->setToolTip(plainTip(obstacle.details));
+    }
+    m_notes->updateGeometry();
+}
+
 void ConfirmDialog::setContent(const Content &content)
 {
-    m_content = content;
+    if (std::exchange(m_content, content).obstacles != content.obstacles)
+        showObstacles();
+    m_ui->spared->setText(content.spared);
+    m_ui->spared->setVisible(!content.obstacles.isEmpty());
     const EditPlan &plan = content.plan;
     m_ui->question->setText(content.question);
     showTraffic();
@@ -179,9 +194,10 @@ void ConfirmDialog::setContent(const Content &content)
     if (content.showsNotes || m_ui->details->isChecked())
         notes += plan.notes;
     if (std::exchange(m_shownNotes, notes) != notes) {
-        qDeleteAll(m_notes->findChildren<FieldMessage *>());
+        qDeleteAll(m_notes->findChildren<FieldMessage *>(u"note"_s));
         for (const QString &text : notes) {
             auto *note = new FieldMessage;
+            note->setObjectName(u"note"_s);
             m_notes->widget()->layout()->addWidget(note);
             note->say(plan.warnings.contains(text) ? FieldMessage::Kind::Warning
                                                    : FieldMessage::Kind::Help,
@@ -189,7 +205,7 @@ void ConfirmDialog::setContent(const Content &content)
         }
         m_notes->updateGeometry();
     }
-    m_notes->setVisible(!notes.isEmpty());
+    m_notes->setVisible(!notes.isEmpty() || !content.obstacles.isEmpty());
 
     // Hiding or disabling the focused control would move the focus, and so Enter, to Cancel.
     QStringList names{m_guard.nameToType(plan.harm), m_groupName};
@@ -230,12 +246,6 @@ void ConfirmDialog::keyPressEvent(QKeyEvent *event)
     m_ui->hint->say(
         FieldMessage::Kind::Error,
         tr("Nothing was changed. Type \"%1\" exactly, or press Escape to cancel.").arg(m_required));
-}
-
-/// The table has no frame, so the dialog has its background.
-void ConfirmDialog::paintEvent(QPaintEvent *)
-{
-    QPainter(this).fillRect(rect(), palette().base());
 }
 
 /// A window does not grow for wrapped text by itself.

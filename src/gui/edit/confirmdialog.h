@@ -2,6 +2,7 @@
 #pragma once
 
 #include "model/edit/editplan.h"
+#include "model/edit/edittexts.h"
 
 #include <QDialog>
 #include <memory>
@@ -33,6 +34,8 @@ public:
         QString blocker{};       ///< why it can't be confirmed now
         QString hint{};          ///< beside the buttons
         bool showsNotes = false; ///< also while the details are folded
+        QString spared{};        ///< "16 instances stay in traffic.", above the next
+        QList<Obstacle> obstacles{};
     };
 
     /// Calls `proceed` if the user confirms. The guard must outlive the returned dialog.
@@ -68,15 +71,15 @@ protected:
                const QString &title); ///< returns the switch that shows it and the notes
     void setContent(const Content &content);
     const Content &content() const { return m_content; }
-    void setCountTitle(const QString &title); ///< of the column that counts the affected instances
+    void setCountTitle(const QString &title); ///< adds a column that counts the affected instances
     QString undoHint(const EditPlan &plan) const; ///< empty if the plan can't be undone
 
     bool event(QEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
-    void paintEvent(QPaintEvent *event) override;
 
 private:
     void showTraffic();
+    void showObstacles();
     void updateButton();
 
     const WriteGuard &m_guard;

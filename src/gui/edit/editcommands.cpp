@@ -148,17 +148,15 @@ void EditCommands::report(Edit::Action action, const EditPlan &result)
         return;
     const QString outcome = doneText(action, count, int(result.steps.size()));
     Q_EMIT done(outcome);
-    if (const QStringList problems =
-            result.warnings + obstacleTexts(result, m_session.edits().titles());
-        !problems.isEmpty()) {
-        const Edit edit =
-            std::ranges::find(result.steps, EditStep::Status::Done, &EditStep::status)->edit;
-        const QString rest = action == Edit::Action::Drain ? undrainedText(result) : QString();
-        m_notice->inform(
-            QString(outcome + u' ' + rest).trimmed() + u'\n' + problems.join(u'\n'),
-            action == Edit::Action::Drain ? tr("Undo...") : QString(), [this, edit] { undo(edit); },
-            rest.isEmpty() ? std::nullopt : std::optional(InstanceState::Late));
-    }
+    const QString rest = action == Edit::Action::Drain ? undrainedText(result) : QString();
+    if (result.warnings.isEmpty() && obstaclesOf(result.steps, {}).isEmpty())
+        return;
+    const Edit edit =
+        std::ranges::find(result.steps, EditStep::Status::Done, &EditStep::status)->edit;
+    m_notice->inform((QStringList{outcome, rest} + result.warnings).join(u' ').simplified(),
+                     action == Edit::Action::Drain ? tr("Undo...") : QString(),
+                     [this, edit] { undo(edit); },
+                     rest.isEmpty() ? std::nullopt : std::optional(InstanceState::Late));
 }
 
 InspectDialog *EditCommands::dialogFor(const Rows &rows)

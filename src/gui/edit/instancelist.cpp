@@ -2,8 +2,9 @@
 #include "gui/edit/instancelist.h"
 
 #include "base/plaintext.h"
-#include "gui/style/icons.h"
 #include "gui/style/measures.h"
+#include "model/base/shortener.h"
+#include "model/items/tablemodel.h"
 #include "model/rows/registrytitles.h"
 #include "model/rows/rowoverlay.h"
 
@@ -58,6 +59,8 @@ InstanceList::InstanceList(const QString &remarkTitle, const QList<Instance> &in
             item->setText(
                 0, tr("%1 (%2)").arg(item->text(0),
                                      keys->shortened(plainLine(instances.at(i).key), isShort)));
+        for (const int column : {0, 1})
+            item->setData(column, TableModel::NameRole, true);
         item->setToolTip(0, plainTip(item->text(0)));
         item->setToolTip(1, plainTip(addressText(instances.at(i))));
         items += item;
@@ -78,7 +81,7 @@ void InstanceList::setRemark(qsizetype row, const QString &text, std::optional<I
     QTreeWidgetItem *item = topLevelItem(int(row));
     item->setText(2, plainLine(text));
     item->setToolTip(2, plainTip(text));
-    item->setIcon(2, sign ? Theme::stateIcon(*sign) : QIcon());
+    item->setData(2, TableModel::SignRole, sign ? QVariant(int(*sign)) : QVariant());
 }
 
 } // namespace EtcdRegistry

@@ -23,8 +23,7 @@ PlanDialog::PlanDialog(Session &session, EditRequest request, const QString &que
     , m_session(session)
     , m_request(session.edits().completed(std::move(request)))
     , m_consent(session.writeGuard().requiredConsent())
-    , m_question(
-          tr("%1 in %2?", "an action in a cluster").arg(question, session.writeGuard().title()))
+    , m_question(question)
     , m_list(new InstanceList(tr("Change"), m_request.instances, m_request.titles))
 {
     if (m_request.action == Edit::Action::Weight) {
@@ -139,17 +138,21 @@ void PlanDialog::showPlan()
     // Without a change in traffic, only the list says what will happen, or why nothing will.
     if (m_stage == Stage::Ready && (hasFailed || (m_plan.traffic.isEmpty() && !m_weight)))
         m_showsList->setChecked(true);
-    QStringList warnings = m_plan.warnings + obstacleTexts(m_plan, m_request.titles);
-    if (const QString rest = undrainedText(m_plan);
-        m_request.action == Edit::Action::Drain && count > 0 && !rest.isEmpty())
-        warnings.prepend(rest);
-    setContent({.question = done > 0 ? doneText(m_request.action, done, total) : m_question,
-                .button = hasFailed
-                              ? tr("Try &again")
-                              : withMnemonic(actionText(
-                                  m_request.action, shareText(needsWeight ? total : count, total))),
+    const bool isPartial = count > 0 && !needsWeight && m_request.action != Edit::Action::Undo;
+    const QString question =
+        tr("%1 in %2?", "an action in a cluster")
+            .arg(isPartial ? actionText(m_request.action,
+                                        shareTitle(count, m_request.instances, m_request.titles))
+                           : m_question,
+                 m_session.writeGuard().title());
+    const QString undrained =
+        m_request.action == Edit::Action::Drain ? undrainedText(m_plan) : QString();
+    setContent({.question = done > 0 ? doneText(m_request.action, done, total) : question,
+                .button = hasFailed ? tr("Try &again")
+                                    : withMnemonic(
+                                        actionText(m_request.action, needsWeight ? total : count)),
                 .plan = {{},
-                         needsWeight ? QStringList() : warnings,
+                         needsWeight ? QStringList() : m_plan.warnings,
                          m_plan.notes,
                          m_plan.traffic,
                          m_plan.harm},
@@ -160,7 +163,10 @@ void PlanDialog::showPlan()
                            : needsWeight               ? tr("Enter a weight.")
                            : count == 0 && !hasFailed ? tr("Nothing can be changed. Escape closes.")
                                                       : QString(),
-                .hint = m_request.action == Edit::Action::Undo ? QString() : undoHint(m_plan)});
+                .hint = m_request.action == Edit::Action::Undo ? QString() : undoHint(m_plan),
+                .spared = undrained.isEmpty() ? tr("These instances are not changed.") : undrained,
+                .obstacles =
+                    needsWeight ? QList<Obstacle>() : obstaclesOf(m_plan.steps, m_request.titles)});
 }
 
 void PlanDialog::write()

@@ -64,6 +64,14 @@ Selection Selection::ofHosts(const QSet<QString> &hosts, const Scope &scope,
     return selection;
 }
 
+bool Selection::hasSeveralServices() const
+{
+    const auto differ = [](const Row &a, const Row &b) {
+        return ServiceId::of(*a.instance) != ServiceId::of(*b.instance);
+    };
+    return std::ranges::adjacent_find(rows, differ) != rows.end();
+}
+
 Rows Selection::registered() const
 {
     Rows present = rows;

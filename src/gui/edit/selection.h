@@ -30,6 +30,7 @@ struct Selection
     static Selection ofHosts(const QSet<QString> &hosts, const Scope &scope,
                              const FilteredRows &source);
     Rows registered() const;
+    bool hasSeveralServices() const; ///< among its rows, whose documents are then not comparable
 };
 
 } // namespace EtcdRegistry

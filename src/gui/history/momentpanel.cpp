@@ -3,7 +3,6 @@
 
 #include "base/plaintext.h"
 #include "gui/document/documentview.h"
-#include "gui/history/servicelabels.h"
 #include "gui/style/fonts.h"
 #include "gui/style/measures.h"
 #include "gui/widgets/noticebar.h"
@@ -34,19 +33,16 @@ public:
         beginResetModel();
         m_instances = std::move(instances);
         m_firsts.clear();
-        QList<ServiceId> services;
         for (qsizetype i = 0; i < m_instances.size(); ++i) {
             if (i > 0 && ServiceId::of(m_instances.at(i)) == ServiceId::of(m_instances.at(i - 1)))
                 continue;
             m_firsts.append(i);
-            services.append(ServiceId::of(m_instances.at(i)));
         }
         m_firsts.append(m_instances.size());
-        m_labels = ServiceLabels(services, titles);
+        m_titles = titles;
         endResetModel();
     }
 
-    const ServiceLabels &labels() const { return m_labels; }
     bool isServiceName(const QModelIndex &index) const
     {
         return index.isValid() && index.column() == Name && !instanceAt(index);
@@ -83,7 +79,11 @@ public:
     QVariant data(const QModelIndex &index, int role) const override
     {
         if ((role == Qt::ToolTipRole || role == Qt::AccessibleTextRole) && isServiceName(index))
-            return m_labels.titles().placeAndName(serviceAt(index.row()));
+            return m_titles.placeAndName(serviceAt(index.row()));
+        if (role == TableModel::PlaceRole && isServiceName(index))
+            return m_titles.place(serviceAt(index.row()));
+        if (role == TableModel::NameRole)
+            return true;
         if (role != Qt::DisplayRole || !index.isValid())
             return {};
         if (const Instance *instance = instanceAt(index))
@@ -102,37 +102,10 @@ public:
     }
 
 private:
-    ServiceLabels m_labels;
+    RegistryTitles m_titles;
     QList<Instance> m_instances;
     QList<qsizetype> m_firsts{0}; ///< the index of each service's first instance, then the end
 };
-
-namespace {
-
-class PastInstancesDelegate : public RowDelegate
-{
-public:
-    PastInstancesDelegate(const PastInstancesModel &model, QObject *parent)
-        : RowDelegate(parent)
-        , m_model(model)
-    {}
-
-protected:
-    void paintCell(QPainter &painter, const QRect &rect, const QStyleOptionViewItem &option,
-                   const QModelIndex &index) const override
-    {
-        if (!m_model.isServiceName(index))
-            return RowDelegate::paintCell(painter, rect, option, index);
-        const Theme::Role role = isSelected(option) ? Theme::Role::Text : Theme::Role::Dim;
-        m_model.labels().paint(painter, rect, m_model.serviceAt(index.row()),
-                               Theme::color(role, option.palette));
-    }
-
-private:
-    const PastInstancesModel &m_model;
-};
-
-} // namespace
 
 MomentPanel::MomentPanel(QWidget *parent)
     : QWidget(parent)
@@ -147,12 +120,14 @@ MomentPanel::MomentPanel(QWidget *parent)
     m_tree->setFrameShape(QFrame::NoFrame);
     m_tree->setUniformRowHeights(true);
     m_tree->setAllColumnsShowFocus(true);
-    m_tree->setItemDelegate(new PastInstancesDelegate(*m_model, m_tree));
+    m_tree->setItemDelegate(new RowDelegate(m_tree));
     m_tree->setModel(m_model);
     m_tree->header()->setFont(Theme::smallFont(font()));
     m_tree->header()->setStretchLastSection(false);
     m_tree->header()->setSectionResizeMode(PastInstancesModel::Name, QHeaderView::Stretch);
-    m_tree->setColumnWidth(PastInstancesModel::Version, Measures::characters(22));
+    m_tree->header()->setSectionResizeMode(PastInstancesModel::Version,
+                                           QHeaderView::ResizeToContents);
+    m_tree->header()->setResizeContentsPrecision(0); // only the rows in sight
     m_tree->header()->setMinimumSectionSize(Measures::characters(16));
     m_document->setObjectName(u"pastDocument"_s);
     m_document->setAccessibleName(tr("Document at that time"));

@@ -44,7 +44,7 @@ void LatestEvent::add(const QList<JournalEntry> &entries)
         return;
     JournalEntry entry = *latest;
     entry.error.reset(); // the banner has it
-    setText(u"%1  %2: %3"_s.arg(clockText(entry.time),
+    setText(u"%1  %2: %3"_s.arg(recentTimeText(entry.time),
                                 shownSubject(entry, RegistryTitles(m_session.services())),
                                 plainLine(entry.text())));
 }

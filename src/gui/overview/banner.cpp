@@ -2,6 +2,7 @@
 #include "gui/overview/banner.h"
 
 #include "gui/style/measures.h"
+#include "gui/widgets/announce.h"
 #include "gui/widgets/noticebar.h"
 #include "model/facts/statustext.h"
 #include "model/rows/headline.h"
@@ -93,10 +94,13 @@ void Banner::refresh()
     using enum InstanceState;
     constexpr std::array<std::optional<InstanceState>, 5> signs{std::nullopt, std::nullopt,
                                                                 Question, Late, Down};
-    m_subjects = headline.services;
+    const bool isNews = std::exchange(m_subjects, headline.services) != headline.services
+                        || m_isAboutCluster != headline.isAboutCluster;
     const std::optional<InstanceState> sign = signs.at(size_t(headline.level));
     m_bar->setSign(headline.isAboutCluster && sign == Down ? Broken : sign);
     m_bar->setState(headline.text);
+    if (isNews && !headline.text.isEmpty())
+        announce(*m_bar->findChild<QLabel *>());
     m_more->setText(tr("%L1 more").arg(headline.others()));
     m_more->setToolTip(othersText(headline));
     m_more->setVisible(headline.others() > 0);

@@ -79,7 +79,9 @@ public:
     /// Why nothing can be written, for the user; empty: it can.
     struct Refusals
     {
-        QString selection;  ///< to those of the selected instances
+        QString selection;  ///< to the registry of the first selected instance
+        QString leave;      ///< to that of any
+        QString inspect;    ///< why the selected instances can't be shown together
         QString connection; ///< to the connection's own
         QString edit;
         QString weight; ///< to any selected instance, like the next two

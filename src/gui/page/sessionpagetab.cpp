@@ -229,11 +229,14 @@ SessionPage::Refusals SessionPage::refusals() const
     RegistryId registry =
         targets.isEmpty() ? selected.place.registry : targets.constFirst().instance->registry;
     refusals.selection = m_session->model().writeRefusal(registry);
-    for (const Row &row : targets) {
-        if (refusals.selection.isEmpty()
+    refusals.leave = refusals.selection;
+    for (const Row &row : targets) { // Leave spares those that are read-only
+        if (!refusals.leave.isEmpty()
             && std::exchange(registry, row.instance->registry) != row.instance->registry)
-            refusals.selection = m_session->model().writeRefusal(registry);
+            refusals.leave = m_session->model().writeRefusal(registry);
     }
+    if (selected.hasSeveralServices())
+        refusals.inspect = tr("Select instances of one service to compare them.");
     refusals.accept = m_browser->answers().refusal(Answers::Kind::Accept, selected);
     refusals.expect = m_browser->answers().refusal(Answers::Kind::Required, selected);
     const SessionEdits &edits = m_session->edits();

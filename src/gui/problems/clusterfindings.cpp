@@ -53,7 +53,7 @@ QString whyNotCurrent(const Session &session)
     if (const auto since = session.silentSince())
         return ClusterFindingsText::tr(
                    "No updates since %1. Findings about services may be out of date.")
-            .arg(clockText(*since));
+            .arg(recentTimeText(*since));
     if (session.freshness() != Session::Freshness::Live || !session.isComplete())
         return ClusterFindingsText::tr("Registries are still loading.");
     return {};

@@ -284,7 +284,8 @@ void fitDialog(QLayout &layout)
 
 void resizeOnScreen(QWidget &window, const QSize &size)
 {
-    window.resize(size.boundedTo(window.screen()->availableGeometry().size()));
+    const QSize titleBar(0, window.inherits("QDialog") ? units(40) : 0);
+    window.resize(size.boundedTo(window.screen()->availableGeometry().size() - titleBar));
 }
 
 void resizeOnScreen(QWidget &window, int charactersWide)

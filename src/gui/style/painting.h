@@ -28,7 +28,7 @@ QString elided(const QPainter &painter, const QString &text, int width);
 /// The text, without what it shares with `others` if it is wider than `width` pixels.
 QString shortened(const QFont &font, const QString &text, int width, const Shortener &others,
                   Shortener::Keep keep = Shortener::Keep::Ends);
-/// The same for a fact, which may be a phrase such as "today 14:17, when this app connected". A
+/// The same for a fact, which may be a phrase such as "14:17:05, when this app connected". A
 /// phrase keeps its start.
 QString shortenedFact(const QFont &font, const QString &text, int width, const Shortener &others);
 

@@ -19,6 +19,7 @@ QString styleSheet(const QPalette &palette)
     static constexpr auto sheet = R"(
 QToolBar { background: $window; border: 0; border-bottom: 1px solid $line; padding: 7u 10u; spacing: 4u; }
 QStatusBar { background: $window; border-top: 1px solid $line; }
+QDialog { background: $base; }
 QStatusBar::item { border: 0; }
 QSplitter::handle { background: $line; }
 QAbstractItemView, QTextEdit, QPlainTextEdit { border: 1px solid $base; outline: 0; }
@@ -38,7 +39,6 @@ QToolTip { background: $base; color: $text; border: 1px solid $line; padding: 4u
 QLineEdit, QSpinBox, QDoubleSpinBox, QPlainTextEdit[field="true"] { background: $base; border: 1px solid $line;
     border-radius: 6u; padding: 4u 8u; selection-background-color: $selection; }
 QPlainTextEdit[field="true"] { padding: 2u 4u; }
-QLineEdit[small="true"] { padding: 1u 8u; }
 QComboBox { background: $base; border: 1px solid $line; border-radius: 6u; padding: 4u 8u; }
 QComboBox[focusMark="true"]:focus, QComboBox:editable:focus { border-color: $accent; }
 QComboBox::drop-down { border: 0; width: 20u; }
@@ -50,7 +50,7 @@ QComboBox QLineEdit { border: 0; padding: 0; }
 QLineEdit:focus, QSpinBox:focus, QDoubleSpinBox:focus, QPlainTextEdit[field="true"]:focus { border-color: $accent; }
 *[invalid="true"], *[invalid="true"]:focus, QPlainTextEdit[invalid="true"][field="true"]:focus { border-color: $error; }
 QDialogButtonBox { dialogbuttonbox-buttons-have-icons: 0; }
-QPushButton { background: $base; border: 1px solid $line; border-radius: 6u; padding: 5u 14u; }
+QPushButton { background: $base; border: 1px solid $line; border-radius: 6u; padding: 4u 14u; }
 QPushButton:hover { background: $selection; }
 QPushButton[focusMark="true"]:focus { border-color: $accent; }
 QPushButton:disabled { background: transparent; color: $faint; }
@@ -66,6 +66,7 @@ QPushButton[flat="true"]:hover { background: $selection; }
 QPushButton[link="true"] { background: transparent; border-color: transparent; padding: 1u 4u; }
 QPushButton[link="true"]:enabled { color: $accent; }
 QFrame[card="true"] { background: $base; border: 1px solid $line; border-radius: 6u; }
+#paletteCard { border-color: $dim; }
 QPlainTextEdit[card="true"] { background: $window; padding: 3u; }
 #documentText, #manual QTextEdit { selection-background-color: $marked; }
 #value #revealButton, #historyDocument #revealButton, #pastDocument #revealButton { margin: 4u 8u 0 8u; }
@@ -80,7 +81,7 @@ QToolButton[fold="true"]:!hover { background: transparent; }
 QToolButton[menu="true"] { padding-right: 20u; }
 QToolButton::menu-indicator { subcontrol-origin: padding; subcontrol-position: right center; right: 5u; }
 QPushButton::menu-indicator { subcontrol-origin: padding; subcontrol-position: right center; right: 5u; width: 12u; }
-QPushButton[small="true"] { padding: 1u 10u; }
+QPushButton[small="true"] { padding-left: 10u; padding-right: 10u; }
 #tourBubble { background: $base; border: 2u solid $accent; border-radius: 6u; }
 #tourBubble QPushButton[flat="true"] { padding-left: 0; padding-right: 0; }
 *[tone] { background: $window; border: 0; border-bottom: 1px solid $line; padding: 1u 4u; }

@@ -2,6 +2,7 @@
 #include "gui/tour/tourbubble.h"
 
 #include "gui/style/measures.h"
+#include "gui/widgets/announce.h"
 
 #include <QAccessible>
 #include <QAccessibleWidget>
@@ -117,10 +118,7 @@ void TourBubble::say(const Text &text)
     setAccessibleName(text.step);
     setAccessibleDescription(QTextDocumentFragment::fromHtml(text.text).toPlainText() + u' '
                              + text.note);
-    for (const QAccessible::Event kind : {QAccessible::ObjectShow, QAccessible::Alert}) {
-        QAccessibleEvent event(this, kind);
-        QAccessible::updateAccessibility(&event);
-    }
+    announce(*this);
 }
 
 void TourBubble::keyPressEvent(QKeyEvent *event)

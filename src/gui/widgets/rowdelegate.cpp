@@ -154,8 +154,9 @@ void RowDelegate::paintText(QPainter &painter, const QRect &rect,
                             const QStyleOptionViewItem &option, const QModelIndex &index,
                             Theme::Role role)
 {
-    if (!isSelected(option))
-        painter.setPen(Theme::color(role, option.palette));
+    if (const QVariant own = index.data(Qt::ForegroundRole); !isSelected(option))
+        painter.setPen(own.isValid() ? own.value<QBrush>().color()
+                                     : Theme::color(role, option.palette));
     const QString text = NameFitter::textsOf(index).name;
     const auto alignment = index.data(Qt::TextAlignmentRole);
     painter.drawText(rect, alignment.isValid() ? alignment.toInt() : Qt::AlignVCenter,

@@ -43,7 +43,7 @@ protected:
                            const QModelIndex &index) const;
 
     /// Paints the cell's text, elided and aligned as the model says, in this colour unless the row
-    /// is selected.
+    /// is selected or the model has one.
     static void paintText(QPainter &painter, const QRect &rect, const QStyleOptionViewItem &option,
                           const QModelIndex &index, Theme::Role role = Theme::Role::Text);
     /// Paints the cell's text and its place likewise, shortened so that they still differ from

@@ -15,6 +15,8 @@ ScrollView::ScrollView(QWidget *content, int charactersWide)
     setWidgetResizable(true);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setWidget(content);
+    viewport()->setAutoFillBackground(false); // the ground is that of the dialog or view
+    content->setAutoFillBackground(false);
 }
 
 QSize ScrollView::sizeHint() const

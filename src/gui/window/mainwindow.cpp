@@ -188,7 +188,7 @@ void MainWindow::showCurrentPage()
 {
     SessionPage *page = m_tabs->currentPage();
     m_pageActions->setCurrent(page);
-    m_ui->statusLine->clearMessage();
+    m_ui->statusLine->tell({});
     if (page) {
         m_pageTools->setCurrentWidget(page->tools());
         m_ui->statusLine->show(*page->session());
@@ -232,7 +232,7 @@ void MainWindow::setUpActions()
     on(m_ui->shortcutsAction, [this] { (new ShortcutsDialog(*m_actions, this))->open(); });
     on(m_ui->aboutAction, [this] { (new AboutBox(this))->open(); });
     m_ui->copyAsMenu->menuAction()->setObjectName("copyAsAction"_L1);
-    for (const QMenu *hidden : {m_ui->paletteMenu, m_ui->schemeMenu, m_ui->keyMenu})
+    for (const QMenu *hidden : {m_ui->paletteMenu, m_ui->schemeMenu})
         addActions(hidden->actions()); // for their shortcuts
     m_actions = new Actions(this, m_settings);
     m_pageActions = new PageActions(*m_actions, m_settings, this);
@@ -253,9 +253,6 @@ void MainWindow::updateActions()
     m_ui->scenarioMenu->setToolTipsVisible(!refusals.connection.isEmpty());
     m_ui->statusLine->setScenarioRunning(offers.testFlag(SessionPage::Offer::RunningScenario));
     m_pageActions->update(page);
-    const auto view = page ? page->browser()->page() : Browser::Page::Services;
-    m_ui->keyMenu->menuAction()->setVisible(view == Browser::Page::Keys
-                                            || view == Browser::Page::Leases);
     if (page)
         showViewActions(*page);
 }
@@ -280,6 +277,9 @@ void MainWindow::goTo(const PaletteEntry::Target &target)
         m_tabs->select(place->page);
         if (place->scope)
             place->page->browser()->setScope(*place->scope);
+        else if (!place->host.isEmpty())
+            place->page->browser()->openHost(place->host);
+        place->page->browser()->focusPage();
     } else if (const Profile *profile = std::get_if<Profile>(&target)) {
         connectTo(profile->connection, *profile);
     } else if (const SettingName *setting = std::get_if<SettingName>(&target)) {
@@ -393,7 +393,7 @@ void MainWindow::showViewActions(const SessionPage &page)
         {View::History, {ui.exportViewAction, ui.compareAction}},
         {View::Keys, {ui.newKeyAction, ui.editKeyAction, ui.deleteKeysAction, ui.refreshAction}},
         {View::Leases, {ui.revokeLeaseAction, ui.exportViewAction, ui.refreshAction}},
-        {View::Nodes, {ui.exportViewAction, ui.refreshAction}}};
+        {View::Nodes, {ui.testConnectionAction, ui.exportViewAction, ui.refreshAction}}};
     const QList<QAction *> actions = byView[page.browser()->page()];
     if (actions == ui.toolBar->actions())
         return;

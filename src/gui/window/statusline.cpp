@@ -3,6 +3,7 @@
 
 #include "base/plaintext.h"
 #include "gui/style/measures.h"
+#include "gui/widgets/announce.h"
 #include "gui/widgets/elidedlabel.h"
 #include "gui/widgets/signlabel.h"
 #include "model/facts/statustext.h"
@@ -13,17 +14,22 @@
 
 namespace EtcdRegistry {
 
+using namespace Qt::StringLiterals;
+
 StatusLine::StatusLine(QWidget *parent)
     : QStatusBar(parent)
     , m_sign(new SignLabel)
     , m_freshness(new ElidedLabel)
+    , m_message(new ElidedLabel)
     , m_retry(new QPushButton(tr("Retr&y")))
     , m_stop(new QPushButton(tr("Stop running sc&enario")))
     , m_cluster(new QLabel)
 {
     setSizeGripEnabled(false);
-    for (QLabel *label : {static_cast<QLabel *>(m_freshness), m_cluster})
-        label->setTextFormat(Qt::PlainText);
+    m_message->setObjectName(u"statusMessage"_s);
+    m_message->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred); // the state comes first
+    m_messageTimer.setSingleShot(true);
+    m_messageTimer.callOnTimeout(this, [this] { tell({}); });
     auto *line = new QWidget;
     auto *layout = new QHBoxLayout(line);
     layout->setContentsMargins(Measures::cellPadding(), 0, Measures::cellPadding(), 0);
@@ -31,12 +37,14 @@ StatusLine::StatusLine(QWidget *parent)
     m_sign->setTextInteractionFlags(Qt::NoTextInteraction);
     m_sign->setFixedSize(Measures::signColumn(), fontMetrics().height());
     layout->addWidget(m_sign);
-    layout->addWidget(m_freshness, 1);
+    layout->addWidget(m_freshness);
     for (QPushButton *button : {m_retry, m_stop}) {
-        button->setProperty("small", true);
+        button->setProperty("link", true);
         button->hide();
         layout->addWidget(button);
     }
+    layout->addSpacing(Measures::wideGap());
+    layout->addWidget(m_message, 1);
     layout->addSpacing(Measures::wideGap());
     layout->addWidget(m_cluster);
     addWidget(line, 1);
@@ -47,8 +55,12 @@ StatusLine::StatusLine(QWidget *parent)
 
 void StatusLine::tell(const QString &message)
 {
-    constexpr int shownFor = 6000; // ms
-    showMessage(plainLine(message), shownFor);
+    m_message->setText(plainLine(message));
+    m_cluster->setVisible(message.isEmpty());
+    if (message.isEmpty())
+        return;
+    m_messageTimer.start(std::chrono::seconds(6));
+    announce(*m_message);
 }
 
 void StatusLine::setScenarioRunning(bool isRunning)

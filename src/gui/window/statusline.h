@@ -2,6 +2,7 @@
 #pragma once
 
 #include <QStatusBar>
+#include <QTimer>
 
 class QLabel;
 class QPushButton;
@@ -19,7 +20,7 @@ public:
     explicit StatusLine(QWidget *parent = nullptr);
 
     void show(const Session &session);
-    void tell(const QString &message);       ///< for a few seconds
+    void tell(const QString &message);       ///< for a few seconds, beside the state
     void setScenarioRunning(bool isRunning); ///< whether to offer to stop it
 
 Q_SIGNALS:
@@ -29,6 +30,8 @@ Q_SIGNALS:
 private:
     SignLabel *m_sign;
     QLabel *m_freshness;
+    QLabel *m_message;
+    QTimer m_messageTimer;
     QPushButton *m_retry;
     QPushButton *m_stop;
     QLabel *m_cluster;

@@ -5,13 +5,14 @@
 
 namespace EtcdRegistry {
 
+constexpr int fitStep = 1000; ///< between the ways to fit
+
 int fuzzyScore(QStringView wanted, QStringView text)
 {
-    constexpr int step = 1000; // between the ways to fit
-    const int shortness = int(step - std::min<qsizetype>(text.size(), step - 1));
+    const int shortness = int(fitStep - std::min<qsizetype>(text.size(), fitStep - 1));
     if (const auto at = text.indexOf(wanted); at >= 0) {
         const bool beginsWord = at > 0 && !text[at - 1].isLetterOrNumber();
-        return (at == 0 ? 3 : beginsWord ? 2 : 1) * step + shortness;
+        return (at == 0 ? 3 : beginsWord ? 2 : 1) * fitStep + shortness;
     }
     qsizetype next = 0;
     for (const QChar c : wanted) {
@@ -20,6 +21,22 @@ int fuzzyScore(QStringView wanted, QStringView text)
             return 0;
     }
     return shortness;
+}
+
+int wordsScore(const QStringList &words, QStringView name, QStringView context)
+{
+    int sum = 0, worst = 4 * fitStep;
+    for (const QString &word : words) {
+        const int score = std::max(fuzzyScore(word, name), context.contains(word) ? fitStep : 0);
+        sum += score;
+        worst = std::min(worst, score);
+    }
+    return isLooseFit(worst) || words.isEmpty() ? worst : sum / int(words.size());
+}
+
+bool isLooseFit(int score)
+{
+    return score < fitStep;
 }
 
 } // namespace EtcdRegistry

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include <QStringView>
+#include <QStringList>
 
 namespace EtcdRegistry {
 
@@ -10,5 +10,10 @@ namespace EtcdRegistry {
 /// have its characters in this order. Of equals the shorter one fits better. Both are in lower
 /// case.
 int fuzzyScore(QStringView wanted, QStringView text);
+
+/// The same for several words in any order, each of which must fit the name or be in its context,
+/// such as its place. The name counts more.
+int wordsScore(const QStringList &words, QStringView name, QStringView context);
+bool isLooseFit(int score); ///< a word has only its characters in the name, with others between
 
 } // namespace EtcdRegistry

@@ -83,7 +83,7 @@ struct TrafficChange
     int after = 0;
     bool isEmptied = false; ///< it loses its last instance
     int minimum = 0;        ///< that must run; 0: none
-    QString title{};        ///< the service with its place; a plain line
+    QString place{};        ///< of the service; a plain line
 };
 
 struct EditPlan

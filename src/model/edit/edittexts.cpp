@@ -2,12 +2,14 @@
 #include "model/edit/edittexts.h"
 
 #include "base/plaintext.h"
+#include "layout/editrules.h"
 #include "model/edit/editplan.h"
 #include "model/rows/instancestate.h"
 #include "model/rows/registrytitles.h"
 #include "model/rows/rowoverlay.h"
 
 #include <QCoreApplication>
+#include <QLocale>
 
 #include <algorithm>
 
@@ -92,18 +94,75 @@ QString undrainedText(const EditPlan &plan)
                       : EditText::tr("%L1 instances stay in traffic.").arg(count);
 }
 
-QStringList obstacleTexts(const EditPlan &plan, const RegistryTitles &titles)
+/// Why no instance of the step's registry allows its action, in a few words; empty: some do.
+static QString registryObstacleOf(const EditStep &step)
 {
-    constexpr qsizetype maxReasons = 10;
-    QMap<QString, QStringList> services;
-    for (const EditStep &step : plan.steps) {
-        if (step.status > EditStep::Status::Unchanged && !step.awaitsOwner)
-            services[step.message] += titles.placeAndName(ServiceId::of(step.edit.instance));
+    const RegistryId registry = step.edit.instance.registry;
+    const Edit::Action action = step.edit.action;
+    if (action == Edit::Action::Drain || action == Edit::Action::Undrain) {
+        if (step.message == drainRefusal(registry) && weightRefusal(registry).isEmpty())
+            return EditText::tr("The framework has no drain. Lower the weight instead.");
+        if (step.message == drainRefusal(registry) && step.message != editRefusal(registry))
+            return EditText::tr("The framework has no drain.");
     }
-    QStringList texts;
-    for (auto each = services.cbegin(); each != services.cend(); ++each)
-        texts += each->size() == plan.steps.size() ? each.key() : aboutServices(*each, each.key());
-    return texts.mid(0, maxReasons);
+    if (step.message == editRefusal(registry))
+        return EditText::tr("The registry is read-only.");
+    return step.message == weightRefusal(registry) ? EditText::tr("The framework has no weights.")
+                                                   : QString();
+}
+
+QList<Obstacle> obstaclesOf(const QList<EditStep> &steps, const RegistryTitles &titles)
+{
+    constexpr qsizetype maxReasons = 10, maxGroups = 5;
+    struct Spared
+    {
+        QMap<QString, int> counts; ///< by registry, or else by service
+        QStringList messages;
+        bool areRegistries = false;
+    };
+    QMap<QString, Spared> byReason;
+    for (const EditStep &step : steps) {
+        if (step.status <= EditStep::Status::Unchanged || step.awaitsOwner)
+            continue;
+        const QString brief = registryObstacleOf(step);
+        const ServiceId service = ServiceId::of(step.edit.instance);
+        Spared &spared = byReason[brief.isEmpty() ? step.message : brief];
+        spared.areRegistries = !brief.isEmpty();
+        ++spared.counts[brief.isEmpty() ? titles.placeAndName(service)
+                                        : titles.label(service.registry)];
+        if (!spared.messages.contains(step.message))
+            spared.messages += step.message;
+    }
+    QList<Obstacle> obstacles;
+    for (const auto &[reason, spared] : byReason.asKeyValueRange()) {
+        QStringList names = spared.counts.keys();
+        std::ranges::stable_sort(
+            names, std::greater(),
+            [&counts = spared.counts](const QString &name) { return counts.value(name); });
+        Obstacle obstacle{.reason = reason, .details = spared.messages.join(u'\n')};
+        for (QString &name : names) {
+            const int count = spared.counts.value(name);
+            obstacle.count += count;
+            name = (spared.areRegistries ? EditText::tr("%1 in %2", "8 in a registry")
+                                         : EditText::tr("%1 of %2", "3 instances of a service"))
+                       .arg(QLocale().toString(count), plainLine(name));
+        }
+        if (names.size() > maxGroups)
+            names = names.first(maxGroups) << QStringLiteral("…");
+        obstacle.instances = names.join(EditText::tr(", "));
+        obstacles += obstacle;
+    }
+    std::ranges::stable_sort(obstacles, std::greater(), &Obstacle::count);
+    return obstacles.mid(0, maxReasons);
+}
+
+QString shareTitle(int count, const QList<Instance> &instances, const RegistryTitles &titles)
+{
+    const QString all = instancesTitle(instances, titles);
+    return count == instances.size()
+               ? all
+               : EditText::tr("%1 of the %2", "6 of the 22 instances on a host")
+                     .arg(QLocale().toString(count), all);
 }
 
 QString doneText(Edit::Action action, int count, int total)

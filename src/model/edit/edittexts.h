@@ -6,6 +6,7 @@
 namespace EtcdRegistry {
 
 struct EditPlan;
+struct EditStep;
 class RegistryTitles;
 
 // Texts that the window and the command line share, in the user's language. Any thread.
@@ -20,8 +21,21 @@ QString shareText(int count, int total); ///< "11 of 15 instances", or "15 insta
 QString aboutServices(QStringList services, const QString &sentence); ///< "cart, web: SENTENCE"
 /// For a drain: "5 instances stay in traffic." Empty: none does.
 QString undrainedText(const EditPlan &plan);
-/// Why steps can't be carried out: each reason once, with the services that it applies to.
-QStringList obstacleTexts(const EditPlan &plan, const RegistryTitles &titles);
+
+/// A row of a confirmation's table: instances that an action spares for one reason.
+struct Obstacle
+{
+    QString instances; ///< "8 in etcd-registry, 4 in go-zero"
+    QString reason;    ///< brief
+    QString details;   ///< the reasons in full, one on each line
+    int count = 0;
+
+    bool operator==(const Obstacle &) const = default;
+};
+/// Why steps can't be carried out, the most common reason first.
+QList<Obstacle> obstaclesOf(const QList<EditStep> &steps, const RegistryTitles &titles);
+/// "6 of the 22 instances on 10.0.0.1", or instancesTitle() if the count is that of all.
+QString shareTitle(int count, const QList<Instance> &instances, const RegistryTitles &titles);
 
 /// What the command asks for before it changes several instances in production: the name of their
 /// service, or `fallback` if there are several or it can't be typed as it is shown.

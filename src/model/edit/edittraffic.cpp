@@ -82,7 +82,7 @@ QStringList compareTraffic(EditPlan &plan, const EditRequest &request,
     for (auto &[service, change] : changes) {
         change.service = service;
         change.minimum = request.minimums.value(service);
-        change.title = serviceNameIn(request, service);
+        change.place = request.titles.briefPlace(service);
         change.isEmptied = (change.before > 0 && change.after == 0)
                            || (plan.steps.isEmpty() && !kept.contains(service));
         if (change.isEmptied)
@@ -141,7 +141,8 @@ EditPlan planLeave(const EditRequest &request, const QHash<InstanceId, Instance>
             notes[EditTrafficText::tr(
                 "An instance without a heartbeat will not join again by itself.")] += name;
         else if (!isNative(instance.registry))
-            warnings[deleteConsequence(instance.registry)] += name;
+            warnings[deleteConsequence(instance.registry)] +=
+                request.countsTraffic ? request.titles.label(instance.registry) : name;
         else
             notes[EditTrafficText::tr(
                 "A process that still runs will join again at its next heartbeat.")] += name;

@@ -84,13 +84,6 @@ QList<Fact> withoutEmptyFacts(QList<Fact> facts)
     return facts;
 }
 
-QString timeText(const QDateTime &time, const QDateTime &now)
-{
-    return shownTime(time).date() == shownTime(now).date()
-               ? InstanceFactsText::tr("today %1").arg(clockText(time))
-               : QLocale().toString(shownTime(time), QLocale::ShortFormat);
-}
-
 QString beatsText(const LiveInstance &live)
 {
     if (!live.instance->hasTtl)
@@ -128,7 +121,7 @@ SeenTimes seenTimes(const LiveInstance &live, Instance::Clock::time_point now,
 {
     const auto text = [&](Instance::Clock::time_point when) {
         const auto ago = duration_cast<milliseconds>(now - when);
-        return timeText(wallTime.addMSecs(-ago.count()), wallTime);
+        return recentTimeText(wallTime.addMSecs(-ago.count()));
     };
     if (live.firstSeen == Instance::Clock::time_point()) // it has no key
         return {u"–"_s, u"–"_s};

@@ -65,7 +65,7 @@ StatusText statusText(const LiveStatus &status, bool isPaused, Instance::Clock::
     if (status.freshness == LiveStatus::Freshness::Connecting)
         return {{}, StatusTexts::tr("Connecting...")};
     if (status.isSilent(now)) {
-        const QString since = clockText(status.heardAt);
+        const QString since = recentTimeText(status.heardAt);
         if (isExplained)
             return {InstanceState::Late, StatusTexts::tr("Stale since %1").arg(since)};
         return {InstanceState::Late, why.isEmpty()
@@ -179,7 +179,7 @@ static QString awayText(const LiveStatus &status, const QList<Node> &nodes)
         return {};
     if (isNoneThere(nodes))
         return StatusTexts::tr("No node is reachable. %1 Showing data from %2.")
-            .arg(failureText(away), clockText(status.heardAt));
+            .arg(failureText(away), recentTimeText(status.heardAt));
     QStringList names;
     for (const Node &node : away)
         names.append(node.endpoint.authority());
@@ -196,7 +196,7 @@ QString troubleText(const LiveStatus &status, const QList<Node> &nodes, bool use
     if (lacksQuorum(status, nodes))
         return StatusTexts::tr("Quorum lost: the cluster has no leader. Instances cannot join, "
                                "leave or expire until quorum is restored. Showing data from %1.")
-            .arg(clockText(status.heardAt));
+            .arg(recentTimeText(status.heardAt));
     const auto [node, alarm] = alarmOf(status, nodes, usesBothApis);
     if (!node)
         return awayText(status, nodes);
@@ -218,7 +218,7 @@ ClusterTrouble troubleOf(const LiveStatus &status, const QList<Node> &nodes,
     if (status.isSilent(now)) // statusText() has the error
         return {CutOff,
                 StatusTexts::tr("The services cannot be read at present. Showing data from %1.")
-                    .arg(clockText(status.heardAt))};
+                    .arg(recentTimeText(status.heardAt))};
     if (text.isEmpty())
         return {};
     return {alarmOf(status, nodes, usesBothApis).first ? NodeAlarm : NodeAway, text};
@@ -232,7 +232,7 @@ StatusText farText(const LiveStatus &status, const QList<Node> &nodes, bool isPa
                 StatusTexts::tr("Quorum lost: instances cannot join, leave or expire")};
     if (status.isSilent(now))
         return {InstanceState::Broken, StatusTexts::tr("Connection lost: showing data from %1")
-                                           .arg(clockText(status.heardAt))};
+                                           .arg(recentTimeText(status.heardAt))};
     if (const auto [node, alarm] = alarmOf(status, nodes, usesBothApis); node)
         return {InstanceState::Broken,
                 tellsNoSpace(alarm)

@@ -84,6 +84,8 @@ public:
                        : QString();
         if (role == Qt::ToolTipRole)
             return column.toolTip ? plainTip(column.toolTip(row)) : QString();
+        if (role == Qt::AccessibleTextRole && index.column() == 0 && column.text(row).isEmpty())
+            return spokenRow(index.row()); // the arrow keys land on this sign
         if (role == Qt::AccessibleDescriptionRole)
             return spokenRow(index.row());
         if (role == SignRole && column.sign) {

@@ -258,7 +258,7 @@ QList<SummaryModel::ColumnSpec> SummaryModel::columns(SummaryModel *model, bool 
         const QDateTime &time = each.totals.downSince;
         if (each.totals.wentDown)
             return tr("Went down %1").arg(each.totals.wentDown->text());
-        return time.isValid() ? tr("Down since %1").arg(dateTimeText(time)) : status(each);
+        return time.isValid() ? tr("Down since %1").arg(recentTimeText(time)) : status(each);
     };
     const auto place = [=](Item each) {
         return areHosts ? QString() : model->m_titles.place(each.totals.id(), model->m_scope);

@@ -159,7 +159,7 @@ QString takenText(const Layout::Record &ours, const QByteArray &theirs, const Ro
     if (row) {
         const auto ago = std::chrono::duration_cast<std::chrono::milliseconds>(
             Instance::Clock::now() - row->firstSeen);
-        since = clockText(QDateTime::currentDateTime().addMSecs(-ago.count()));
+        since = recentTimeText(QDateTime::currentDateTime().addMSecs(-ago.count()));
         since = row->older ? JoinLikeText::tr(" (before this app connected at %1)").arg(since)
                            : JoinLikeText::tr(" (at %1)").arg(since);
     }

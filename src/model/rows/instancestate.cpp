@@ -178,7 +178,7 @@ static QString registrationSentence(const Row &row, Instance::Clock::time_point 
 {
     if (silentSince)
         return InstanceStateText::tr("Unknown since %1. Last seen: %2.")
-            .arg(clockText(*silentSince), stateName(row.state));
+            .arg(recentTimeText(*silentSince), stateName(row.state));
     const Instance &instance = *row.instance;
     const auto sentence = [&row](const QString &rest) {
         return InstanceStateText::tr("%1: %2").arg(stateName(row.state), rest);
@@ -272,7 +272,7 @@ QString spokenRow(const Row &row, Instance::Clock::time_point now,
     const Instance &instance = *row.instance;
     QStringList parts{plainLine(instance.service), plainLine(instance.host),
                       silentSince ? InstanceStateText::tr("unknown since %1, last seen: %2")
-                                        .arg(clockText(*silentSince), stateName(row.state))
+                                        .arg(recentTimeText(*silentSince), stateName(row.state))
                                   : stateName(row.state)};
     if (row.reach == Reach::Unreachable)
         parts.append(InstanceStateText::tr("not reachable"));
