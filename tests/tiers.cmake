@@ -33,7 +33,7 @@ set(long_tst_rewrites SCALED succeedsInProduction commandsOutrunAnOwner racesWit
 
 # Further faults and set-ups of features that other classes test in the first tier
 foreach(class authchanges authenticatednodes clifailures clifindings cliinput confirmations
-        crowdedpast elections
+        crowdedpast elections legibility
         demobuttons demoeffects demonodes demooutages drains everywindow goodguest healthinvariants
         holdingfaults hostile hostilemodels hostilewindow incident invariants livecluster liveproof
         loading names nodechanges npmlife npmreadme paging quiet referencewindow replay rotation
@@ -103,7 +103,7 @@ set(long_tst_undo FIRST takesBackTheLastActionOrSaysWhy asksBeforeItRemovesAMini
 set(guard_tests
     tst_windowguards tst_confirmations tst_drains tst_rotation tst_verdict tst_healthinvariants
     tst_deadservices_long tst_scopes_long tst_selection_long tst_ownregistrations_long
-    tst_ownership_long tst_excuses_long tst_rollback_long)
+    tst_legibility tst_ownership_long tst_excuses_long tst_rollback_long)
 
 # These compute and have no deadlines. They run at a low priority, so as not to delay heartbeats.
 set(computing_tests tst_historynoise tst_incidents tst_sharedhistory tst_sharedstories
@@ -150,6 +150,6 @@ set(test_seconds
     tst_sharedstore=150 tst_siblings=40 tst_simulation=210 tst_spares=50 tst_spares_long=270
     tst_sparewindow_long=90 tst_stress=50 tst_tabs=60 tst_tabs_long=120 tst_tour=60 tst_tour_long=70
     tst_undo_long=40 tst_valuerules=40 tst_verdict=390 tst_wait=40 tst_windowguards=50 tst_wires=40
-    tst_wrongnodes=90 tst_crowdedpast=100 tst_elections=110 tst_historynoise_long=200
+    tst_wrongnodes=90 tst_legibility=150 tst_crowdedpast=100 tst_elections=110 tst_historynoise_long=200
     tst_incidents_long=90 tst_team=90 tst_teamfaults=260 tst_sharedstories_long=90
     tst_sharedhistory_long=70)

@@ -9,7 +9,7 @@ etcd_registry_tests(gui
     SOURCES ../unit/hostiletexts.cpp ../unit/hostiletexts.h demowindow.cpp demowindow.h
         crowdedwindow.h paintedtext.cpp paintedtext.h
     LONG_SOURCES ../unit/hostiletexts.cpp demowindow.cpp everywindow.cpp everywindow.h
-        pseudolanguage.cpp pseudolanguage.h
+        layoutfaults.cpp layoutfaults.h paintedtext.cpp pseudolanguage.cpp pseudolanguage.h
     CLASSES
         banner
         browser
@@ -74,6 +74,7 @@ etcd_registry_tests(gui
         inspect
         heartbeatwindow
         hosts
+        legibility
 )
 
 etcd_registry_label(debian start)

@@ -28,6 +28,7 @@
 #include "gui/scenario/scenariodialog.h"
 #include "gui/style/measures.h"
 #include "gui/style/theme.h"
+#include "gui/wall/wall.h"
 #include "gui/widgets/noticebar.h"
 #include "gui/widgets/tableview.h"
 #include "gui/window/mainwindow.h"
@@ -53,6 +54,7 @@
 #include <QKeySequenceEdit>
 #include <QMessageBox>
 #include <QPlainTextEdit>
+#include <QScreen>
 #include <QSignalSpy>
 #include <QTabWidget>
 #include <QTest>
@@ -172,7 +174,8 @@ void triggerWhenEnabled(const MainWindow &window, const QString &name)
         qFatal("%s is disabled", qPrintable(name));
     action->trigger();
     const auto *dialog = window.findChild<RemovalDialog *>();
-    if (dialog && !eventually([&] { return dialog->removal().state() == Removal::State::Ready; }))
+    if (dialog
+        && !eventually([&] { return dialog->removal().state() != Removal::State::Checking; }))
         qFatal("%s is not ready", qPrintable(name));
 }
 
@@ -346,6 +349,7 @@ const QList<Step> &laterSteps()
          }},
         {"key",
          [](MainWindow &window) {
+             selectKratos(window); // which has a lease
              triggerWhenEnabled(window, u"showKeyAction"_s);
              waitUntilVisible(window, u"value"_s);
          }},
@@ -459,6 +463,74 @@ const QList<Step> &laterSteps()
     return steps;
 }
 
+/// A host with instances of every registry, then a dead host, a dead node and a lost quorum.
+QList<Step> troubleSteps(CrowdedCluster &cluster)
+{
+    const auto waitFor = [](const std::function<bool()> &holds) {
+        if (!eventually(holds))
+            qFatal("the window does not show the trouble");
+    };
+    const auto killNode = [&cluster, waitFor](MainWindow &window, int node) {
+        child<QAction>(window, u"showNodesAction"_s)->trigger();
+        cluster.etcd().kill(node);
+        waitFor([&] {
+            return std::ranges::count(window.session()->nodes(), false, &Node::reachable)
+                   == 3 - node;
+        });
+    };
+    return {
+        {"host",
+         [&cluster, waitFor](MainWindow &window) {
+             child<QAction>(window, u"pauseAction"_s)->trigger();
+             window.findChild<Browser *>()->openHost(cluster.busiestHost());
+             waitFor([&] { return window.findChild<InstancePanel *>()->selection().areHosts; });
+         }},
+        {"host-drain",
+         [waitFor](MainWindow &window) {
+             child<QAction>(window, u"drainAction"_s)->trigger();
+             waitFor([&] { return child<QWidget>(window, u"spared"_s)->isVisible(); });
+         }},
+        action("host-leave", "leaveAction"),
+        {"host-instance",
+         [](MainWindow &window) {
+             TableView *table = window.findChild<InstancePanel *>()->table();
+             table->setCurrentIndex(table->model()->index(1, 0));
+         }},
+        {"dead-host",
+         [&cluster, waitFor](MainWindow &window) {
+             const int before = window.session()->counts().downServices;
+             showSummary(window, u"showServicesAction"_s, u"overview"_s);
+             cluster.killHost();
+             waitFor([&] { return window.session()->counts().downServices > before; });
+         }},
+        {"dead-host-hosts",
+         [](MainWindow &window) { showSummary(window, u"showHostsAction"_s, u"hosts"_s); }},
+        {"dead-host-find",
+         [](MainWindow &window) {
+             child<QAction>(window, u"findAction"_s)->trigger();
+             openDialog(window)->findChild<QLineEdit *>()->setText(u"or"_s);
+         }},
+        action("dead-host-problems", "showProblemsAction"),
+        action("dead-host-wall", "presentAction"),
+        {"dead-node", [killNode](MainWindow &window) { killNode(window, 2); }},
+        {"dead-node-history",
+         [waitFor](MainWindow &window) {
+             child<QAction>(window, u"showHistoryAction"_s)->trigger();
+             const auto *incidents = child<QTreeView>(window, u"historyIncidents"_s)->model();
+             waitFor([&] {
+                 return !incidents
+                             ->match(incidents->index(0, 0), Qt::AccessibleDescriptionRole,
+                                     CrowdedCluster::doomedHost, 1, Qt::MatchContains)
+                             .isEmpty();
+             });
+             child<QAbstractButton>(window, u"historyEventsPage"_s)->click();
+             child<QAbstractButton>(window, u"historyInstancesPage"_s)->click();
+             waitUntilVisible(window, u"pastBanner"_s);
+         }},
+        {"no-quorum", [killNode](MainWindow &window) { killNode(window, 1); }},
+    };
+}
+
 } // namespace
 
 QString EveryWindow::Look::name() const
@@ -487,12 +559,26 @@ EveryWindow::~EveryWindow()
     apply({});
 }
 
-bool EveryWindow::start()
+void EveryWindow::saveProfile() const
 {
     qputenv("XDG_CONFIG_HOME", m_folder.path().toLocal8Bit());
     Profiles profiles;
     profiles.save({.name = u"Shop EU"_s, .folder = u"Shop"_s, .connection = u"10.0.0.1:2379"_s});
+}
 
+bool EveryWindow::startCrowded()
+{
+    saveProfile();
+    m_crowded = std::make_unique<CrowdedCluster>(EtcdClusterOptions{.members = 3});
+    if (!m_crowded->start())
+        return false;
+    m_connection = m_crowded->connectionString();
+    return m_crowded->causeQuestion() && m_crowded->causeNote();
+}
+
+bool EveryWindow::start()
+{
+    saveProfile();
     DemoSession demo({.nodes = 1});
     QSignalSpy ready(&demo, &DemoSession::ready);
     demo.start();
@@ -543,18 +629,26 @@ void EveryWindow::visit(const Look &look, const Visit &visit)
     settings.journalFolder.set(m_folder.filePath(u"journal"_s));
     MainWindow window(settings);
     const QSize room(Measures::units(look.room.width()), Measures::units(look.room.height()));
-    window.resize(room);
+    for (const auto screens = QGuiApplication::screens(); const QScreen *screen : screens) {
+        if (m_crowded && screen->size() == look.room)
+            window.move(screen->geometry().topLeft());
+    }
+    window.resize(m_crowded ? look.room : room);
     window.show();
 
     const auto take = [&](const Step &step) {
         step.open(window);
-        QWidget *dialog = openDialog(window);
+        auto *wall = window.findChild<Wall *>();
+        QWidget *dialog = wall ? wall : openDialog(window);
         if (step.waitsForList && !eventually([&] { return !listFilledIn(*dialog).isEmpty(); }))
             qFatal("nothing in %s", step.name);
         QWidget &shown = dialog ? *dialog : window;
-        shown.resize(shown.size().boundedTo(room));
+        if (!m_crowded)
+            shown.resize(shown.size().boundedTo(room));
         drainEvents();
         visit(QString::fromLatin1(step.name), shown);
+        if (wall)
+            wall->close();
         for (QDialog *each : window.findChildren<QDialog *>()) {
             each->hide();
             if (each->testAttribute(Qt::WA_DeleteOnClose))
@@ -593,6 +687,11 @@ void EveryWindow::visit(const Look &look, const Visit &visit)
         qFatal("no instances");
     for (const Step &step : laterSteps())
         take(step);
+    if (m_crowded) {
+        for (const QList<Step> steps = troubleSteps(*m_crowded); const Step &step : steps)
+            take(step);
+        return;
+    }
     // Or the next visit would warn that it took the keys from another client's lease.
     if (!await(window.session()->registry().leaveAll()))
         qFatal("the instances did not leave");

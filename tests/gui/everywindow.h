@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "etcdcluster.h"
+#include "crowdedcluster.h"
 #include "pseudolanguage.h"
 
 #include <QFont>
@@ -38,14 +38,19 @@ public:
     /// Starts an etcd with a copy of the demo's instances, none of which can become late; false: it
     /// can't be started.
     bool start();
+    /// Starts the crowded cluster instead, for one visit that ends with a dead host and node. The
+    /// window is then on a screen of the look's size, which alone limits its dialogs.
+    bool startCrowded();
     /// Shows them one by one, the main window several times in different states.
     void visit(const Look &look, const Visit &visit);
 
 private:
+    void saveProfile() const;
     void apply(const Look &look);
 
     QTemporaryDir m_folder;
     EtcdCluster m_etcd{{.v2 = false}};
+    std::unique_ptr<CrowdedCluster> m_crowded;
     QString m_connection;
     PseudoLanguage m_pseudo;
     QFont m_font;

@@ -9,6 +9,7 @@
 #include "gui/window/mainwindow.h"
 #include "layout/layoutdescription.h"
 #include "layout/layouts.h"
+#include "layoutfaults.h"
 #include "paths.h"
 #include "process/etcdpackage.h"
 #include "scenario/scenario.h"
@@ -31,7 +32,6 @@
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QRegularExpression>
-#include <QScrollArea>
 #include <QTabBar>
 #include <QTest>
 
@@ -47,18 +47,6 @@ struct Text
     QString where;
     QString text;
 };
-
-QString nameOf(const QWidget &widget)
-{
-    return QLatin1StringView(widget.metaObject()->className()) + u' ' + widget.objectName();
-}
-
-QList<QWidget *> widgetsIn(QWidget &window)
-{
-    QList<QWidget *> widgets = window.findChildren<QWidget *>();
-    widgets.removeIf([&](const QWidget *each) { return each->window() != &window; });
-    return widgets;
-}
 
 void addCells(QList<Text> &texts, const QString &where, const QAbstractItemModel &model,
               const QModelIndex &parent = {})
@@ -178,15 +166,6 @@ QString withoutData(QString text)
     return text;
 }
 
-/// The findings as a failure message. Qt Test cuts a long one, so each is also logged.
-QByteArray report(QStringList found)
-{
-    found.removeDuplicates();
-    for (const QString &each : std::as_const(found))
-        qWarning("%s", qPrintable(each));
-    return found.join(u'\n').toUtf8();
-}
-
 } // namespace
 
 /// The window is right for everybody: in every language, with large fonts, on small screens, and by
@@ -289,71 +268,12 @@ void TestEveryWindow::hasRoom_data()
     }
 }
 
-static bool canScroll(const QWidget &widget)
-{
-    const QWidget *parent = widget.parentWidget();
-    return parent && (qobject_cast<const QScrollArea *>(parent) || canScroll(*parent));
-}
-
-/// What is missing for the widget's text to be read; empty: nothing, or a tool tip has it.
-static QString cutIn(QWidget &widget)
-{
-    if (const auto *tabs = qobject_cast<QTabBar *>(&widget)) {
-        for (int tab = 0; tab < tabs->count(); ++tab) {
-            if (!tabs->rect().contains(tabs->tabRect(tab)))
-                return tabs->tabText(tab);
-        }
-        return {};
-    }
-    if (const auto *header = qobject_cast<QHeaderView *>(&widget)) {
-        for (int section = 0; section < header->count(); ++section) {
-            const auto say = [&](int role) {
-                return header->model()->headerData(section, Qt::Horizontal, role).toString();
-            };
-            if (!header->isSectionHidden(section) && !say(Qt::DisplayRole).isEmpty()
-                && say(Qt::ToolTipRole).isEmpty()
-                && header->sectionSize(section) < header->sectionSizeHint(section))
-                return u"%1: %2 of %3"_s.arg(say(Qt::DisplayRole))
-                    .arg(header->sectionSize(section))
-                    .arg(header->sectionSizeHint(section));
-        }
-        return {};
-    }
-    const auto *label = qobject_cast<QLabel *>(&widget);
-    const QString text = widget.property("text").toString();
-    if (text.isEmpty() || (!label && !qobject_cast<QAbstractButton *>(&widget)))
-        return {};
-    const int least =
-        widget.minimumWidth() > 0 ? widget.minimumWidth() : widget.minimumSizeHint().width();
-    const bool elides = least < widget.sizeHint().width();
-    const QSize needed = label && label->wordWrap()
-                             ? QSize(0, label->heightForWidth(label->width()))
-                         : elides && !widget.toolTip().isEmpty()
-                             ? QSize()
-                             : QSize(widget.sizeHint().width(), widget.fontMetrics().height());
-    const QSize seen =
-        canScroll(widget) ? widget.size() : widget.visibleRegion().boundingRect().size();
-    if (seen.width() >= needed.width() && seen.height() >= needed.height())
-        return {};
-    return u"%1: %2x%3 of %4x%5"_s.arg(text)
-        .arg(seen.width())
-        .arg(seen.height())
-        .arg(needed.width())
-        .arg(needed.height());
-}
-
 void TestEveryWindow::hasRoom()
 {
     QFETCH(EveryWindow::Look, look);
     QStringList found;
     m_windows.visit(look, [&](const QString &name, QWidget &window) {
-        window.grab(); // what elides tells by a tool tip what is cut
-        for (QWidget *each : widgetsIn(window)) {
-            if (!each->isVisible())
-                continue;
-            if (const QString cut = cutIn(*each); !cut.isEmpty())
-                found.append(u"%1: %2: %3"_s.arg(name, nameOf(*each), cut));
-        }
+        found += cutWidgetsIn(window).replaceInStrings(QRegularExpression(u"^"_s), name + u": "_s);
         const QSize room(Measures::units(look.room.width()), Measures::units(look.room.height()));
         if (window.width() > room.width() || window.height() > room.height())
             found.append(u"%1 needs %2x%3"_s.arg(name).arg(window.width()).arg(window.height()));
