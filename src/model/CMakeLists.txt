@@ -64,6 +64,7 @@ etcd_registry_library(model
         facts/connectionfacts.cpp facts/connectionfacts.h
         facts/detectionnotes.cpp facts/detectionnotes.h
         facts/instancefacts.cpp facts/instancefacts.h
+        facts/nodechanges.cpp facts/nodechanges.h
         facts/statustext.cpp facts/statustext.h
         health/causes.cpp health/causes.h
         health/expectedservices.cpp health/expectedservices.h

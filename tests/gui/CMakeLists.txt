@@ -51,6 +51,7 @@ etcd_registry_tests(gui
         tour
         verdict
         wall
+        nodesview
         referencewindow
         windowfiles
         windowguards

@@ -92,11 +92,12 @@ void TestProblems::incidentOnTheReferenceCluster()
     session.health().setDevelopment(false); // although its instances are on this machine
     session.start();
     TRY_SHOWS(view, u"No problems");
-    TRY_SHOWS(nodes, u"Alarms\nNone");
-    TRY_SHOWS(nodes, u"Client certificate");
-    QTRY_COMPARE(textOf(nodes).count(u"/ 2.0 GiB (0%)"), 3);
+    QTRY_COMPARE(textOf(nodes).count(u"Healthy"), 3);
+    QTRY_COMPARE(textOf(nodes).count(u"of 2.0 GiB"), 3);
     QTRY_VERIFY2(!textOf(nodes).contains(u"Unknown"), qPrintable(textOf(nodes)));
     const auto *members = child<TableView>(nodes, u"nodes"_s);
+    const QModelIndex first = members->model()->index(0, 0);
+    QTRY_VERIFY(first.data(Qt::ToolTipRole).toString().contains(u"Client certificate"));
     QCOMPARE(members->header()->toolTip(), QString()); // it would name a column without room
     QCOMPARE(members->horizontalScrollBar()->maximum(), 0);
     QCOMPARE(members->verticalScrollBar()->maximum(), 0);
@@ -282,7 +283,7 @@ void TestProblems::listsMembersBehindForwardedPort()
     showPage(nodes);
     session.start();
     TRY_SHOWS(nodes, u"1 of 3 reachable from here");
-    QCOMPARE(textOf(nodes).count(u"Not reachable from here"), 2);
+    QCOMPARE(textOf(nodes).count(u"not reachable from here"), 2);
     QTRY_COMPARE(textOf(nodes).count(u"Follower"), 2);
     QVERIFY(!textOf(nodes).contains(u"Unreachable")); // no failure
 }

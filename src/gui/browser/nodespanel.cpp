@@ -2,17 +2,20 @@
 #include "gui/browser/nodespanel.h"
 
 #include "base/continuation.h"
+#include "cluster/nodelimits.h"
 #include "gui/problems/titleline.h"
+#include "gui/style/fonts.h"
 #include "gui/style/measures.h"
-#include "gui/widgets/factsview.h"
+#include "gui/style/painting.h"
+#include "gui/widgets/rowdelegate.h"
 #include "gui/widgets/tableview.h"
-#include "model/base/timetext.h"
 #include "model/session/session.h"
 
 #include <QAction>
 #include <QClipboard>
 #include <QGuiApplication>
 #include <QHeaderView>
+#include <QPainter>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -23,80 +26,119 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-bool isFailover(const JournalEntry &entry)
+/// Adds the badges, the colour of trouble and the bar of the database.
+class NodeDelegate : public RowDelegate
 {
-    using What = JournalEntry::What;
-    return entry.what == What::Leads || entry.what == What::Moved || entry.what == What::NoLeader
-           || entry.what == What::Led;
-}
+public:
+    NodeDelegate(const NodeModel &model, QObject *parent)
+        : RowDelegate(parent)
+        , m_model(model)
+    {}
 
-QString alarmsText(const QList<Node> &nodes)
-{
-    QStringList active;
-    QString unknown = NodesPanel::tr("no node is reachable");
-    bool isKnown = false;
-    for (const Node &node : nodes) {
-        if (!node.reachable || node.kind != Node::Kind::Etcd)
-            continue;
-        active += node.troubles;
-        isKnown |= !node.unseen;
-        unknown = whyUnseen(node);
+    int contentWidth(const QStyleOptionViewItem &option, const QModelIndex &index) const override
+    {
+        return RowDelegate::contentWidth(option, index) + extraWidth(option, index);
     }
-    active.removeIf(tellsNoLeader);
-    active.removeDuplicates();
-    if (!active.isEmpty())
-        return active.join(u"; ");
-    return isKnown ? NodesPanel::tr("None") : NodesPanel::tr("Unknown: %1").arg(unknown);
-}
 
-QList<Fact> nodeFacts(const QList<Node> &nodes)
-{
-    QList<Fact> facts{{NodesPanel::tr("Alarms"), alarmsText(nodes)}};
-    QDateTime until;
-    for (const Node &node : nodes)
-        until = std::max(until, node.limits.clientCertificate.until);
-    if (until.isValid())
-        facts.append({NodesPanel::tr("Client certificate"),
-                      NodesPanel::tr("Valid until %1")
-                          .arg(shownTime(until).toString(u"yyyy-MM-dd hh:mm"_s))});
-    for (const Node &node : nodes) {
-        if (node.lastError)
-            facts.append({NodesPanel::tr("Last error"),
-                          NodesPanel::tr("%1  %2").arg(clockText(node.lastErrorAt),
-                                                       node.lastError->message())});
+protected:
+    void paintCell(QPainter &painter, const QRect &rect, const QStyleOptionViewItem &option,
+                   const QModelIndex &index) const override
+    {
+        using enum Theme::Role;
+        const Node &node = m_model.at(index.row());
+        const InstanceState sign = NodeModel::signOf(node);
+        const int extra = extraWidth(option, index);
+        const auto fill = [&](const QRectF &pill, const QColor &color) {
+            painter.setRenderHint(QPainter::Antialiasing);
+            painter.setPen(Qt::NoPen);
+            painter.setBrush(color);
+            painter.drawRoundedRect(pill, pill.height() / 2, pill.height() / 2);
+        };
+        if (index.column() == NodeModel::Endpoint) {
+            Theme::paintState(painter,
+                              QRect(rect.topLeft(), QSize(Measures::signWidth(), rect.height())),
+                              sign, option.palette);
+            const QRect name = rect.adjusted(Measures::signColumn(), 0, -extra, 0);
+            const int end = name.left() + paintName(painter, name, option, index);
+            if (extra == 0)
+                return;
+            const bool isInUse = m_model.isInUse(node);
+            const QRect badge(end + Measures::wideGap(), rect.top() + Measures::narrowGap(),
+                              extra - Measures::wideGap(),
+                              rect.height() - 2 * Measures::narrowGap());
+            fill(badge, Theme::color(isSelected(option) ? Base
+                                     : isInUse          ? Selection
+                                                        : Window,
+                                     option.palette));
+            painter.setFont(Theme::smallFont(option.font));
+            painter.setPen(Theme::color(isInUse ? Link : Dim, option.palette));
+            painter.drawText(badge, Qt::AlignCenter, m_model.badgeOf(node));
+        } else if (index.column() == NodeModel::Reachable) {
+            if (!isSelected(option))
+                painter.setPen(Theme::color(sign, option.palette));
+            painter.drawText(rect, Qt::AlignVCenter,
+                             Theme::elided(painter, NameFitter::textsOf(index).name, rect.width()));
+        } else if (index.column() == NodeModel::Database || index.column() == NodeModel::Version) {
+            paintText(painter, rect.adjusted(extra, 0, 0, 0), option, index, Dim);
+            if (extra == 0)
+                return;
+            const int height = Measures::lifeBarHeight();
+            QRectF bar(rect.left(), QRectF(rect).center().y() - height / 2.0,
+                       extra - Measures::gap(), height);
+            fill(bar, Theme::color(Line, option.palette));
+            const double used = double(node.databaseSize) / double(node.limits.quota);
+            bar.setWidth(std::clamp(bar.width() * used, bar.height(), bar.width()));
+            fill(bar, Theme::color(isNearQuota(node) ? InstanceState::Late : InstanceState::Alive,
+                                   option.palette));
+        } else {
+            RowDelegate::paintCell(painter, rect, option, index);
+        }
     }
-    return facts;
-}
+
+private:
+    /// Of a badge or a bar, with its gap; 0: the cell has none.
+    int extraWidth(const QStyleOptionViewItem &option, const QModelIndex &index) const
+    {
+        const Node &node = m_model.at(index.row());
+        if (index.column() == NodeModel::Database)
+            return node.reachable && node.databaseSize > 0 && node.limits.quota > 0
+                       ? Measures::units(60)
+                       : 0;
+        const QString badge =
+            index.column() == NodeModel::Endpoint ? m_model.badgeOf(node) : QString();
+        return badge.isEmpty() ? 0
+                               : NameFitter::widthOf({badge, {}}, Theme::smallFont(option.font))
+                                     + 2 * Measures::gap() + Measures::wideGap();
+    }
+
+    const NodeModel &m_model;
+};
 
 } // namespace
 
 NodesPanel::NodesPanel(Session &session, QWidget *parent)
     : QWidget(parent)
     , m_session(session)
+    , m_changes(session.journal())
     , m_title(new TitleLine(tr("Nodes")))
     , m_table(new TableView)
-    , m_facts(new FactsView)
-    , m_failoversTitle(new TitleLine(tr("Recent failovers"), TitleLine::Level::Section))
-    , m_failoversTable(new TableView)
+    , m_changesTitle(new TitleLine(tr("Recent changes"), TitleLine::Level::Section))
+    , m_changesTable(new TableView)
 {
     setBackgroundRole(QPalette::Base);
     setAutoFillBackground(true);
     auto *layout = Measures::withoutGaps(new QVBoxLayout(this));
     layout->addWidget(m_title);
-    // The nodes and the facts get room first, up to the height of their contents.
-    layout->addLayout(alignedWithTitle(m_table), 100);
-    auto *facts = new QVBoxLayout;
-    layout->addLayout(facts, 50);
-    const int side = Measures::dialogMargin() - Measures::hairGap();
-    facts->setContentsMargins(side, Measures::smallGap(), side, Measures::smallGap());
-    facts->addWidget(m_facts);
-    layout->addWidget(m_failoversTitle);
-    layout->addLayout(alignedWithTitle(m_failoversTable), 1);
-
-    m_facts->setAccessibleName(tr("Alarms, client certificate and errors"));
+    layout->addLayout(alignedWithTitle(m_table), 100); // it gets room first, up to its contents
+    layout->addWidget(m_changesTitle);
+    layout->addLayout(alignedWithTitle(m_changesTable), 1);
     setUpNodes();
-    setUpFailovers();
+    setUpChanges();
+    m_clock.setSingleShot(true);
+    connect(&m_clock, &QTimer::timeout, this, &NodesPanel::showNodes);
     connect(&session, &Session::nodesChanged, this, &NodesPanel::showNodes);
+    connect(&session, &Session::nodesChanged, this, &NodesPanel::surveyMembers);
+    connect(&session, &Session::freshnessChanged, this, &NodesPanel::showNodes);
     showNodes();
 }
 
@@ -107,38 +149,26 @@ void NodesPanel::setUpNodes()
             QGuiApplication::clipboard()->setText(text);
     });
     m_table->setTable(m_model, u"nodes"_s, tr("Nodes"));
-    m_table->excludeColumn(NodeModel::LastError); // too long for a cell: see nodeFacts()
+    m_table->setItemDelegate(new NodeDelegate(m_model, m_table));
+    m_table->setExportTitles(NodeModel::exportTitles());
+    m_table->header()->swapSections(NodeModel::Version, NodeModel::Database);
+    m_table->header()->moveSection(NodeModel::Leader, NodeModel::Reachable);
+    for (const int column : {NodeModel::RaftLag, NodeModel::Certificate, NodeModel::LastError})
+        m_table->excludeColumn(column);
     setFocusProxy(m_table);
 }
 
-void NodesPanel::setUpFailovers()
+void NodesPanel::setUpChanges()
 {
-    m_failovers.setFolding(false);
-    m_failoversTable->setTable(m_failovers, u"failovers"_s, tr("Recent failovers"));
-    m_failoversTable->setHeaderHidden(true);
-    m_failoversTable->excludeColumn(JournalModel::Subject);
-    const JournalModel &journal = m_session.journal();
-    connect(&journal, &JournalModel::appended, this, [this](const QList<JournalEntry> &entries) {
-        addFailovers(entries, &JournalModel::append);
-    });
-    connect(&journal, &JournalModel::prepended, this, [this](const QList<JournalEntry> &entries) {
-        addFailovers(entries, &JournalModel::prepend);
-    });
-    addFailovers({journal.entries().begin(), journal.entries().end()}, &JournalModel::append);
-}
-
-void NodesPanel::addFailovers(const QList<JournalEntry> &entries,
-                              void (JournalModel::*add)(const QList<JournalEntry> &))
-{
-    QList<JournalEntry> failovers;
-    std::ranges::copy_if(entries, std::back_inserter(failovers), isFailover);
-    for (JournalEntry &entry : failovers)
-        entry.error.reset(); // too long for a row; the journal has it
-    if (!failovers.isEmpty())
-        (m_failovers.*add)(failovers);
-    m_failoversTitle->setSummary(
-        m_failovers.size() == 0 ? tr("None seen by this app")
-                                : tr("Leader elections and endpoint switches seen by this app"));
+    m_changesTable->setTable(m_changes, u"failovers"_s, tr("Recent changes"));
+    m_changesTable->setHeaderHidden(true);
+    m_changesTable->excludeColumn(JournalModel::Subject);
+    const auto summarize = [this] {
+        m_changesTitle->setSummary(m_changes.rowCount() == 0 ? tr("None seen by this app")
+                                                             : QString());
+    };
+    connect(&m_changes, &QAbstractItemModel::rowsInserted, this, summarize);
+    summarize();
 }
 
 void NodesPanel::showEvent(QShowEvent *event)
@@ -146,21 +176,31 @@ void NodesPanel::showEvent(QShowEvent *event)
     QWidget::showEvent(event);
     m_surveyedAt.clear();
     surveyMembers();
-    showDetails();
+    showNodes();
 }
 
 void NodesPanel::showNodes()
 {
-    QList<Node> nodes = m_session.nodes();
+    const QList<Node> &polled = m_session.nodes();
+    QList<Node> nodes = polled;
     for (const Node &member : std::as_const(m_outOfReach)) {
-        if (std::ranges::count(m_session.nodes(), member.id, &Node::id) == 0)
+        if (std::ranges::count(polled, member.id, &Node::id) == 0)
             nodes.append(member);
     }
-    m_model.setNodes(nodes);
-    if (isVisible()) {
-        surveyMembers();
-        showDetails();
-    }
+    m_model.setNodes(nodes, QUrl(m_session.status().endpoint));
+    m_changes.setNodes(nodes);
+    if (!isVisible())
+        return;
+    m_title->setSummary(std::ranges::none_of(polled, &Node::asked)
+                            ? tr("Checking...")
+                            : (nodes.size() > polled.size() ? tr("%1 of %2 reachable from here")
+                                                            : tr("%1 of %2 reachable"))
+                                  .arg(std::ranges::count(polled, true, &Node::reachable))
+                                  .arg(nodes.size()));
+    m_table->setMaximumHeight(Measures::headerHeight() + m_model.rowCount() * Measures::rowHeight()
+                              + Measures::units(24));
+    if (m_model.hasOutage())
+        m_clock.start(std::chrono::seconds(1));
 }
 
 /// A survey queries every advertised address, so it is repeated only when another member responds
@@ -175,7 +215,7 @@ void NodesPanel::surveyMembers()
         if (isIdentified(node))
             polled += node.id + u' ' + node.leaderId;
     }
-    if (m_isSurveying || polled.isEmpty() || polled == m_surveyedAt
+    if (!isVisible() || m_isSurveying || polled.isEmpty() || polled == m_surveyedAt
         || (!m_surveyedAt.isEmpty() && m_outOfReach.isEmpty()))
         return;
     m_isSurveying = true;
@@ -190,32 +230,6 @@ void NodesPanel::surveyMembers()
         }
         showNodes();
     });
-}
-
-void NodesPanel::showDetails()
-{
-    const QList<Node> &nodes = m_session.nodes();
-    const bool isForwarded = m_model.rowCount() > nodes.size();
-    m_title->setSummary(
-        std::ranges::none_of(nodes, &Node::asked)
-            ? tr("Checking...")
-            : (isForwarded ? tr("%1 of %2 reachable from here") : tr("%1 of %2 reachable"))
-                  .arg(std::ranges::count(nodes, true, &Node::reachable))
-                  .arg(m_model.rowCount()));
-    QList<Fact> facts = nodeFacts(nodes);
-    if (isForwarded) {
-        facts.append({tr("Other members"),
-                      tr("State unknown. This connection goes through a forwarded port or a load "
-                         "balancer, and their advertised addresses are not reachable from here.")});
-    }
-    m_facts->setFacts(facts);
-    // An estimate: the real height depends on the scroll bar, which depends on the height.
-    qsizetype lines = 0;
-    for (const Fact &fact : std::as_const(facts))
-        lines += 1 + fact.second.size() / 100;
-    m_facts->setMaximumHeight(int(lines) * Measures::units(24));
-    m_table->setMaximumHeight(Measures::headerHeight() + m_model.rowCount() * Measures::rowHeight()
-                              + Measures::gap());
 }
 
 } // namespace EtcdRegistry

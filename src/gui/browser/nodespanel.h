@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "model/facts/nodechanges.h"
 #include "model/items/nodemodel.h"
-#include "model/journal/journalmodel.h"
 
+#include <QTimer>
 #include <QWidget>
 
 namespace EtcdRegistry {
 
-class FactsView;
 class Session;
 class TableView;
 class TitleLine;
 
-/// A page with the health of the cluster's nodes, its alarms and its recent failovers.
+/// A page with the health of the cluster's nodes, and their recent changes.
 class NodesPanel : public QWidget
 {
     Q_OBJECT
@@ -25,24 +25,21 @@ protected:
 
 private:
     void setUpNodes();
-    void setUpFailovers();
+    void setUpChanges();
     void showNodes();
-    void showDetails();
     void surveyMembers();
-    void addFailovers(const QList<JournalEntry> &entries,
-                      void (JournalModel::*add)(const QList<JournalEntry> &));
 
     Session &m_session;
     QList<Node> m_outOfReach; ///< members behind a forwarded port, which the session does not poll
     QStringList m_surveyedAt; ///< the polled members and their leaders at the last survey
     bool m_isSurveying = false;
     NodeModel m_model;
-    JournalModel m_failovers{100};
+    NodeChangeModel m_changes;
+    QTimer m_clock; ///< renews the durations of outages
     TitleLine *m_title;
     TableView *m_table;
-    FactsView *m_facts;
-    TitleLine *m_failoversTitle;
-    TableView *m_failoversTable;
+    TitleLine *m_changesTitle;
+    TableView *m_changesTable;
 };
 
 } // namespace EtcdRegistry

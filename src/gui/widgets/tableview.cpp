@@ -100,9 +100,12 @@ void TableView::exportRows()
 {
     const auto save = [this](const QString &path) {
         const auto line = path.endsWith(u".tsv", Qt::CaseInsensitive) ? &tsvLine : &csvLine;
-        const std::vector<int> columns = titledColumns();
-        QByteArray text;
-        for (int row = -1; row < model()->rowCount(); ++row)
+        std::vector<int> columns = titledColumns();
+        if (!m_exportTitles.isEmpty())
+            std::ranges::sort(columns);
+        QByteArray text =
+            line(m_exportTitles.isEmpty() ? cellsOf(-1, columns) : m_exportTitles).toUtf8();
+        for (int row = 0; row < model()->rowCount(); ++row)
             text += line(cellsOf(row, columns)).toUtf8();
         if (const QString error = saveFile(path, text); !error.isEmpty()) {
             auto *box = new QMessageBox(QMessageBox::NoIcon, tr("Export table"), error,

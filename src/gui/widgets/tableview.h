@@ -28,6 +28,8 @@ public:
     /// Call it once. `id` is the object name and the name of exports; `name` is read out.
     ColumnFitter &setTable(TableModel &table, const QString &id, const QString &name);
     void excludeColumn(int column); ///< of setTable()'s model: it is exported, but never shown
+    /// Exports all columns in the model's order under these titles, however they are shown.
+    void setExportTitles(const QStringList &titles) { m_exportTitles = titles; }
     QAction *copyAction() const { return m_copy; } ///< null without setTable()
     void exportRows();                             ///< asks for a file
 
@@ -71,6 +73,7 @@ private:
 
     ColumnFitter *m_fitter = nullptr;
     QList<int> m_excluded;
+    QStringList m_exportTitles;
     QAction *m_copy = nullptr;
     QItemSelection m_chosen; ///< while columns change: the selected cells of the first column
     QPersistentModelIndex m_current; ///< while columns change: the current cell

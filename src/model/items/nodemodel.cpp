@@ -3,23 +3,45 @@
 
 #include "base/plaintext.h"
 #include "cluster/nodelimits.h"
+#include "model/base/durationtext.h"
+#include "model/base/naturalorder.h"
 #include "model/base/timetext.h"
 
 #include <QLocale>
 
 #include <algorithm>
-#include <tuple>
 
 namespace EtcdRegistry {
 
 namespace {
 
-/// Members that are out of reach come last, and may all advertise the same address.
-bool endpointLess(const Node &a, const Node &b)
+/// Nodes without a name come last. Members that are out of reach may all have the same address.
+bool isNodeBefore(const Node &a, const Node &b)
 {
-    if (a.isOutOfReach || b.isOutOfReach)
-        return std::tie(a.isOutOfReach, a.name, a.id) < std::tie(b.isOutOfReach, b.name, b.id);
-    return a.endpoint < b.endpoint;
+    if (a.name != b.name)
+        return b.name.isEmpty() || (!a.name.isEmpty() && compareNatural(a.name, b.name) < 0);
+    return a.endpoint != b.endpoint ? a.endpoint < b.endpoint : a.id < b.id;
+}
+
+QString nodeAddress(const Node &node)
+{
+    return node.endpoint.authority().isEmpty() ? node.endpoint.toString()
+                                               : node.endpoint.authority();
+}
+
+QString nodeTitle(const Node &node)
+{
+    return node.name.isEmpty() ? nodeAddress(node) : node.name;
+}
+
+bool isLeaderless(const Node &node)
+{
+    return node.hasLeader == false || std::ranges::any_of(node.troubles, tellsNoLeader);
+}
+
+QString databaseBytes(qint64 count)
+{
+    return QLocale().formattedDataSize(count, count < (1 << 30) ? 0 : 1);
 }
 
 /// Empty: there is none.
@@ -34,49 +56,92 @@ QString nodeWarning(const Node &node)
     return expiresSoon(node.limits.serverCertificate) ? NodeModel::tr("Cert. expiring") : QString();
 }
 
-std::optional<InstanceState> nodeSign(const Node &node)
-{
-    if (node.isOutOfReach || !node.asked)
-        return std::nullopt;
-    if (!node.reachable || node.kind != Node::Kind::Etcd)
-        return InstanceState::Broken;
-    return nodeWarning(node).isEmpty() ? InstanceState::Alive : InstanceState::Late;
-}
-
 QString nodeStatus(const Node &node)
 {
-    const std::optional<InstanceState> sign = nodeSign(node);
-    if (!sign)
+    if (node.isOutOfReach || !node.asked)
         return node.isOutOfReach ? NodeModel::tr("Not reachable from here")
                                  : NodeModel::tr("Checking...");
-    if (sign == InstanceState::Broken)
+    if (!node.reachable || node.kind != Node::Kind::Etcd)
         return node.reachable ? NodeModel::tr("Other cluster") : NodeModel::tr("Unreachable");
-    if (sign == InstanceState::Late)
-        return nodeWarning(node);
+    if (const QString warning = nodeWarning(node); !warning.isEmpty())
+        return warning;
     return node.unseen ? NodeModel::tr("Reachable") : NodeModel::tr("Healthy");
+}
+
+/// What needs attention on a reachable node, besides a missing leader.
+QStringList nodeWarnings(const Node &node)
+{
+    constexpr qint64 notableLag = 1000; // a busy node is always a few entries behind
+    QStringList warnings;
+    for (const QString &trouble : node.troubles) {
+        if (tellsNoSpace(trouble))
+            warnings += NodeModel::tr("Storage quota exceeded (NOSPACE alarm)");
+        else if (!tellsNoLeader(trouble))
+            warnings += NodeModel::tr("Alarm: %1").arg(trouble);
+    }
+    warnings.removeDuplicates();
+    if (isNearQuota(node) && std::ranges::none_of(node.troubles, tellsNoSpace))
+        warnings += NodeModel::tr("Low space");
+    if (node.raftLag >= notableLag)
+        warnings += NodeModel::tr("Raft lag: %L1").arg(*node.raftLag);
+    if (const CertificateValidity &server = node.limits.serverCertificate; expiresSoon(server))
+        warnings += NodeModel::tr("Certificate valid until %1").arg(recentTimeText(server.until));
+    if (const CertificateValidity &client = node.limits.clientCertificate; expiresSoon(client))
+        warnings +=
+            NodeModel::tr("Client certificate valid until %1").arg(recentTimeText(client.until));
+    return warnings;
+}
+
+/// What the row leaves out, one fact a line.
+QString nodeDetails(const Node &node)
+{
+    QStringList lines{node.endpoint.toString(), wireOf(node)};
+    if (node.isOutOfReach) {
+        lines += NodeModel::tr("This connection goes through a forwarded port or a load balancer, "
+                               "so the member's advertised address is not reachable from here.");
+    } else if (node.asked && node.reachable) {
+        lines += conditionOf(node).isEmpty() && !isLeaderless(node) ? NodeModel::tr("No alarms")
+                                                                    : conditionOf(node);
+        if (node.raftLag)
+            lines += NodeModel::tr("Raft lag: %L1").arg(*node.raftLag);
+    }
+    if (const QDateTime &until = node.limits.serverCertificate.until; until.isValid())
+        lines += NodeModel::tr("Certificate valid until %1").arg(recentTimeText(until));
+    if (const QDateTime &until = node.limits.clientCertificate.until; until.isValid())
+        lines += NodeModel::tr("Client certificate valid until %1").arg(recentTimeText(until));
+    if (node.lastError && node.lastErrorAt.isValid() && !node.isOutOfReach)
+        lines += NodeModel::tr("Last error at %1: %2")
+                     .arg(recentTimeText(node.lastErrorAt), node.lastError->message());
+    lines.removeAll(QString());
+    return lines.join(u'\n');
 }
 
 QString databaseText(const Node &node)
 {
     if (node.databaseSize == 0)
         return NodeModel::tr("Unknown");
-    const auto bytes = [](qint64 count) {
-        return QLocale().formattedDataSize(count, count < (1 << 30) ? 0 : 1);
-    };
-    const QString size = bytes(node.databaseSize);
+    const QString size = databaseBytes(node.databaseSize);
     const qint64 quota = node.limits.quota;
     if (quota < 0)
         return NodeModel::tr("%1 (no quota)").arg(size);
     if (quota == 0)
-        return NodeModel::tr("%1 / %2 (assumed)").arg(size, bytes(defaultQuota));
+        return NodeModel::tr("%1 / %2 (assumed)").arg(size, databaseBytes(defaultQuota));
     return NodeModel::tr("%1 / %2 (%3%)")
-        .arg(size, bytes(quota),
+        .arg(size, databaseBytes(quota),
              QLocale().toString(100 * double(node.databaseSize) / double(quota), 'f', 0));
+}
+
+QString shownDatabase(const Node &node)
+{
+    if (node.databaseSize == 0 || node.limits.quota <= 0)
+        return node.databaseSize == 0 ? QString() : databaseBytes(node.databaseSize);
+    return NodeModel::tr("%1 of %2", "310 MiB of 2.0 GiB")
+        .arg(databaseBytes(node.databaseSize), databaseBytes(node.limits.quota));
 }
 
 } // namespace
 
-QList<NodeModel::ColumnSpec> NodeModel::columns()
+QList<NodeModel::ColumnSpec> NodeModel::columns(const NodeModel *model)
 {
     const auto ifReachable = [](auto text) {
         return [text](const Node &node) {
@@ -113,46 +178,175 @@ QList<NodeModel::ColumnSpec> NodeModel::columns()
                    ? tr("%1  %2").arg(clockText(node.lastErrorAt), node.lastError->message())
                    : condition;
     };
+    const auto shownRole = [role](const Node &node) {
+        return isLeaderless(node) && !node.learner ? QString() : role(node);
+    };
     using Format = ColumnFormat;
-    return {{.title = tr("Endpoint"),
-             .text = endpoint,
-             .format = Format::name(24, 34),
-             .sign = nodeSign},
-            {tr("Name"), &Node::name, Format{11, 12, 2}},
-            {tr("Status"), nodeStatus, Format{15}, nullptr,
-             tr("Result of the last status request from this app.")},
-            {tr("Latency"), ifReachable(latency), Format::number(12, 1),
-             [](const Node &node) { return node.latency.count(); },
-             tr("Round-trip time of the last request.")},
-            {tr("Role"), roleAndUse, Format{16}, nullptr,
+    return {
+        {.title = tr("Node"),
+         .text = endpoint,
+         .format = {40, 44},
+         .toolTip = nodeDetails,
+         .sign = signOf,
+         .shown = nodeTitle},
+        {.title = tr("Name"),
+         .text = &Node::name,
+         .format = {.isPlace = true},
+         .shown =
+             [](const Node &node) { return node.name.isEmpty() ? QString() : nodeAddress(node); }},
+        {.title = tr("Status"),
+         .text = nodeStatus,
+         .format = {56, 60},
+         .help = tr("Result of the last status request from this app."),
+         .toolTip =
+             [model](const Node &node) {
+                 return QString(model->troubleOf(node) + u'\n' + nodeDetails(node)).trimmed();
+             },
+         .shown = [model](const Node &node) { return model->troubleOf(node); }},
+        {tr("Latency"), ifReachable(latency), Format::number(12, 2),
+         [](const Node &node) { return node.latency.count(); },
+         tr("Round-trip time of the last request.")},
+        {.title = tr("Role"),
+         .text = roleAndUse,
+         .help =
              tr("Writes go through the leader. A learner replicates them but does not vote. This "
-                "app uses a spare only while no host of the connection works.")},
-            {.title = tr("Version"),
-             .text = &Node::version,
-             .format = Format{12, 0, 3},
-             .toolTip = [](const Node &node) { return wireOf(node); }},
-            {tr("Database / quota"), ifReachable(databaseText), Format{28, 0, 6},
-             &Node::databaseSize,
-             tr("Size of the v3 database. etcd rejects writes above the quota. If the "
-                "node does not report its quota, the etcd default is assumed.")},
-            {tr("Raft lag"), ifReachable(lag), Format::number(13, 4),
-             [](const Node &node) { return node.raftLag.value_or(0); },
-             tr("Committed raft entries that the node has not applied yet (a lower bound).")},
-            {tr("Certificate expiry"), certificate, Format{21, 21, 5}, nullptr,
-             tr("Expiry date of the server certificate.")},
-            {tr("Last error"), error}};
+                "app uses a spare only while no host of the connection works."),
+         .shown = shownRole},
+        {.title = tr("Version"),
+         .text = &Node::version,
+         .format = Format{10, 0, 1},
+         .toolTip = [](const Node &node) { return wireOf(node); }},
+        {.title = tr("Database"),
+         .text = ifReachable(databaseText),
+         .format = {28, 0, 3},
+         .number = &Node::databaseSize,
+         .help = tr("Size of the v3 database. etcd rejects writes above the quota. If the "
+                    "node does not report its quota, the etcd default is assumed."),
+         .toolTip = ifReachable(databaseText),
+         .shown = ifReachable(shownDatabase)},
+        {tr("Raft lag"), ifReachable(lag)},
+        {tr("Certificate expiry"), certificate},
+        {tr("Last error"), error}};
+}
+
+QStringList NodeModel::exportTitles()
+{
+    QStringList titles;
+    for (const QList<ColumnSpec> all = columns(nullptr); const ColumnSpec &column : all)
+        titles += column.title;
+    titles[Endpoint] = tr("Endpoint");
+    titles[Database] = tr("Database / quota");
+    return titles;
 }
 
 NodeModel::NodeModel()
-    : ColumnModel(columns(), [](const Node &node) {
+    : ColumnModel(columns(this), [](const Node &node) {
         return node.isOutOfReach ? node.id : node.endpoint.toString();
     })
 {}
 
-void NodeModel::setNodes(QList<Node> nodes)
+void NodeModel::setNodes(QList<Node> nodes, const QUrl &inUse)
 {
-    std::ranges::sort(nodes, endpointLess);
+    const QHash<QUrl, Phase> before = std::exchange(m_phases, {});
+    for (const Node &node : std::as_const(nodes)) {
+        if (!node.asked || node.isOutOfReach)
+            continue;
+        const auto known = before.constFind(node.endpoint);
+        const bool isNew = known == before.cend();
+        m_phases[node.endpoint] =
+            !isNew && known->outage == outageOf(node)
+                ? *known
+                : Phase{outageOf(node), QDateTime::currentDateTimeUtc(), isNew};
+    }
+    m_inUse = inUse;
+    std::ranges::sort(nodes, isNodeBefore);
     setRows(nodes);
+}
+
+NodeModel::Outage NodeModel::outageOf(const Node &node)
+{
+    if (!node.reachable)
+        return Outage::Unreachable;
+    return isLeaderless(node) ? Outage::NoLeader : Outage::None;
+}
+
+bool NodeModel::hasOutage() const
+{
+    return std::ranges::any_of(m_phases,
+                               [](const Phase &phase) { return phase.outage != Outage::None; });
+}
+
+InstanceState NodeModel::signOf(const Node &node)
+{
+    if (node.isOutOfReach || !node.asked)
+        return InstanceState::Unchecked;
+    if (!node.reachable || node.kind != Node::Kind::Etcd)
+        return node.reachable ? InstanceState::Broken : InstanceState::Down;
+    if (isLeaderless(node) || !nodeWarnings(node).isEmpty())
+        return InstanceState::Late;
+    return node.unseen ? InstanceState::Unchecked : InstanceState::Alive;
+}
+
+QString NodeModel::troubleOf(const Node &node) const
+{
+    if (node.isOutOfReach)
+        return tr("State unknown: not reachable from here");
+    if (!node.asked || (node.reachable && node.kind != Node::Kind::Etcd))
+        return nodeStatus(node);
+    const Phase phase = m_phases.value(node.endpoint);
+    QString time = wholeDurationText(
+        std::chrono::seconds(phase.since.secsTo(QDateTime::currentDateTimeUtc())));
+    if (phase.isOlder)
+        time = tr("at least %1", "at least 4 min").arg(time);
+    if (!node.reachable) {
+        const QString reason = node.lastError ? node.lastError->reason() : QString();
+        return reason.isEmpty() ? tr("Unreachable for %1").arg(time)
+                                : tr("Unreachable for %1: %2").arg(time, reason);
+    }
+    QStringList parts = nodeWarnings(node);
+    if (isLeaderless(node))
+        parts.prepend(tr("No leader for %1").arg(time));
+    else if (node.unseen)
+        parts += tr("Alarms unknown: %1").arg(whyUnseen(node));
+    return parts.join(u" · ");
+}
+
+bool NodeModel::isInUse(const Node &node) const
+{
+    return node.reachable && !node.isOutOfReach && node.endpoint == m_inUse;
+}
+
+QString NodeModel::badgeOf(const Node &node) const
+{
+    if (isInUse(node))
+        return node.isSpare ? tr("spare in use") : tr("in use");
+    return node.isSpare ? tr("spare") : QString();
+}
+
+QVariant NodeModel::data(const QModelIndex &index, int role) const
+{
+    if (role == Qt::AccessibleTextRole && index.isValid()) {
+        const QString shown = data(index, ShownRole).toString();
+        return shown.isEmpty() && index.column() == Reachable ? data(index, Qt::DisplayRole)
+                                                              : shown;
+    }
+    return ColumnModel::data(index, role);
+}
+
+TableModel::SortKey NodeModel::sortKey(int item, int column) const
+{
+    return column == Endpoint ? SortKey{.text = nodeTitle(items().at(item))}
+                              : ColumnModel::sortKey(item, column);
+}
+
+QString NodeModel::spokenRow(int row) const
+{
+    QStringList cells;
+    for (const Column column : {Endpoint, Name, Leader, Reachable, Latency, Database, Version})
+        cells += data(index(row, column), Qt::AccessibleTextRole).toString();
+    cells.insert(2, badgeOf(at(row)));
+    cells.removeAll(QString());
+    return cells.join(u", ");
 }
 
 } // namespace EtcdRegistry

@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: MIT
+#include "model/facts/nodechanges.h"
+
+#include "model/journal/eventcolumns.h"
+
+#include <algorithm>
+
+namespace EtcdRegistry {
+
+static QList<ColumnModel<NodeChange>::ColumnSpec> nodeChangeColumns()
+{
+    static const RegistryTitles none;
+    auto columns = EventColumns::of<NodeChange>(&none);
+    columns[JournalModel::Text].sign = {};
+    columns[JournalModel::Text].shown = &NodeChange::sentence;
+    return columns;
+}
+
+NodeChangeModel::NodeChangeModel(const JournalModel &journal)
+    : ColumnModel(nodeChangeColumns(),
+                  [](const NodeChange &change) { return QString::number(change.number); })
+{
+    connect(&journal, &JournalModel::appended, this,
+            [this](const QList<JournalEntry> &entries) { add(entries, false); });
+    connect(&journal, &JournalModel::prepended, this,
+            [this](const QList<JournalEntry> &entries) { add(entries, true); });
+    add({journal.entries().begin(), journal.entries().end()}, false);
+}
+
+void NodeChangeModel::setNodes(const QList<Node> &nodes)
+{
+    QHash<QString, QString> names;
+    for (const Node &node : nodes) {
+        const auto isAlike = [&node](const Node &other) {
+            return other.name == node.name || other.endpoint == node.endpoint;
+        };
+        if (!node.name.isEmpty() && std::ranges::count_if(nodes, isAlike) == 1)
+            names.insert(node.endpoint.authority(), node.name);
+    }
+    if (std::exchange(m_names, names) != names)
+        updateRows();
+}
+
+QString NodeChangeModel::spokenRow(int row) const
+{
+    return plainLine(at(row).when().text() + QLatin1StringView(", ") + at(row).sentence);
+}
+
+void NodeChangeModel::add(const QList<JournalEntry> &entries, bool areOlder)
+{
+    constexpr size_t maxEntries = 200;
+    QList<JournalEntry> added;
+    std::ranges::copy_if(entries, std::back_inserter(added), [this](const JournalEntry &entry) {
+        return entry.what == JournalEntry::What::Connected || !sentenceOf(entry, {}).isEmpty();
+    });
+    if (added.isEmpty())
+        return;
+    for (JournalEntry &entry : added)
+        entry.error.reset(); // too long for a row; the journal has it
+    m_entries.insert(areOlder ? m_entries.begin() : m_entries.end(), added.cbegin(), added.cend());
+    m_first -= areOlder ? added.size() : 0;
+    for (; m_entries.size() > maxEntries; ++m_first)
+        m_entries.pop_front();
+    updateRows();
+}
+
+void NodeChangeModel::updateRows()
+{
+    QList<NodeChange> rows;
+    QString followed;
+    qint64 number = m_first;
+    for (const JournalEntry &entry : m_entries) {
+        if (const QString sentence = sentenceOf(entry, followed); !sentence.isEmpty())
+            rows.prepend({entry, number, sentence});
+        if (entry.kind == JournalEntry::Kind::Watch && !entry.instance.isEmpty())
+            followed = entry.instance;
+        ++number;
+    }
+    setRows(rows);
+}
+
+/// Empty: the entry is not shown.
+QString NodeChangeModel::sentenceOf(const JournalEntry &entry, const QString &formerAddress) const
+{
+    using What = JournalEntry::What;
+    if (entry.kind != JournalEntry::Kind::Node && entry.kind != JournalEntry::Kind::Watch)
+        return {};
+    const QString node = m_names.value(entry.instance, entry.instance);
+    switch (entry.what) {
+    case What::NoAnswer:
+        return tr("%1 became unreachable").arg(node);
+    case What::Answers:
+        return tr("%1 became reachable again").arg(node);
+    case What::Leads:
+        return tr("%1 became the leader").arg(node);
+    case What::Moved:
+        return formerAddress.isEmpty() || formerAddress == entry.instance
+                   ? tr("This app switched to %1").arg(node)
+                   : tr("This app switched from %1 to %2")
+                         .arg(m_names.value(formerAddress, formerAddress), node);
+    case What::CutOff:
+        return tr("This app lost its connection");
+    case What::Recovered:
+        return tr("This app reconnected to %1").arg(node);
+    case What::NoLeader:
+        return tr("The cluster lost quorum");
+    case What::Led:
+        return tr("The cluster regained quorum");
+    case What::Replaced:
+        return tr("The cluster was rebuilt");
+    default:
+        return {};
+    }
+}
+
+} // namespace EtcdRegistry

@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: MIT
+#include "etcdcluster.h"
+#include "gui/browser/nodespanel.h"
+#include "gui/widgets/tableview.h"
+#include "isolatedtest.h"
+#include "paintedtext.h"
+#include "testmain.h"
+#include "testwindow.h"
+
+#include <QFileDialog>
+#include <QHeaderView>
+
+using namespace EtcdRegistry;
+using namespace Qt::StringLiterals;
+
+namespace NodesViewTests {
+
+#define TRY_MATCHES(text, pattern)                                                                 \
+    QTRY_VERIFY2((text).contains(QRegularExpression(pattern)), qPrintable(text))
+
+class TestNodesView : public IsolatedTest
+{
+    Q_OBJECT
+
+    static QString paintedRow(TableView &table, int row)
+    {
+        QRect line = table.visualRect(table.model()->index(row, 0));
+        line.setRight(table.viewport()->width());
+        return textIn(paintedTexts(*table.viewport()), line);
+    }
+
+    static QString changesIn(const TestWindow &window)
+    {
+        auto *table = child<TableView>(window.page(), u"failovers"_s);
+        QStringList rows;
+        for (int row = 0; row < table->model()->rowCount(); ++row)
+            rows += paintedRow(*table, row);
+        return rows.join(u'\n');
+    }
+
+private Q_SLOTS:
+    void troubleIsInTheRow()
+    {
+        EtcdCluster etcd({.members = 3, .v2 = false});
+        QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+        QVERIFY(etcd.leaderIndex() == 0 || etcd.moveLeader(etcd.leaderIndex(), 0));
+        const QString address = etcd.endpoints().constFirst().authority();
+        const TestWindow window;
+        window->resize(1024, 700);
+        QVERIFY(window.open(address));
+        window.trigger("showNodes");
+        TableView &table = *child<TableView>(window.page(), u"nodes"_s);
+        TRY_MATCHES(
+            paintedRow(table, 0),
+            uR"(^node1 %1 in use Leader [\d. ]+ms \d+ KiB of 2.0 GiB 3[\d.]+$)"_s.arg(address));
+        TRY_MATCHES(paintedRow(table, 1), uR"(^node2 \S+ spare Follower \d)"_s);
+        TRY_MATCHES(paintedRow(table, 2), uR"(^node3 \S+ spare Follower \d)"_s);
+        QVERIFY(table.isColumnHidden(NodeModel::Reachable));
+
+        const QTemporaryDir folder;
+        QFile file(folder.filePath(u"nodes.tsv"_s));
+        table.exportRows();
+        auto *dialog = table.findChild<QFileDialog *>();
+        Q_EMIT dialog->fileSelected(file.fileName());
+        dialog->reject();
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        QCOMPARE(file.readLine().trimmed().replace('\t', ','),
+                 "Endpoint,Name,Status,Latency,Role,Version,"
+                 "Database / quota,Raft lag,Certificate expiry,Last error");
+        const QString exported = QString::fromUtf8(file.readLine().replace('\t', ','));
+        TRY_MATCHES(exported,
+                    uR"(^http://%1,node1,Healthy,\S+ ms,Leader,.*%\),\d+,No TLS,)"_s.arg(address));
+
+        QVERIFY(etcd.kill(0));
+        TRY_MATCHES(paintedRow(table, 0),
+                    uR"(^node1 \S+ Unreachable for \d+ s: Connection refused)"_s);
+        TRY_MATCHES(changesIn(window), u"node1 became unreachable"_s);
+        TRY_MATCHES(changesIn(window), u"node[23] became the leader"_s);
+        TRY_MATCHES(changesIn(window), u"This app (switched from node1|reconnected) to node[23]"_s);
+        TRY_MATCHES(QString(paintedRow(table, 1) + paintedRow(table, 2)), u"spare in use"_s);
+
+        QVERIFY(etcd.kill(2));
+        TRY_MATCHES(paintedRow(table, 1), uR"(^node2 \S+ spare( in use)? No leader for \d+ s)"_s);
+        TRY_MATCHES(paintedRow(table, 2), uR"(^node3 \S+ spare Unreachable for)"_s);
+        const QString tip = table.model()->index(1, 0).data(Qt::ToolTipRole).toString();
+        QVERIFY2(!tip.contains(u"No alarms"), qPrintable(tip));
+    }
+
+    void onlyWhatNeedsAttentionIsShown()
+    {
+        const QDateTime now = QDateTime::currentDateTimeUtc();
+        Node healthy{.endpoint = QUrl(u"https://a:1"_s), .asked = true, .reachable = true};
+        healthy.raftLag = 3;
+        healthy.limits.serverCertificate = {now.addYears(-1), now.addYears(1)};
+        healthy.lastError = Error{.code = Error::Code::Timeout};
+        healthy.lastErrorAt = now;
+        const auto cellOf = [&](int role, const std::function<void(Node &)> &change) {
+            Node node = healthy;
+            change(node);
+            NodeModel model;
+            model.setNodes({node});
+            const bool looksHealthy = NodeModel::signOf(node) == InstanceState::Alive;
+            return QString((looksHealthy ? u"+"_s : u"-"_s)
+                           + model.index(0, NodeModel::Reachable).data(role).toString());
+        };
+        const auto statusOf = std::bind_front(cellOf, int(NodeModel::ShownRole));
+        QCOMPARE(statusOf([](Node &) {}), u"+"_s);
+        QCOMPARE(cellOf(Qt::AccessibleTextRole, [](Node &) {}), u"+Healthy"_s);
+        const QString tip = cellOf(Qt::ToolTipRole, [](Node &) {});
+        for (const char *fact : {"No alarms", "Raft lag: 3", "Certificate valid", "Last error"})
+            QVERIFY2(tip.contains(QLatin1StringView(fact)), qPrintable(tip));
+
+        QCOMPARE(statusOf([](Node &node) { node.raftLag = 1000; }), u"-Raft lag: %L1"_s.arg(1000));
+        QCOMPARE(statusOf([](Node &node) { node.troubles += u"CORRUPT"_s; }), u"-Alarm: CORRUPT"_s);
+        QCOMPARE(statusOf([](Node &node) { node.asked = false; }), u"-Checking..."_s);
+        QCOMPARE(statusOf([](Node &node) {
+                     node.unseen = Error{.code = Error::Code::PermissionDenied};
+                 }),
+                 u"-Alarms unknown: the node status requires the root role"_s);
+        QVERIFY(statusOf([](Node &node) {
+                    node.hasLeader = false;
+                }).startsWith(u"-No leader for at least"));
+        QVERIFY(statusOf([&](Node &node) {
+                    node.limits.clientCertificate = {now.addYears(-1), now.addDays(2)};
+                }).startsWith(u"-Client certificate valid until"));
+    }
+};
+
+#undef TRY_MATCHES
+
+QTEST_MAIN(TestNodesView)
+
+} // namespace NodesViewTests
+
+#include "tst_nodesview.moc"
