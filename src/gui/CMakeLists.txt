@@ -189,15 +189,17 @@ etcd_registry_library(gui
         app/tourpictures.cpp app/tourpictures.h
 )
 
-target_sources(etcd-registry-gui PRIVATE window/notification.h)
+target_sources(etcd-registry-gui PRIVATE style/desktop.h window/notification.h)
 if(WIN32)
-    etcd_registry_windows_sources(etcd-registry-gui style/motion_win.cpp)
+    etcd_registry_windows_sources(etcd-registry-gui style/desktop_win.cpp style/motion_win.cpp)
     target_sources(etcd-registry-gui PRIVATE window/notification_tray.cpp)
 elseif(APPLE)
-    target_sources(etcd-registry-gui PRIVATE style/motion_mac.cpp window/notification_tray.cpp)
+    target_sources(etcd-registry-gui PRIVATE
+        style/desktop_mac.cpp style/motion_mac.cpp window/notification_tray.cpp)
+    target_link_libraries(etcd-registry-gui PRIVATE "-framework CoreFoundation" "-framework IOKit")
 else()
     target_sources(etcd-registry-gui PRIVATE
-        style/motion_dbus.cpp style/motion_dbus.h window/notification_dbus.cpp)
+        style/desktop_dbus.cpp style/motion_dbus.cpp style/motion_dbus.h window/notification_dbus.cpp)
 endif()
 
 qt_add_resources(etcd-registry-gui tour PREFIX /tour BASE ${PROJECT_SOURCE_DIR}/resources/tour

@@ -41,7 +41,7 @@ class Desktop : public QObject
     Q_OBJECT
     Q_CLASSINFO("D-Bus Interface", "org.freedesktop.Notifications")
 public:
-    QStringList shown;
+    QStringList shown; ///< without the banner's sentences, which have times
 
 public Q_SLOTS:
     // NOLINTNEXTLINE(readability-identifier-naming): the name is the protocol's
@@ -50,7 +50,9 @@ public Q_SLOTS:
     {
         if (replaces == 0)
             shown.append(QString());
-        shown.last() = QString(title + u'\n' + body).trimmed();
+        QStringList lines = QString(title + u'\n' + body).split(u'\n', Qt::SkipEmptyParts);
+        lines.removeIf([](const QString &line) { return line.endsWith(u'.'); });
+        shown.last() = lines.join(u'\n');
         return uint(shown.size());
     }
 };

@@ -2,6 +2,7 @@
 #include "gui/style/theme.h"
 
 #include "gui/style/colors.h"
+#include "gui/style/desktop.h"
 #include "gui/style/keyboardcues.h"
 #include "gui/style/restyle.h"
 #include "gui/style/style.h"
@@ -115,6 +116,24 @@ void installWidgetFilters()
 }
 Q_COREAPP_STARTUP_FUNCTION(installWidgetFilters) // before there is any window
 
+Scheme chosenScheme = Scheme::Light;
+Desktop::ColorScheme desktopScheme = Desktop::ColorScheme::NoPreference;
+
+void applyColors()
+{
+    using Preference = Desktop::ColorScheme;
+    restyle([] {
+        QApplication::setPalette(QPalette()); // the system's
+        const bool isDesktopDark = desktopScheme == Preference::NoPreference
+                                       ? isDark(QApplication::palette())
+                                       : desktopScheme == Preference::Dark;
+        const QPalette colors =
+            palette(chosenScheme == Scheme::System ? isDesktopDark : chosenScheme == Scheme::Dark);
+        QApplication::setPalette(colors);
+        qApp->setStyleSheet(styleSheet(colors));
+    });
+}
+
 } // namespace
 
 void apply(QApplication &application, Scheme scheme)
@@ -125,14 +144,17 @@ void apply(QApplication &application, Scheme scheme)
         style = new Style;
         application.setStyle(style);
     }
-    restyle([&] {
-        application.setPalette(QPalette()); // the system's, which tells whether the desktop is dark
-        const bool dark =
-            scheme == Scheme::Dark || (scheme == Scheme::System && isDark(application.palette()));
-        const QPalette colors = palette(dark);
-        application.setPalette(colors);
-        application.setStyleSheet(styleSheet(colors));
-    });
+    static QPointer<QObject> watch;
+    if (!watch && scheme == Scheme::System) {
+        watch = new QObject(&application);
+        Desktop::watchColorScheme(watch, [](Desktop::ColorScheme preferred) {
+            if (std::exchange(desktopScheme, preferred) != preferred
+                && chosenScheme == Scheme::System)
+                applyColors();
+        });
+    }
+    chosenScheme = scheme;
+    applyColors();
 }
 
 } // namespace EtcdRegistry::Theme

@@ -71,6 +71,7 @@ MainWindow::MainWindow(Settings &settings, QWidget *parent)
     connect(m_tabs, &PageTabs::connected, this, &MainWindow::connected);
     connect(m_tabs, &PageTabs::failed, this, &MainWindow::connectingFailed);
     connect(m_notifier, &Notifier::posted, this, [this] { QApplication::alert(this); });
+    connect(m_notifier, &Notifier::pageRequested, m_tabs, &PageTabs::select);
     connect(m_notifier, &Notifier::failed, m_ui->statusLine, &StatusLine::tell);
     showSettingsError();
     qApp->installEventFilter(this);
@@ -176,7 +177,7 @@ void MainWindow::attach(SessionPage *page)
                                                  : tr("%1: %2").arg(page->name(), message));
     });
     connect(page->alerts(), &Alerts::raised, this,
-            [this, page](const Alert &alert) { m_notifier->add(page->name(), alert); });
+            [this, page](const Alert &alert) { m_notifier->add(page, alert); });
     if (const QString choice = std::exchange(m_choice, {}); !choice.isEmpty()) {
         const auto slash = choice.lastIndexOf(u'/');
         page->browser()->choose(

@@ -11,27 +11,80 @@ using namespace Qt::StringLiterals;
 
 namespace EtcdRegistry {
 
-void showNotification(const QString &title, const QString &text, uint replaced, QObject *context,
+constexpr auto notificationService = "org.freedesktop.Notifications"_L1;
+constexpr auto notificationPath = "/org/freedesktop/Notifications"_L1;
+
+/// Passes on the clicks on our notifications. The desktop also reports those of other programs.
+class NotificationClicks : public QObject
+{
+    Q_OBJECT
+public:
+    explicit NotificationClicks(QObject *parent)
+        : QObject(parent)
+    {
+        const auto listen = [this](const QString &signal, const char *slot) {
+            QDBusConnection::sessionBus().connect(notificationService, notificationPath,
+                                                  notificationService, signal, this, slot);
+        };
+        listen(u"ActivationToken"_s, SLOT(keepToken(uint, QString)));
+        listen(u"ActionInvoked"_s, SLOT(invoke(uint)));
+        listen(u"NotificationClosed"_s, SLOT(forget(uint)));
+    }
+
+    void expect(uint id, const std::function<void()> &clicked) { m_handlers.insert(id, clicked); }
+
+private Q_SLOTS:
+    /// Wayland raises a window only with this token, which Qt takes from the environment.
+    void keepToken(uint id, const QString &token)
+    {
+        if (m_handlers.contains(id))
+            qputenv("XDG_ACTIVATION_TOKEN", token.toUtf8());
+    }
+    void invoke(uint id)
+    {
+        if (const std::function<void()> clicked = m_handlers.value(id))
+            clicked();
+    }
+    void forget(uint id) { m_handlers.remove(id); }
+
+private:
+    QHash<uint, std::function<void()>> m_handlers;
+};
+
+void showNotification(const Notification &notification, uint replaced, QObject *context,
                       const std::function<void(std::optional<uint>)> &done)
 {
     if (!QDBusConnection::sessionBus().isConnected())
         return done({});
-    const QString service = u"org.freedesktop.Notifications"_s,
-                  program = u"etcd-registry-browser"_s;
-    auto message = QDBusMessage::createMethodCall(service, u"/org/freedesktop/Notifications"_s,
-                                                  service, u"Notify"_s);
+    auto *clicks = context->findChild<NotificationClicks *>();
+    if (!clicks)
+        clicks = new NotificationClicks(context);
+    const QString program = u"etcd-registry-browser"_s;
+    auto message = QDBusMessage::createMethodCall(notificationService, notificationPath,
+                                                  notificationService, u"Notify"_s);
     constexpr int defaultTimeout = -1;
+    constexpr uchar normal = 1, critical = 2;
+    const QVariantMap hints{
+        {u"desktop-entry"_s, program},
+        {u"urgency"_s, QVariant::fromValue(notification.isCritical ? critical : normal)}};
     // Desktops show the title as plain text, but interpret markup in the body.
-    message.setArguments({QGuiApplication::applicationDisplayName(), replaced, program, title,
-                          text.toHtmlEscaped(), QStringList(),
-                          QVariantMap{{u"desktop-entry"_s, program}}, defaultTimeout});
+    message.setArguments({QGuiApplication::applicationDisplayName(), replaced, program,
+                          notification.title, notification.text.toHtmlEscaped(),
+                          QStringList{u"default"_s, NotificationClicks::tr("Show")}, hints,
+                          defaultTimeout});
     auto *call =
         new QDBusPendingCallWatcher(QDBusConnection::sessionBus().asyncCall(message), context);
-    QObject::connect(call, &QDBusPendingCallWatcher::finished, context, [call, done] {
-        call->deleteLater();
-        const QDBusPendingReply<uint> reply = *call;
-        done(reply.isError() ? std::nullopt : std::optional(reply.value()));
-    });
+    QObject::connect(call, &QDBusPendingCallWatcher::finished, context,
+                     [call, done, clicks, clicked = notification.clicked] {
+                         call->deleteLater();
+                         const QDBusPendingReply<uint> reply = *call;
+                         if (reply.isError())
+                             return done({});
+                         clicks->expect(reply.value(), clicked);
+                         done(reply.value());
+                     });
 }
 
 } // namespace EtcdRegistry
+
+#include "notification_dbus.moc"

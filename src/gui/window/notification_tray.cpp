@@ -8,7 +8,7 @@
 namespace EtcdRegistry {
 
 /// A notification needs a tray icon, which appears with the first one. Each replaces the last.
-void showNotification(const QString &title, const QString &text, uint, QObject *context,
+void showNotification(const Notification &notification, uint, QObject *context,
                       const std::function<void(std::optional<uint>)> &done)
 {
     if (!QSystemTrayIcon::isSystemTrayAvailable() || !QSystemTrayIcon::supportsMessages())
@@ -19,7 +19,11 @@ void showNotification(const QString &title, const QString &text, uint, QObject *
         tray->setToolTip(QGuiApplication::applicationDisplayName());
         tray->show();
     }
-    tray->showMessage(title, text, QSystemTrayIcon::Warning);
+    QObject::disconnect(tray, &QSystemTrayIcon::messageClicked, context, nullptr);
+    QObject::connect(tray, &QSystemTrayIcon::messageClicked, context, notification.clicked);
+    tray->showMessage(notification.title, notification.text,
+                      notification.isCritical ? QSystemTrayIcon::Critical
+                                              : QSystemTrayIcon::Information);
     done(1);
 }
 

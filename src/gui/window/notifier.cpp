@@ -2,6 +2,8 @@
 #include "gui/window/notifier.h"
 
 #include "base/plaintext.h"
+#include "gui/browser/browser.h"
+#include "gui/page/sessionpage.h"
 #include "gui/window/notification.h"
 #include "model/base/shortener.h"
 
@@ -21,9 +23,10 @@ Notifier::Notifier(QObject *parent)
     });
 }
 
-void Notifier::add(const QString &cluster, const Alert &alert)
+void Notifier::add(SessionPage *page, const Alert &alert)
 {
-    m_burst[{plainLine(cluster), alert.service}] = alert;
+    const QString cluster = page->name();
+    m_burst[{plainLine(cluster), alert.service}] = {alert, page};
     // An incident whose services have all recovered must not head the notification.
     for (auto each = m_burst.begin();
          alert.kind == Alert::Kind::ServiceRecovered && each != m_burst.end();) {
@@ -46,14 +49,17 @@ static QStringList shortServiceNames(QStringList names)
     return names;
 }
 
-/// One line per kind of alert and cluster, the worst first.
+/// One line per kind of alert and cluster, the worst first. The banner's sentences follow it.
 QStringList Notifier::lines() const
 {
-    constexpr qsizetype maxNames = 5;
-    std::map<std::pair<Alert::Kind, QString>, QStringList> groups;
-    for (const auto &[subject, alert] : m_burst)
+    constexpr qsizetype maxNames = 5, maxSentences = 3;
+    std::map<std::pair<Alert::Kind, QString>, QStringList> groups, sentences;
+    for (const auto &[subject, alert] : m_burst) {
         groups[{alert.kind, subject.first}].append(alert.cause.isEmpty() ? plainLine(subject.second)
                                                                          : alert.cause);
+        if (!alert.sentence.isEmpty())
+            sentences[{alert.kind, subject.first}] += plainLine(alert.sentence);
+    }
     QStringList lines;
     for (const auto &[group, services] : groups) {
         const QString &cluster = group.second;
@@ -83,6 +89,7 @@ QStringList Notifier::lines() const
             lines.append(tr("%1 is available again").arg(cluster));
             break;
         }
+        lines += sentences[group].mid(0, maxSentences);
     }
     return lines;
 }
@@ -92,7 +99,18 @@ void Notifier::post()
     const QStringList all = lines();
     const QString title = all.value(0), text = all.mid(1).join(u'\n');
     Q_EMIT posted(title, text);
-    showNotification(title, text, m_notification, this, [this, title](std::optional<uint> id) {
+    std::optional<Entry> worst;
+    bool isCritical = false;
+    for (const auto &[subject, entry] : m_burst) {
+        isCritical |= entry.isCritical();
+        if (!worst || entry.kind < worst->kind)
+            worst = entry;
+        else if (entry.kind == worst->kind && entry.page == worst->page)
+            worst->services += entry.services;
+    }
+    const Notification notification{title, text, isCritical,
+                                    [this, target = worst.value_or(Entry())] { open(target); }};
+    showNotification(notification, m_notification, this, [this, title](std::optional<uint> id) {
         if (id) {
             m_notification = *id;
             return;
@@ -101,6 +119,26 @@ void Notifier::post()
                          "is running.")
                           .arg(title));
     });
+}
+
+void Notifier::open(const Entry &entry)
+{
+    if (!entry.page || entry.page->state() != SessionPage::State::Open)
+        return;
+    Q_EMIT pageRequested(entry.page);
+    Browser *browser = entry.page->browser();
+    if (entry.services.isEmpty())
+        browser->showNodes();
+    else if (entry.services.size() == 1)
+        browser->choose(Scope::of(entry.services.constFirst()));
+    else if (entry.kind <= Alert::Kind::ServiceDown)
+        browser->setPage(Browser::Page::Problems);
+    else
+        browser->setScope({});
+    QWidget *window = entry.page->window();
+    window->setWindowState(window->windowState() & ~Qt::WindowMinimized);
+    window->raise();
+    window->activateWindow();
 }
 
 } // namespace EtcdRegistry

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/session/alerts.h"
 
+#include "model/facts/statustext.h"
 #include "model/rows/headline.h"
 #include "model/rows/servicestate.h"
 #include "model/session/session.h"
@@ -51,8 +52,13 @@ bool Alerts::isWanted(const ServiceId &service) const
 
 void Alerts::raise(Alert::Kind kind, const ServiceId &service)
 {
-    if (isWanted(service))
-        Q_EMIT raised({kind, m_titles.placeAndName(service)});
+    if (!isWanted(service))
+        return;
+    Alert alert{.kind = kind, .service = m_titles.placeAndName(service), .services = {service}};
+    if (const ServiceCounts *counts = findService(m_services, service);
+        counts && kind == Alert::Kind::ServiceDown)
+        alert.sentence = whatHappenedTo(*counts, alert.service);
+    Q_EMIT raised(alert);
 }
 
 void Alerts::checkCauses(const QList<Cause> &causes)
@@ -77,7 +83,8 @@ void Alerts::checkCauses(const QList<Cause> &causes)
             down += m_titles.placeAndName(id);
         if (!known.contains(identity)
             && std::ranges::any_of(services, [this](const ServiceId &id) { return isWanted(id); }))
-            Q_EMIT raised({Alert::Kind::Cause, identity, causeText(cause, m_titles), down});
+            Q_EMIT raised(
+                {Alert::Kind::Cause, identity, causeText(cause, m_titles), down, {}, services});
     }
 }
 
@@ -114,8 +121,14 @@ void Alerts::checkCluster()
                                     ? Alert::Kind::QuorumLost
                                     : Alert::Kind::Unreachable);
     // Also for single services, because their outages go unnoticed meanwhile.
-    if (std::exchange(m_clusterState, state) != state && !m_choices.isEmpty())
-        Q_EMIT raised({state, {}});
+    if (std::exchange(m_clusterState, state) == state || m_choices.isEmpty())
+        return;
+    Alert alert{state, {}};
+    if (alert.isCritical())
+        alert.sentence =
+            troubleOf(status, m_session.nodes(), Session::Clock::now(), m_session.usesBothApis())
+                .text;
+    Q_EMIT raised(alert);
 }
 
 void Alerts::checkRegistrations(const QList<Registration> &registrations)

@@ -26,9 +26,17 @@ struct Alert
     }; ///< the worst first
 
     Kind kind = Kind::ServiceDown;
-    QString service;    ///< a plain line; empty: the alert is about the cluster
-    QString cause{};    ///< see Cause::text(); `service` then identifies the cause
-    QStringList down{}; ///< the services that the cause has taken down
+    QString service;             ///< a plain line; empty: the alert is about the cluster
+    QString cause{};             ///< see Cause::text(); `service` then identifies the cause
+    QStringList down{};          ///< the services that the cause has taken down
+    QString sentence{};          ///< the banner's, for an outage without a cause
+    QList<ServiceId> services{}; ///< that it is about
+
+    /// Whether a service is down, or the connection or quorum is lost.
+    bool isCritical() const
+    {
+        return kind == Kind::Cause ? !down.isEmpty() : kind <= Kind::ServiceDown;
+    }
 
     bool operator==(const Alert &) const = default;
 };
