@@ -52,6 +52,7 @@ etcd_registry_tests(gui
         verdict
         wall
         nodesview
+        desktop
         referencewindow
         windowfiles
         windowguards

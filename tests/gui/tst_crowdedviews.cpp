@@ -11,8 +11,6 @@
 #include "gui/style/fonts.h"
 #include "gui/style/measures.h"
 #include "gui/style/painting.h"
-#include "gui/wall/wall.h"
-#include "gui/wall/walltile.h"
 #include "gui/widgets/shortenedlabel.h"
 #include "gui/widgets/tableview.h"
 #include "gui/window/signsdialog.h"
@@ -204,31 +202,6 @@ private Q_SLOTS:
             QCOMPARE(cell.data(TableModel::PlaceRole),
                      RegistryTitles(session().services()).place(each.id()));
         }
-    }
-
-    void keepsWallTilesDistinct()
-    {
-        Wall wall(session(), m_window->settings(), {}, nullptr);
-        wall.setAttribute(Qt::WA_DeleteOnClose, false);
-        wall.resize(1280, 720);
-        wall.show();
-        QMap<QString, QString> seen; // what each service reads as
-        for (int page = 0; page < 10; ++page) {
-            for (const auto tiles = wall.findChildren<WallTile *>(); const WallTile *tile : tiles) {
-                if (tile->content().name.isEmpty())
-                    continue;
-                const WallTile::Line name = tile->nameLine();
-                QVERIFY2(Theme::textWidth(name.font, name.text) < tile->width(),
-                         qPrintable(name.text));
-                QVERIFY(tile->text().contains(stateName(tile->content().state)));
-                seen.insert(tile->content().place + placeSeparator + tile->content().name,
-                            name.text + u' ' + tile->placeLine().text.section(u" · "_s, 0, 0));
-            }
-            QTest::keyClick(&wall, Qt::Key_Right);
-        }
-        QCOMPARE(QSet<QString>(seen.cbegin(), seen.cend()).size(), seen.size());
-        QCOMPARE(seen.size(), session().services().size());
-        QVERIFY(seen.contains(u"/acme/discovery / blue / ledger"_s));
     }
 
     void explainsEveryStateWord()

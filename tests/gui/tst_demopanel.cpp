@@ -96,7 +96,7 @@ private Q_SLOTS:
         auto *wall = demo.window().findChild<Wall *>();
         QTRY_COMPARE(QApplication::activeWindow(), wall);
         const auto *headline = child<QLabel>(*wall, u"wallHeadline"_s);
-        const QString healthy = u"Services: 23 healthy · 68 instances"_s;
+        const QString healthy = u"All services are healthy"_s;
         QTRY_COMPARE(headline->text(), healthy);
 
         QTest::keyClick(wall, Qt::Key_K);

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "crowdedwindow.h"
 #include "etcdcluster.h"
 #include "fill.h"
 #include "gui/style/theme.h"
@@ -8,6 +9,7 @@
 #include "gui/wall/wallpage.h"
 #include "gui/wall/walltexts.h"
 #include "gui/wall/walltile.h"
+#include "gui/wall/walltiles.h"
 #include "gui/window/mainwindow.h"
 #include "hostiletexts.h"
 #include "isolatedtest.h"
@@ -50,6 +52,11 @@ QStringList namesOf(const WallPage &page)
     return names;
 }
 
+WallPage pageOf(const QList<ServiceCounts> &services, int page, int room)
+{
+    return wallPage(services, page, [room](int) { return room; });
+}
+
 QStringList textsIn(const QWidget &widget)
 {
     QStringList texts{widget.windowTitle()};
@@ -80,6 +87,8 @@ private Q_SLOTS:
     void headsWithTheCause();
     void isReadFromAfar_data();
     void isReadFromAfar();
+    void showsTheCrowdedCluster();
+    void tellsNamesakesApart();
     void countsTheRest();
     void tellsWhatHappens();
     void staysPlain();
@@ -155,24 +164,24 @@ void TestWall::hasTheWorstOnItsFirstPages()
                                         service(u"d"_s),
                                         service(u"e10"_s, InstanceState::Broken),
                                         service(u"e9"_s)};
-    QCOMPARE(namesOf(wallPage(services, 0, 6)),
+    QCOMPARE(namesOf(pageOf(services, 0, 6)),
              (QStringList{u"c"_s, u"e10"_s, u"a"_s, u"b"_s, u"d"_s, u"e9"_s}));
 
-    const WallPage first = wallPage(services, 0, 4); // one place is for the others
+    const WallPage first = pageOf(services, 0, 3);
     QCOMPARE(namesOf(first), (QStringList{u"c"_s, u"e10"_s, u"a"_s}));
     QCOMPARE(first.others, 3);
     QCOMPARE(first.othersInTrouble, 0);
-    const WallPage second = wallPage(services, 1, 4);
+    const WallPage second = pageOf(services, 1, 3);
     QCOMPARE(namesOf(second), (QStringList{u"b"_s, u"d"_s, u"e9"_s}));
     QCOMPARE(second.othersInTrouble, 2);
     QCOMPARE(second.worstOther, ServiceState::Degraded);
-    QCOMPARE(wallPage(services, 2, 4), first);
-    QCOMPARE(wallPage(services, -1, 4), second);
+    QCOMPARE(pageOf(services, 2, 3), first);
+    QCOMPARE(pageOf(services, -1, 3), second);
 
-    QCOMPARE(wallPage(services, 0, 2).othersInTrouble, 1);
-    QCOMPARE(wallPage(services, 0, 2).next, 1);
-    QCOMPARE(wallPage(services, 1, 2).next, 0);
-    QCOMPARE(wallPage({}, 5, 1), WallPage());
+    QCOMPARE(pageOf(services, 0, 1).othersInTrouble, 1);
+    QCOMPARE(pageOf(services, 0, 1).next, 1);
+    QCOMPARE(pageOf(services, 1, 1).next, 0);
+    QCOMPARE(pageOf({}, 5, 1), WallPage());
 }
 
 /// The services of 100,000 instances may change ten times a second: ten times as many must not take
@@ -187,7 +196,7 @@ void TestWall::hasTimeForManyServices()
         qint64 shortest = std::numeric_limits<qint64>::max();
         for (int i = 0; i < 5; ++i) {
             const std::clock_t start = std::clock(); // processor time, which load does not stretch
-            [&] { QCOMPARE(wallPage(services, 0, 16).others, count - 15); }();
+            [&] { QCOMPARE(pageOf(services, 0, 16).others, count - 16); }();
             shortest = std::min<qint64>(shortest, std::clock() - start);
         }
         return shortest;
@@ -226,9 +235,10 @@ void TestWall::headsWithTheCause()
     QCOMPARE(headlineText(update, false, false).sign, InstanceState::Unchecked);
     update.services += service(u"b"_s, InstanceState::Broken);
     QCOMPARE(headlineText(update, true, false).sign, signOf(ServiceState::Degraded));
-    QVERIFY(headlineText(update, true, false).text.contains(u"1 degraded, 1 healthy"_s));
+    QCOMPARE(headlineText(update, true, false).text, headlineOf(update).text);
 
     update.causes += Cause{.where = u"db.corp"_s, .degraded = {update.services.constLast().id()}};
+    update.causes.last().isConfirmed = true;
     QCOMPARE(headlineText(update, true, false).text,
              causeText(update.causes.constFirst(), RegistryTitles()));
     QVERIFY(!headlineText(update, true, true).text.contains(u"db.corp"_s));
@@ -251,15 +261,74 @@ void TestWall::isReadFromAfar()
         services += u"service-%1"_s.arg(i);
     QVERIFY(put(services));
     const auto wall = this->wall(size);
+    Theme::apply(*qApp, Theme::Scheme::Light); // as when the desktop changes its style
     QCOMPARE(wall->size(), size);
     const QList<const WallTile *> tiles = tilesOf(*wall);
-    QVERIFY(tiles.size() >= 12);
+    QCOMPARE(tiles.size(), services.size());
     const int height = std::min(size.height(), size.width() * 9 / 16);
+    QVERIFY(child<QLabel>(*wall, u"wallHeadline"_s)->font().pixelSize() * 32 >= height);
     for (const WallTile *tile : tiles) {
-        QVERIFY2(tile->nameFont().pixelSize() * 25 >= height,
-                 qPrintable(QString::number(tile->nameFont().pixelSize())));
+        QTRY_VERIFY2(tile->font().pixelSize() * 36 >= height,
+                     qPrintable(QString::number(tile->font().pixelSize())));
         QVERIFY(wall->rect().contains(QRect(tile->mapTo(wall.get(), QPoint()), tile->size())));
     }
+}
+
+void TestWall::showsTheCrowdedCluster()
+{
+    CrowdedCluster cluster;
+    QVERIFY2(cluster.start(), qPrintable(cluster.error()));
+    const CrowdedWindow window;
+    QVERIFY(window.open(cluster));
+    const auto check = [&](const QSize &size) {
+        Wall wall(window.session(), window.settings(), {}, nullptr);
+        wall.setAttribute(Qt::WA_DeleteOnClose, false);
+        wall.resize(size);
+        wall.show();
+        drainEvents();
+        QCOMPARE(wall.size(), size);
+        const QList<WallTile *> tiles = wall.findChildren<WallTile *>();
+        QCOMPARE(tiles.size(), window.session().services().size());
+        QSet<QString> titles;
+        QMap<bool, int> typeSizes;
+        QRegion taken;
+        for (WallTile *tile : tiles) {
+            const WallTile::Content &content = tile->content();
+            const QRect top(0, 0, tile->width(), tile->height() / (content.isLarge ? 2 : 1));
+            const QString title = textIn(paintedTexts(*tile), top);
+            QVERIFY2(!title.contains(u'…') && !title.contains(u"<cut>"), qPrintable(title));
+            QVERIFY2(!titles.contains(title), qPrintable(title));
+            titles.insert(title);
+            QCOMPARE(content.isLarge, content.state == InstanceState::Down
+                                          || content.state == InstanceState::Late
+                                          || content.state == InstanceState::Question);
+            QVERIFY(content.isLarge || tile->text().contains(stateName(content.state)));
+            QCOMPARE(tile->font().pixelSize(),
+                     typeSizes.value(content.isLarge, tile->font().pixelSize()));
+            typeSizes.insert(content.isLarge, tile->font().pixelSize());
+            QVERIFY(tile->parentWidget()->rect().contains(tile->geometry()));
+            QVERIFY(!taken.intersects(tile->geometry()));
+            taken += tile->geometry();
+        }
+    };
+    check({1024, 700});
+    check({1920, 1080});
+    cluster.killHost();
+    cluster.crashService();
+    QTRY_COMPARE(window.session().counts().downServices, 2);
+    check({1024, 700});
+    check({1920, 1080});
+}
+
+void TestWall::tellsNamesakesApart()
+{
+    QCOMPARE(distinctPlaces({u"a / shop"_s, u"a / shop / eu"_s, u"a / shop / us"_s}),
+             (QStringList{u"shop"_s, u"eu"_s, u"us"_s}));
+    QCOMPARE(distinctPlaces({u"a (v2) / shop"_s, u"a (v3) / shop"_s}),
+             (QStringList{u"(v2)"_s, u"(v3)"_s}));
+    const QStringList swapped{u"a / b / c"_s, u"b / a / c"_s};
+    QCOMPARE(distinctPlaces(swapped), swapped);
+    QCOMPARE(distinctPlaces({u"•••"_s, u"•••"_s}), (QStringList{u"••• #1"_s, u"••• #2"_s}));
 }
 
 void TestWall::countsTheRest()
@@ -274,12 +343,11 @@ void TestWall::countsTheRest()
     QVERIFY(put(services));
     QVERIFY(m_cluster.put(Api::V3, u"services/%1/zombie/1"_s.arg(m_nameSpace), "{"));
     const auto isShown = [&](const QString &part) {
-        return std::ranges::any_of(
-            tilesOf(*wall), [&](const WallTile *tile) { return tile->text().contains(part); });
+        return textIn(wall->findChild<WallTiles *>()).contains(part);
     };
     QTRY_VERIFY2(isShown(u"zombie"_s), qPrintable(textsIn(*wall).join(u'\n')));
     const QString others =
-        u"and %1 more, all healthy"_s.arg(QLocale().toString(2002 - tilesOf(*wall).size()));
+        u"and %1 more, all healthy"_s.arg(QLocale().toString(2001 - tilesOf(*wall).size()));
     QTRY_VERIFY2(isShown(others), qPrintable(textsIn(*wall).join(u'\n')));
 
     // To the next page, and back
@@ -303,10 +371,10 @@ void TestWall::tellsWhatHappens()
                               .hostname = u"10.0.0.7"_s,
                               .port = 8080}});
     QTRY_VERIFY(says(u" / orders: 10.0.0.7:8080 joined"_s));
-    QTRY_VERIFY(says(u"joined just now"_s));
+    QTRY_VERIFY(says(u"1 healthy"_s) && says(u"1 service · 1 instance · 1 node"_s));
     const Registration held = m_session->registry().registrations().first();
     m_session->registry().change(held.id, R"({"stage":"second"})");
-    QTRY_VERIFY(says(u"second"_s));
+    QTRY_VERIFY2(says(u"second"_s), qPrintable(textIn(wall.get())));
 
     // One key, and strangers see no address and no document
     QTest::keyClick(wall.get(), Qt::Key_M);
@@ -318,10 +386,16 @@ void TestWall::tellsWhatHappens()
     QTRY_VERIFY(says(u"an instance left"_s));
     QVERIFY(!says(u"10.0.0.7"_s));
 
+    QVERIFY(put({u"web"_s}));
+    const auto saysHealthy = [&] { return says(u"healthy"_s) || says(u"Healthy"_s); };
+    QTRY_VERIFY(saysHealthy());
+    m_session->setPaused(true);
+    QTRY_VERIFY(says(u"Paused"_s) && !saysHealthy());
+    m_session->setPaused(false);
     m_cluster.suspend(0);
-    QTRY_VERIFY(says(u"Connection lost"_s));
+    QTRY_VERIFY(says(u"Connection lost"_s) && !saysHealthy());
     m_cluster.resume(0);
-    QTRY_VERIFY(says(u"Connected,"_s));
+    QTRY_VERIFY(saysHealthy());
 }
 
 void TestWall::staysPlain()
@@ -391,11 +465,11 @@ void TestWall::captionsAreNeverHeartbeats()
     for (int i = 0; i < 100; ++i) {
         stamps += change(QString::number(i), u"seen"_s,
                          i % 2 == 0 ? "1800000000123" : R"("2027-01-02T03:04:05Z")");
-        counters += change(u"k"_s, u"load"_s, QByteArray::number(i));
+        counters += change(u"k"_s, i % 2 == 0 ? u"load"_s : u"memory"_s, QByteArray::number(i));
         edits += change(QString::number(i), u"weight"_s, "5");
     }
     QCOMPARE(shownAfter(stamps), shownAfter({expiry}));
-    QCOMPARE(shownAfter(counters), shownAfter(counters.first(2)));
+    QCOMPARE(shownAfter(counters), shownAfter(counters.first(3)));
     QCOMPARE(shownAfter(edits).size(), 3);
     QCOMPARE(shownAfter(edits).constFirst(), shownAfter({expiry}).constFirst());
 }

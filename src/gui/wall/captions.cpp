@@ -50,21 +50,23 @@ void Captions::add(const QList<JournalEntry> &entries, const RegistryTitles &tit
     show();
 }
 
-/// A change of time stamps alone, or of the same fields as the last time.
 bool Captions::isHeartbeat(const JournalEntry &entry)
 {
     if (entry.kind != JournalEntry::Kind::Changed || entry.ownChange != OwnChange::None) {
-        m_changedFields.remove(entry.key);
+        if (entry.kind == JournalEntry::Kind::Left || entry.kind == JournalEntry::Kind::Expired
+            || entry.kind == JournalEntry::Kind::Gone)
+            m_changedFields.remove(entry.key);
         return false;
     }
     static const QRegularExpression time(
         QStringLiteral(R"re(^"?(\d{10,}(\.\d+)?|\d{4}-\d\d-\d\d[T ]\d\d:.*)"?$)re"));
-    QStringList names;
+    QSet<QString> &known = m_changedFields[entry.key];
+    const qsizetype before = known.size();
     for (const FieldChange &field : entry.difference.fields) {
         if (!time.match(QString::fromUtf8(field.after)).hasMatch())
-            names += field.name;
+            known += field.name;
     }
-    return names.isEmpty() || std::exchange(m_changedFields[entry.key], names) == names;
+    return known.size() == before;
 }
 
 void Captions::note(const QString &action)

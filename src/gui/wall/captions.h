@@ -5,6 +5,7 @@
 #include "model/rows/registrytitles.h"
 
 #include <QElapsedTimer>
+#include <QSet>
 #include <QTimer>
 #include <QWidget>
 
@@ -25,6 +26,8 @@ public:
     /// Where much happens, only the last ones are shown. Heartbeats never are, and a changed
     /// document displaces no other caption.
     void add(const QList<JournalEntry> &entries, const RegistryTitles &titles);
+    /// Whether only time stamps have changed, or fields that have changed before. Remembers them.
+    bool isHeartbeat(const JournalEntry &entry);
     void note(const QString &action); ///< acknowledges what the presenter has started
     void setMasked(bool isMasked);
     void setMoving(bool isMoving) { m_isMoving = isMoving; } ///< else they go without fading
@@ -37,15 +40,14 @@ private:
         QString note{}; ///< instead of the entry
     };
 
-    bool isHeartbeat(const JournalEntry &entry);
     void show();
 
     std::array<WallLine *, 3> m_lines;
-    QList<Caption> m_captions;                   ///< the oldest first
-    QList<JournalEntry> m_waiting;               ///< to be shown as soon as the lines may change
-    QElapsedTimer m_changed;                     ///< since the lines have changed
-    QTimer m_timer;                              ///< runs while there are captions
-    QHash<QString, QStringList> m_changedFields; ///< by the key, in its last change
+    QList<Caption> m_captions;                     ///< the oldest first
+    QList<JournalEntry> m_waiting;                 ///< to be shown as soon as the lines may change
+    QElapsedTimer m_changed;                       ///< since the lines have changed
+    QTimer m_timer;                                ///< runs while there are captions
+    QHash<QString, QSet<QString>> m_changedFields; ///< by key
     RegistryTitles m_titles;
     bool m_isMasked = false;
     bool m_isMoving = true;

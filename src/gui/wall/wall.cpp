@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "gui/wall/wall.h"
 
+#include "gui/style/desktop.h"
 #include "gui/style/fonts.h"
 #include "gui/style/measures.h"
 #include "gui/style/motion.h"
@@ -43,6 +44,8 @@ Wall::Wall(Session &session, Settings &settings, const QString &title, QWidget *
     setFocusPolicy(Qt::StrongFocus);
     setFocus(); // else the first button has it, and the space bar
 
+    for (const JournalEntry &entry : session.journal().entries())
+        m_captions->isHeartbeat(entry); // to learn which fields keep changing
     connect(&session.journal(), &JournalModel::appended, this,
             [this](const QList<JournalEntry> &entries) {
                 m_captions->add(entries, RegistryTitles(m_session.services()));
@@ -66,6 +69,7 @@ Wall::Wall(Session &session, Settings &settings, const QString &title, QWidget *
 void Wall::setUpLayout()
 {
     m_titleLabel->setTextFormat(Qt::PlainText);
+    m_cluster->setObjectName("wallTotals");
     m_headline->setObjectName("wallHeadline");
     m_headline->setWordWrap(true);
     auto *leave = new QPushButton(tr("E&xit full screen"), this);
@@ -73,18 +77,20 @@ void Wall::setUpLayout()
     connect(leave, &QPushButton::clicked, this, &QWidget::close);
 
     auto *head = new QHBoxLayout;
-    head->addWidget(m_titleLabel);
-    head->addWidget(m_cluster, 1);
-    head->addLayout(m_buttons);
+    head->addWidget(m_titleLabel, 1);
+    head->addWidget(m_cluster);
+    auto *foot = new QHBoxLayout;
+    foot->addWidget(m_captions, 1);
+    foot->addLayout(m_buttons);
     for (QWidget *button : std::initializer_list<QWidget *>{m_mask, leave}) {
         button->setFocusPolicy(Qt::TabFocus);
-        head->addWidget(button);
+        foot->addWidget(button);
     }
     auto *layout = new QVBoxLayout(this);
     layout->addLayout(head);
     layout->addWidget(m_headline);
     layout->addWidget(m_tiles, 1);
-    layout->addWidget(m_captions);
+    layout->addLayout(foot);
 }
 
 void Wall::addButton(QPushButton *button, Qt::Key key)
@@ -135,38 +141,59 @@ void Wall::showCluster()
     const StatusText told =
         farText(m_session.status(), m_session.nodes(), m_session.isPaused(),
                 m_session.waitingChanges(), Session::Clock::now(), m_session.usesBothApis());
-    const bool isWell = told.sign == InstanceState::Alive;
+    const QList<Node> &nodes = m_session.nodes();
+    const qsizetype reachable = std::ranges::count(nodes, true, &Node::reachable);
+    const int services = int(m_session.services().size());
+    QStringList totals{services == 1 ? tr("1 service") : tr("%Ln services", nullptr, services),
+                       instancesText(m_session.counts().total())};
+    if (reachable < nodes.size() || !m_session.isSilent())
+        totals += nodes.size() == 1 && reachable == 1
+                      ? tr("1 node")
+                      : tr("%1 of %2 nodes").arg(reachable).arg(nodes.size());
+    if (told.sign == InstanceState::Alive && !m_session.knowsPast())
+        totals = {pastLoadingText()};
+    else if (told.sign == InstanceState::Expiring)
+        totals = {told.text};
     // No green sign: above an outage it would read as the state of the services.
-    m_cluster->say(isWell ? std::nullopt : told.sign,
-                   isWell && !m_session.knowsPast() ? pastLoadingText() : told.text);
-    m_cluster->setUrgent(!isWell);
-    const bool isComplete = m_session.knowsPast() && m_session.errors().isEmpty();
+    const bool isWarning = told.sign == InstanceState::Late || told.sign == InstanceState::Expiring;
+    m_cluster->setUrgent(isWarning);
+    m_cluster->setForegroundRole(isWarning ? QPalette::WindowText : QPalette::PlaceholderText);
+    m_cluster->say(isWarning ? told.sign : std::nullopt, totals.join(u" · "));
     const StatusText headline =
-        told.sign == InstanceState::Broken
+        told.sign == InstanceState::Broken || told.sign == InstanceState::Paused
             ? told
-            : headlineText(*m_session.update(), isComplete, m_mask->isChecked());
+            : headlineText(*m_session.update(), isCurrentAndComplete(m_session),
+                           m_mask->isChecked());
     m_headline->say(headline.sign, headline.text);
     m_headline->setUrgent(headline.sign != InstanceState::Alive);
+    m_headline->setFixedHeight(m_headline->sizeHint().height());
 }
 
-void Wall::resizeEvent(QResizeEvent *event)
+bool Wall::event(QEvent *event)
 {
-    const QFont font = Theme::farFont(size());
-    for (QWidget *each : findChildren<QWidget *>()) { // the style sheet keeps them from inheriting
-        if (!qobject_cast<QAbstractButton *>(each))   // the presenter is near
-            each->setFont(font);
-    }
-    QFont bold = font;
-    bold.setWeight(QFont::DemiBold);
-    m_titleLabel->setFont(bold);
-    bold.setPixelSize(font.pixelSize() * 4 / 3);
-    m_headline->setFont(bold);
-    m_headline->setFixedHeight(m_headline->sizeHint().height());
-    const double scale = Measures::scaleOf(font);
-    const int margin = int(Measures::gap() * scale);
-    layout()->setContentsMargins(margin, margin, margin, margin / 2);
-    layout()->setSpacing(margin / 2);
-    QWidget::resizeEvent(event);
+    if (event->type() == QEvent::Show)
+        m_screenAwake = Desktop::keepScreenAwake(tr("Showing services in full screen"));
+    else if (event->type() == QEvent::Hide)
+        m_screenAwake.reset();
+    else if (event->type() == QEvent::Resize || event->type() == QEvent::StyleChange)
+        fitFonts(); // a new style sheet resets them
+    return QWidget::event(event);
+}
+
+void Wall::fitFonts()
+{
+    QFont font = Theme::farFont(size());
+    const int em = font.pixelSize();
+    font.setPixelSize(std::max(em * 2 / 3, Measures::units(12)));
+    for (WallLine *line : m_captions->findChildren<WallLine *>() << m_cluster)
+        line->setFont(font);
+    font.setPixelSize(em * 11 / 10);
+    font.setWeight(QFont::DemiBold);
+    m_titleLabel->setFont(font);
+    m_headline->setFont(font);
+    layout()->setContentsMargins(em * 5 / 4, em * 3 / 4, em * 5 / 4, em / 2);
+    layout()->setSpacing(em / 2);
+    showCluster();
 }
 
 void Wall::keyPressEvent(QKeyEvent *event)

@@ -3,6 +3,8 @@
 
 #include <QWidget>
 
+#include <memory>
+
 class QBoxLayout;
 class QCheckBox;
 class QLabel;
@@ -17,9 +19,9 @@ class WallLine;
 class WallTiles;
 
 /// Presentation mode: a window that shows to a whole room how a registry fares. It has the state of
-/// the cluster, a headline, a tile for each service, and the journal as captions, all of it large
-/// enough to be read from five metres. On request it has no addresses, for the eyes and for screen
-/// readers. Escape closes it, which deletes it. Must not outlive the session and the settings.
+/// the cluster, a headline, a tile for each service, and the journal as captions. On request it has
+/// no addresses, for the eyes and for screen readers. It keeps the screen awake while it is shown.
+/// Escape closes it, which deletes it. Must not outlive the session and the settings.
 class Wall : public QWidget
 {
     Q_OBJECT
@@ -33,11 +35,12 @@ public:
     void addButton(QPushButton *button, Qt::Key key);
 
 protected:
-    void resizeEvent(QResizeEvent *event) override;
+    bool event(QEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
     void setUpLayout();
+    void fitFonts();
     void setMasked(bool isMasked);
     void setMoving(bool isMoving);
     void showCluster();
@@ -51,6 +54,7 @@ private:
     QBoxLayout *m_buttons;
     WallTiles *m_tiles;
     Captions *m_captions;
+    std::unique_ptr<QObject> m_screenAwake;
 };
 
 } // namespace EtcdRegistry

@@ -7,8 +7,7 @@
 #include "gui/style/painting.h"
 
 #include <QPainter>
-
-#include <cmath>
+#include <QtMath>
 
 namespace EtcdRegistry {
 
@@ -20,8 +19,10 @@ WallLine::WallLine(QWidget *parent)
 
 void WallLine::say(std::optional<InstanceState> sign, const QString &text)
 {
-    if (std::exchange(m_sign, sign) != sign)
+    if (std::exchange(m_sign, sign) != sign) {
+        updateGeometry();
         update();
+    }
     setText(plainLine(text));
 }
 
@@ -37,13 +38,22 @@ void WallLine::setOpacity(double opacity)
         update();
 }
 
-QSize WallLine::sizeHint() const
+/// The room beside the text: for the sign, and for the ground of an urgent or wrapping line.
+QMarginsF WallLine::textMargins() const
 {
     const double scale = Measures::scaleOf(font());
-    const double width = fontMetrics().horizontalAdvance(text())
-                         + (Measures::signColumn() + 2 * Measures::gap()) * scale;
-    return {int(std::ceil(width)),
-            (wordWrap() ? 2 : 1) * fontMetrics().height() + int(2 * Measures::narrowGap() * scale)};
+    const double padding = m_isUrgent || wordWrap() ? Measures::gap() * scale : 0;
+    return {padding + (m_sign ? Measures::signColumn() * scale : 0), 0, padding, 0};
+}
+
+QSize WallLine::sizeHint() const
+{
+    const int needed =
+        qCeil(QSizeF(Theme::textWidth(font(), text()), 0).grownBy(textMargins()).width());
+    const double padding =
+        (wordWrap() ? Measures::gap() : Measures::hairGap()) * Measures::scaleOf(font());
+    return {needed + 1,
+            (wordWrap() && needed >= width() ? 2 : 1) * fontMetrics().height() + int(2 * padding)};
 }
 
 QSize WallLine::minimumSizeHint() const
@@ -58,20 +68,22 @@ void WallLine::paintEvent(QPaintEvent *)
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setOpacity(m_opacity);
     if (m_isUrgent && m_sign) {
-        QColor ground = Theme::color(*m_sign, palette());
-        ground.setAlphaF(0.2f);
+        using enum Theme::Role;
+        const bool isOutage = m_sign == InstanceState::Down || m_sign == InstanceState::Broken;
         painter.setPen(Qt::NoPen);
-        painter.setBrush(ground);
+        painter.setBrush(Theme::color(isOutage                        ? ErrorBase
+                                      : m_sign == InstanceState::Late ? WarningBase
+                                                                      : Line,
+                                      palette()));
         painter.drawRoundedRect(rect(), Measures::cornerRadius() * scale,
                                 Measures::cornerRadius() * scale);
     }
-    QRectF room = QRectF(rect()).adjusted(Measures::gap() * scale, 0, -Measures::gap() * scale, 0);
-    if (m_sign) {
-        QRectF place = room;
-        place.setWidth(Measures::signWidth() * scale);
-        Theme::paintState(painter, place, *m_sign, palette(), scale);
-    }
-    room.setLeft(room.left() + Measures::signColumn() * scale);
+    const QRectF room = QRectF(rect()).marginsRemoved(textMargins());
+    if (m_sign)
+        Theme::paintState(painter,
+                          QRectF(room.left() - Measures::signColumn() * scale, 0,
+                                 Measures::signWidth() * scale, height()),
+                          *m_sign, palette(), scale);
     painter.setPen(palette().color(foregroundRole()));
     const double lines = wordWrap() ? 1.75 : 1; // wrapping leaves part of the first line empty
     painter.drawText(room,

@@ -9,8 +9,8 @@
 
 namespace EtcdRegistry {
 
-/// One line of plain text on the wall, elided where room is short, behind a column that may have
-/// the sign of a state. Its sizes follow from its font. With wordWrap() it has two lines.
+/// One line of plain text on the wall, elided where room is short, after the sign of a state if
+/// it has one. Its sizes follow from its font. With wordWrap() it may take two lines.
 class WallLine : public QLabel
 {
     Q_OBJECT
@@ -28,6 +28,8 @@ protected:
     void paintEvent(QPaintEvent *event) override;
 
 private:
+    QMarginsF textMargins() const;
+
     std::optional<InstanceState> m_sign;
     bool m_isUrgent = false;
     double m_opacity = 1;

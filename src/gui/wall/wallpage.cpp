@@ -8,17 +8,30 @@
 
 namespace EtcdRegistry {
 
-WallPage wallPage(const QList<ServiceCounts> &services, int page, int room)
+bool hasLargeTile(const ServiceCounts &service)
+{
+    return stateOf(service) >= ServiceState::Degraded
+           || summarySignOf(service) == InstanceState::Question;
+}
+
+WallPage wallPage(const QList<ServiceCounts> &services, int page,
+                  const std::function<int(int)> &room)
 {
     const int count = int(services.size());
-    const int places = count <= room ? std::max(count, 1) : std::max(room, 2) - 1;
-    const int pages = std::max((count + places - 1) / places, 1);
+    const int large = int(std::ranges::count_if(services, hasLargeTile));
+    std::vector<int> starts{0};
+    do {
+        starts.push_back(starts.back() + std::max(room(std::max(large - starts.back(), 0)), 1));
+    } while (starts.back() < count);
+    const int pages = int(starts.size()) - 1;
     WallPage shown{.number = (page % pages + pages) % pages};
-    const int first = shown.number * places;
-    const int last = std::min(first + places, count);
+    const int first = starts[shown.number];
+    const int last = std::min(starts[shown.number + 1], count);
 
     std::vector<qint64> urgency(count);
-    std::ranges::transform(services, urgency.begin(), &urgencyOf);
+    std::ranges::transform(services, urgency.begin(), [](const ServiceCounts &service) {
+        return hasLargeTile(service) ? urgencyOf(service) : qint64(stateOf(service));
+    });
     const auto isBefore = [&](int a, int b) {
         if (urgency[a] != urgency[b])
             return urgency[a] > urgency[b];
@@ -44,22 +57,23 @@ WallPage wallPage(const QList<ServiceCounts> &services, int page, int room)
     return shown;
 }
 
-QSize tileGrid(const QSize &area, const QSize &least, int count)
+QList<QRect> TileGrid::place(const QList<int> &widths, int top, int maxSpan) const
 {
-    const int mostColumns = std::max(area.width() / least.width(), 1);
-    const int mostRows = std::max(area.height() / least.height(), 1);
-    QSize best(mostColumns, mostRows);
-    double bestSize = 0; // of a tile, as so many times the least
-    for (int columns = 1; columns <= mostColumns; ++columns) {
-        const int rows = (std::max(count, 1) - 1) / columns + 1;
-        const double size = std::min(double(area.width()) / columns / least.width(),
-                                     double(area.height()) / rows / least.height());
-        if (rows <= mostRows && size > bestSize) {
-            best = {columns, rows};
-            bestSize = size;
+    const int count = columns();
+    const auto leftOf = [&](int column) { return column * (width + gap) / count; };
+    QList<QRect> tiles;
+    int column = 0;
+    for (const int needed : widths) {
+        const int span = std::min({(needed + gap - 1) / leftOf(1) + 1, count, maxSpan});
+        if (column + span > count) {
+            column = 0;
+            top += rowStep();
         }
+        tiles += QRect(leftOf(column), top, leftOf(column + span) - leftOf(column) - gap,
+                       least.height());
+        column += span;
     }
-    return best;
+    return tiles;
 }
 
 } // namespace EtcdRegistry

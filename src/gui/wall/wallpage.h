@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: MIT
-// Which services the wall shows, and how their tiles are laid out. Pure functions.
+// Which services the wall shows, and where their tiles are. Pure functions.
 #pragma once
 
 #include "model/rows/servicestate.h"
 
-#include <QSize>
+#include <QRect>
+
+#include <functional>
 
 namespace EtcdRegistry {
 
@@ -13,7 +15,7 @@ struct WallPage
 {
     QList<ServiceCounts> services; ///< in the order of their tiles
     int number = 0;                ///< of the page, from 0 on
-    int others = 0;                ///< services on other pages; they take one tile together
+    int others = 0;                ///< services on other pages
     int othersInTrouble = 0;       ///< those of them that are down, degraded or unknown
     int next = 0; ///< the page after this one, or the first, that has services in trouble
     ServiceState worstOther = ServiceState::Healthy;
@@ -21,12 +23,25 @@ struct WallPage
     bool operator==(const WallPage &) const = default;
 };
 
-/// The page with this number, where there is room for so many tiles, two at least; after the last
-/// page comes the first. The order is that of the overview: the worst first.
-WallPage wallPage(const QList<ServiceCounts> &services, int page, int room);
+bool hasLargeTile(const ServiceCounts &service); ///< it is down, degraded or a question
 
-/// Columns (width) and rows (height) of tiles for so many services: as few as there must be, so
-/// that the tiles are large, and none smaller than `least`.
-QSize tileGrid(const QSize &area, const QSize &least, int count);
+/// The page with this number; after the last page comes the first. The worst services come first.
+/// `room` returns how many tiles fit on a page if that many large ones are left to show.
+WallPage wallPage(const QList<ServiceCounts> &services, int page,
+                  const std::function<int(int large)> &room);
+
+/// Equal columns for the tiles of one kind. All lengths are in pixels.
+struct TileGrid
+{
+    int width = 0;
+    QSize least; ///< of a tile
+    int gap = 0;
+
+    int columns() const { return std::max((width + gap) / (least.width() + gap), 1); }
+    int rowStep() const { return least.height() + gap; }
+    /// Places tiles in rows from `top` on. Each takes the columns that its width needs, up to
+    /// `maxSpan`.
+    QList<QRect> place(const QList<int> &widths, int top, int maxSpan) const;
+};
 
 } // namespace EtcdRegistry

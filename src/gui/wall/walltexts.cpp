@@ -2,10 +2,10 @@
 #include "gui/wall/walltexts.h"
 
 #include "base/plaintext.h"
-#include "model/base/durationtext.h"
 #include "model/journal/shownsubject.h"
 #include "model/rows/headline.h"
 #include "model/rows/servicestate.h"
+#include "model/session/session.h"
 
 #include <QCoreApplication>
 #include <QLocale>
@@ -26,63 +26,55 @@ struct WallText
 
 } // namespace
 
-StatusText headlineText(const RowsUpdate &update, bool isComplete, bool isMasked)
+bool isCurrentAndComplete(const Session &session)
 {
-    QMap<ServiceState, int> counts;
-    int gone = 0;
-    int smaller = 0;
-    for (const ServiceCounts &service : update.services) {
-        const ServiceState state = stateOf(service);
-        ++counts[state == ServiceState::Healthy && !isComplete ? ServiceState::Unknown : state];
-        if (summarySignOf(service) == InstanceState::Question)
-            ++(service.inTraffic == 0 ? gone : smaller);
-    }
-    InstanceState sign = signOf(counts.isEmpty() ? ServiceState::Unknown : counts.lastKey());
-    if (sign == InstanceState::Unchecked && gone + smaller > 0)
-        sign = InstanceState::Question;
-    QStringList parts;
-    for (Cause cause : update.causes) {
+    return session.knowsPast() && !session.isPaused() && session.errors().isEmpty();
+}
+
+StatusText headlineText(RowsUpdate update, bool isComplete, bool isMasked)
+{
+    using enum InstanceState;
+    for (Cause &cause : update.causes) {
         if (isMasked && !cause.where.isEmpty()) // no pattern would recognise a host's name
             cause.where = u"•••"_s;
-        const QString text = causeText(cause, RegistryTitles(update.services));
-        if (cause.isConfirmed || cause.kind != Cause::Kind::Restarts)
-            parts += isMasked ? withoutAddresses(text) : text;
     }
-    if (!parts.isEmpty())
-        return {sign, parts.join(u' ')};
-    const auto add = [&](int count, const QString &phrase) {
-        if (count > 0)
-            parts += phrase.arg(QLocale().toString(count));
-    };
-    add(counts.value(ServiceState::Down), WallText::tr("%1 down"));
-    add(counts.value(ServiceState::Degraded), WallText::tr("%1 degraded"));
-    add(gone, WallText::tr("%1 gone"));
-    add(smaller, WallText::tr("%1 smaller"));
-    add(counts.value(ServiceState::Unknown) - gone - smaller, WallText::tr("%1 unknown"));
-    add(counts.value(ServiceState::Healthy), WallText::tr("%1 healthy"));
-    const QString instances = instancesText(update.counts.total());
-    return {sign,
-            parts.isEmpty()
-                ? instances
-                : WallText::tr("Services: %1 · %2").arg(parts.join(WallText::tr(", ")), instances)};
+    if (const Headline headline = headlineOf(update); headline.level > Headline::Level::Note)
+        return {headline.level == Headline::Level::Down       ? Down
+                : headline.level == Headline::Level::Degraded ? Late
+                                                              : Question,
+                isMasked ? withoutAddresses(headline.text) : headline.text};
+    ServiceState worst = ServiceState::Finished;
+    for (const ServiceCounts &service : std::as_const(update.services))
+        worst = std::max(worst, stateOf(service));
+    if (!isComplete || worst > ServiceState::Healthy)
+        return {Unchecked, WallText::tr("Not all services have been checked")};
+    if (worst == ServiceState::Finished)
+        return {Unchecked, instancesText(0)};
+    return {Alive, WallText::tr("All services are healthy")};
 }
 
-QString tileText(const ServiceCounts &service)
+QStringList tileTexts(const ServiceCounts &service)
 {
     if (service.isFinished)
-        return noteTexts(service).constFirst();
-    const QStringList parts = shortageTexts(service).mid(0, 1) + stateCountTexts(service);
-    return parts.isEmpty() ? instancesText(service.counts.total()) : parts.join(u" · ");
+        return noteTexts(service).first(1);
+    const QStringList shortage = shortageTexts(service);
+    const QStringList parts = shortage.mid(0, 1) + stateCountTexts(service);
+    if (parts.isEmpty())
+        return {instancesText(service.counts.total())};
+    return QStringList{parts.join(u" · "), parts.constFirst()} + shortage.mid(1);
 }
 
-QString newsText(const JournalEntry &entry, const QDateTime &now)
+QString signCountsText(const QList<InstanceState> &signs)
 {
-    using namespace std::chrono;
-    const milliseconds ago(entry.time.msecsTo(now));
-    return ago < 1min
-               ? WallText::tr("last: %1 just now", "last: late just now").arg(kindName(entry.kind))
-               : WallText::tr("last: %1 %2 ago", "last: joined 3 min ago")
-                     .arg(kindName(entry.kind), durationText(floor<minutes>(ago)));
+    QStringList parts;
+    for (const auto &[sign, phrase] :
+         {std::pair{InstanceState::Unchecked, WallText::tr("%1 unknown")},
+          std::pair{InstanceState::Alive, WallText::tr("%1 healthy")},
+          std::pair{InstanceState::Drained, WallText::tr("%1 finished")}}) {
+        if (signs.contains(sign))
+            parts += phrase.arg(QLocale().toString(signs.count(sign)));
+    }
+    return parts.join(WallText::tr(", "));
 }
 
 QString othersText(int count, int inTrouble, InstanceState sign)
@@ -92,6 +84,27 @@ QString othersText(int count, int inTrouble, InstanceState sign)
     return inTrouble == 0 ? WallText::tr("and %Ln more, all healthy", nullptr, count)
                           : WallText::tr("and %Ln more, %1 with problems", nullptr, count)
                                 .arg(QLocale().toString(inTrouble));
+}
+
+QStringList distinctPlaces(const QStringList &places)
+{
+    QStringList shared = places.value(0).split(u' ');
+    for (const QString &place : places)
+        shared.removeIf(
+            [words = place.split(u' ')](const QString &word) { return !words.contains(word); });
+    QStringList lastLevels, ownWords, numbered;
+    for (const QString &place : places) {
+        lastLevels += place.section(placeSeparator, -1);
+        QStringList words = place.split(u' ');
+        words.removeIf([&](const QString &word) { return word == u'/' || shared.contains(word); });
+        ownWords += words.join(u' ');
+        numbered += u"%1 #%2"_s.arg(place, QString::number(numbered.size() + 1)).trimmed();
+    }
+    for (const QStringList &forms : {lastLevels, ownWords, places}) {
+        if (QStringList(forms).removeDuplicates() == 0)
+            return forms;
+    }
+    return numbered;
 }
 
 QString captionText(const JournalEntry &entry, const RegistryTitles &titles, bool isMasked)

@@ -10,16 +10,21 @@
 namespace EtcdRegistry {
 
 class RegistryTitles;
+class Session;
 
-/// The confirmed causes or, without one, how many services are in which state. `isComplete`: all
-/// registries and their past are known.
-StatusText headlineText(const RowsUpdate &update, bool isComplete, bool isMasked);
+bool isCurrentAndComplete(const Session &session); ///< else no service counts as healthy
 
-/// The overview's status in short: "4 instances", "1 late" or "3 up, was 4".
-QString tileText(const ServiceCounts &service);
-/// What changed last, and when in the steps that people count in: "last: joined 3 min ago".
-QString newsText(const JournalEntry &entry, const QDateTime &now);
+/// The banner's sentence, if there is an alarm or a question. See isCurrentAndComplete().
+StatusText headlineText(RowsUpdate update, bool isComplete, bool isMasked);
+
+/// The overview's status in short, such as "1 late" or "3 up, was 4", and then shorter forms.
+QStringList tileTexts(const ServiceCounts &service);
+QString signCountsText(const QList<InstanceState> &signs);        ///< of small tiles: "44 healthy"
 QString othersText(int count, int inTrouble, InstanceState sign); ///< "and 37 more, all healthy"
+
+/// The places of namesakes, as briefly as they differ. If masking has made some equal, with
+/// numbers.
+QStringList distinctPlaces(const QStringList &places);
 
 /// An entry of the journal as a caption.
 QString captionText(const JournalEntry &entry, const RegistryTitles &titles, bool isMasked);

@@ -2,48 +2,27 @@
 #include "gui/wall/walltile.h"
 
 #include "gui/style/colors.h"
+#include "gui/style/fonts.h"
 #include "gui/style/measures.h"
 #include "gui/style/painting.h"
 
 #include <QPainter>
+#include <QtMath>
 
 #include <algorithm>
 
 namespace EtcdRegistry {
-
-using namespace Qt::StringLiterals;
 
 static constexpr int lightSteps = 20;
 
 /// The word for the tile's sign, unless its text has it.
 static QString spokenTileState(const WallTile::Content &content)
 {
-    if (content.name.isEmpty() || content.state == InstanceState::Drained) // "Finished"
+    if (content.state == InstanceState::Drained) // "Finished"
         return {};
     const QString word =
         content.state == InstanceState::Late ? WallTile::tr("Degraded") : stateName(content.state);
-    return content.text.startsWith(word) ? QString() : word;
-}
-
-static QFont shrunkToFit(QFont font, const QString &text, double width)
-{
-    constexpr double minShare = 0.67;
-    if (const double share = width / (Theme::textWidth(font, text) + 1); share < 1)
-        font.setPixelSize(int(QFontInfo(font).pixelSize() * std::max(share * 0.97, minShare)));
-    return font;
-}
-
-static WallTile::Line elidedTileLine(const QFont &base, const QString &text, double width)
-{
-    const QFont font = shrunkToFit(base, text, width);
-    return {QFontMetricsF(font).elidedText(text, Qt::ElideRight, width), font};
-}
-
-static WallTile::Line distinctTileLine(const QFont &base, const QString &text, double width,
-                                       const QStringList &others)
-{
-    const QFont font = shrunkToFit(base, text, width);
-    return {Theme::shortened(font, text, int(width), Shortener(others)), font};
+    return content.texts.constFirst().startsWith(word) ? QString() : word;
 }
 
 WallTile::WallTile(QWidget *parent)
@@ -60,8 +39,8 @@ void WallTile::show(const Content &content)
 {
     if (m_content != content) {
         m_content = content;
-        QStringList parts{content.place, content.name, spokenTileState(content), content.text,
-                          content.news};
+        QStringList parts{content.place, content.name, spokenTileState(content),
+                          content.texts.constFirst()};
         parts.removeAll(QString());
         setText(parts.join(tr(", "))); // it is read out, and painted below
         update();
@@ -69,33 +48,11 @@ void WallTile::show(const Content &content)
     QLabel::show();
 }
 
-void WallTile::setOthers(const QStringList &names, const QStringList &places)
+void WallTile::setTitle(const NameFitter::Texts &title)
 {
-    if (m_names == names && m_places == places)
-        return;
-    m_names = names;
-    m_places = places;
-    update();
-}
-
-double WallTile::textRoom() const
-{
-    return width() - 2 * Measures::gap() * Measures::scaleOf(font());
-}
-
-WallTile::Line WallTile::nameLine() const
-{
-    return distinctTileLine(nameFont(), m_content.name, textRoom(), m_names);
-}
-
-WallTile::Line WallTile::placeLine() const
-{
-    QStringList parts{m_content.place, m_content.news};
-    parts.removeAll(QString());
-    const Line both = elidedTileLine(font(), parts.join(u" · "), textRoom());
-    const bool hasWholePlace =
-        m_content.place.isEmpty() || both.text.startsWith(QString(m_content.place + u" · "_s));
-    return hasWholePlace ? both : distinctTileLine(font(), m_content.place, textRoom(), m_places);
+    if (m_title.name != title.name || m_title.place != title.place)
+        update();
+    m_title = title;
 }
 
 void WallTile::light()
@@ -104,34 +61,31 @@ void WallTile::light()
         m_light.start();
 }
 
-QSize WallTile::least(const QFont &font)
+QSize WallTile::least(const QFont &font, bool isLarge)
 {
-    const double scale = Measures::scaleOf(font);
-    return {int(Measures::units(150) * scale), int(Measures::units(62) * scale)};
+    const int em = font.pixelSize();
+    return isLarge ? QSize(em * 12, em * 7 / 2) : QSize(em * 19 / 2, em * 13 / 6);
 }
 
-QFont WallTile::nameFont() const
+int WallTile::titleMargins(const QFont &font, bool isLarge)
 {
-    QFont large = font();
-    large.setPixelSize(QFontInfo(large).pixelSize() * 4 / 3);
-    large.setWeight(QFont::DemiBold);
-    return large;
+    return qCeil(Measures::scaleOf(font)
+                 * (2 * Measures::gap() + (isLarge ? 0 : Measures::signColumn())));
 }
 
 void WallTile::paintEvent(QPaintEvent *)
 {
-    const double scale = Measures::scaleOf(font());
-    const double padding = Measures::gap() * scale;
+    double scale = Measures::scaleOf(font());
     const QPalette palette = Theme::pale(this->palette(), m_content.isPale);
     const QColor ink = Theme::color(m_content.state, palette);
-    const bool isWell = m_content.state == InstanceState::Alive;
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
 
     const bool isDown = m_content.state == InstanceState::Down;
     QColor ground = Theme::color(isDown ? Theme::Role::ErrorBase : Theme::Role::Base, palette);
     const QRectF frame = QRectF(rect()).adjusted(1, 1, -1, -1);
-    painter.setPen(isWell ? QPen(Theme::color(Theme::Role::Line, palette), 1) : QPen(ink, scale));
+    painter.setPen(m_content.isLarge ? QPen(ink, std::min(scale, 2.0))
+                                     : QPen(Theme::color(Theme::Role::Line, palette), 1));
     painter.setBrush(ground);
     const double corner = Measures::cornerRadius() * scale;
     painter.drawRoundedRect(frame, corner, corner);
@@ -142,34 +96,41 @@ void WallTile::paintEvent(QPaintEvent *)
         painter.drawRoundedRect(frame, corner, corner);
     }
 
-    if (m_content.name.isEmpty()) {
-        painter.setPen(isWell ? Theme::color(Theme::Role::Dim, palette) : ink);
-        painter.drawText(frame.adjusted(padding, 0, -padding, 0),
-                         int(Qt::AlignCenter) | Qt::TextWordWrap, m_content.text);
-        return;
+    const double padding = Measures::gap() * scale;
+    QRectF title = QRectF(rect()).adjusted(padding, 0, -padding, 0);
+    QRectF status = title;
+    QFont plain = font();
+    plain.setWeight(QFont::Normal);
+    if (m_content.isLarge) {
+        title.adjust(0, height() * 0.1, 0, -height() * 0.48);
+        status.adjust(0, height() * 0.5, 0, -height() * 0.1);
+        plain.setPixelSize(plain.pixelSize() * 5 / 6);
+        scale = Measures::scaleOf(plain);
     }
+    Theme::paintState(
+        painter, QRectF(status.topLeft(), QSizeF(Measures::signWidth() * scale, status.height())),
+        m_content.state, palette, scale);
+    status.setLeft(status.left() + Measures::signColumn() * scale);
+    if (!m_content.isLarge)
+        title = status;
 
-    const double lineHeight = Measures::units(16) * scale, nameHeight = lineHeight * 4 / 3;
-    QRectF line(padding, (height() - nameHeight) / 2 - lineHeight, width() - 2 * padding,
-                nameHeight);
-    const auto paintLine = [&](const Line &shown, const QColor &color) {
-        painter.setFont(shown.font);
-        painter.setPen(color);
-        painter.drawText(line, Qt::AlignVCenter, shown.text);
-    };
-    paintLine(nameLine(), Theme::color(Theme::Role::Text, palette));
-
-    line.setTop(line.bottom());
-    line.setHeight(lineHeight);
-    const QRectF last = line.translated(0, lineHeight);
-    QRectF sign = line;
-    sign.setWidth(Measures::signWidth() * scale);
-    Theme::paintState(painter, sign, m_content.state, palette, scale);
-    line.setLeft(line.left() + Measures::signColumn() * scale);
-    paintLine(elidedTileLine(font(), m_content.text, line.width()),
-              isWell ? Theme::color(Theme::Role::Text, palette) : ink);
-    line = last;
-    paintLine(placeLine(), Theme::color(Theme::Role::Dim, palette));
+    const QFontMetricsF metrics(font());
+    const QPointF start(title.left(),
+                        title.center().y() + (metrics.ascent() - metrics.descent()) / 2);
+    painter.setPen(Theme::color(Theme::Role::Text, palette));
+    painter.drawText(start, m_title.name);
+    painter.setFont(m_content.isLarge ? plain : Theme::smallFont(plain));
+    painter.setPen(Theme::color(Theme::Role::Dim, palette));
+    painter.drawText(start + QPointF(Theme::textWidth(font(), m_title.name) + Measures::gap(), 0),
+                     m_title.place);
+    if (!m_content.isLarge)
+        return;
+    const auto fitting = std::find_if(
+        m_content.texts.cbegin(), m_content.texts.cend() - 1,
+        [&](const QString &text) { return Theme::textWidth(plain, text) <= status.width(); });
+    painter.setPen(ink);
+    painter.drawText(status, Qt::AlignVCenter,
+                     Theme::elided(painter, *fitting, qCeil(status.width())));
 }
 
 } // namespace EtcdRegistry

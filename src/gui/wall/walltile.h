@@ -1,16 +1,15 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "gui/widgets/namefitter.h"
 #include "model/rows/instancestate.h"
 
-#include <QDateTime>
 #include <QLabel>
 #include <QVariantAnimation>
 
 namespace EtcdRegistry {
 
-/// The tile of one service on the wall; or, without a name, of all that have none at the moment.
-/// Its sizes follow from its font.
+/// The tile of one service on the wall. Its sizes follow from its font, which is that of its name.
 class WallTile : public QLabel
 {
     Q_OBJECT
@@ -21,44 +20,29 @@ public:
         InstanceState state = InstanceState::Alive; ///< the sign that the overview shows
         QString name;
         QString place;
-        QString text;        ///< how many instances there are, or are in trouble
-        QString news;        ///< what changed last, and when; may be empty
-        QDateTime changed;   ///< the same, to the millisecond
-        bool isPale = false; ///< it was so once, and is not known now
+        QStringList texts;    ///< its state in words, then shorter forms of that
+        bool isLarge = false; ///< a small tile paints only its sign and name
+        bool isPale = false;  ///< it was so once, and is not known now
 
         bool operator==(const Content &) const = default;
-    };
-
-    /// A text as it is painted: it shrinks before it is shortened.
-    struct Line
-    {
-        QString text;
-        QFont font;
     };
 
     explicit WallTile(QWidget *parent);
 
     void show(const Content &content);
-    /// The names of similar services, and the places of those with the same name.
-    void setOthers(const QStringList &names, const QStringList &places);
-    Line nameLine() const;
-    Line placeLine() const; ///< with the news, as far as they fit
-    void light();           ///< lets the ground light up and fade
-    QFont nameFont() const;
     const Content &content() const { return m_content; }
+    void setTitle(const NameFitter::Texts &title); ///< as it is painted; it must fit
+    void light();                                  ///< lets the ground light up and fade
 
-    /// The smallest tile in which this font can be read, in pixels.
-    static QSize least(const QFont &font);
+    static QSize least(const QFont &font, bool isLarge);      ///< in pixels
+    static int titleMargins(const QFont &font, bool isLarge); ///< the width that a title cannot use
 
 protected:
     void paintEvent(QPaintEvent *event) override;
 
 private:
-    double textRoom() const;
-
     Content m_content;
-    QStringList m_names;
-    QStringList m_places;
+    NameFitter::Texts m_title;
     QVariantAnimation m_light; ///< in steps, each of which is painted
 };
 

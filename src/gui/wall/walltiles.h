@@ -3,8 +3,6 @@
 
 #include "gui/wall/wallpage.h"
 #include "gui/wall/walltile.h"
-#include "model/journal/journalentry.h"
-#include "model/rows/registrytitles.h"
 
 #include <QHash>
 #include <QTimer>
@@ -13,10 +11,11 @@
 namespace EtcdRegistry {
 
 class Session;
+class WallLine;
 
-/// The services of a session as tiles, as many as can be read from afar. The last tile tells of the
-/// others, and leads to them. As long as services in trouble are on several pages, the pages turn
-/// by themselves.
+/// The services of a session as tiles: large ones for trouble, and small ones below them for the
+/// rest. A last line counts those that do not fit, and leads to them. As long as services in
+/// trouble are on several pages, the pages turn by themselves.
 class WallTiles : public QWidget
 {
     Q_OBJECT
@@ -32,26 +31,26 @@ protected:
     void mousePressEvent(QMouseEvent *event) override;
 
 private:
-    void remember(const JournalEntry &entry);
     void show();
     void distinguishTiles();
     QString shownText(const QString &text) const; ///< plain, and masked if that is on
-    WallTile::Content contentOf(const ServiceCounts &service, const JournalEntry &news) const;
     InstanceState shownSign(ServiceState state) const;
-    int gap() const;
-    /// Columns and rows of so many tiles, or as many as can be read.
-    QSize gridFor(int count) const;
-    void place();
+    // `size`: an index into the type sizes, which begin with the largest.
+    QFont tileFont(size_t size, bool isLarge) const;
+    TileGrid grid(size_t size, bool isLarge) const;
+    int roomFor(int large, int room) const; ///< in that height; see wallPage()
+    bool place(size_t size, int maxSpan);   ///< false: they do not fit, and nothing has changed
 
     const Session &m_session;
     bool m_isMasked = false;
     bool m_isMoving = true;
     int m_page = 0;
     WallPage m_shown;
-    RegistryTitles m_titles;
-    QHash<ServiceId, JournalEntry> m_news; ///< the last entry about each service
-    QHash<ServiceId, WallTile *> m_tiles;  ///< of m_shown
-    WallTile *m_others;
+    QHash<ServiceId, WallTile *> m_tiles;         ///< of m_shown
+    QHash<ServiceId, NameFitter::Texts> m_titles; ///< in full; only namesakes have a place
+    QHash<QString, QStringList> m_places;         ///< of m_titles, by name
+    WallLine *m_heading;                          ///< of the small tiles
+    WallLine *m_others;
     QTimer m_turnTimer;
 };
 
