@@ -34,7 +34,9 @@ required=(
     openssl qt6-base-dev qt6-l10n-tools qt6-qpa-plugins qt6-svg-dev qtkeychain-qt6-dev
 )
 # ccache, clang and lld change the build commands: installing them later would rebuild everything.
-packages=(ccache clang dpkg-dev file libsecret-1-0 lld qt6-translations-l10n)
+packages=(
+    ccache clang dpkg-dev file libsecret-1-0 lld qt6-gtk-platformtheme qt6-translations-l10n qt6-wayland
+)
 declare -A servers=() # the package of each program
 for_tests=false needs_debian=false
 for option in "$@"; do
@@ -125,11 +127,11 @@ stop_with_advice() {
             "$(print_apt_command "${required[@]}" "${packages[@]}")" "$other_way"
     elif command -v dnf >/dev/null; then
         stop "Something that the build needs is missing. Run this, then try again:" \
-            "    sudo dnf install ccache clang cmake dejavu-sans-fonts etcd gcc-c++ jemalloc-devel libnghttp2-devel ninja-build openssl qt6-linguist qt6-qtbase-devel qt6-qtsvg-devel qt6-qttranslations qtkeychain-qt6-devel" \
+            "    sudo dnf install ccache clang cmake dejavu-sans-fonts etcd gcc-c++ jemalloc-devel libnghttp2-devel ninja-build openssl qt6-linguist qt6-qtbase-devel qt6-qtsvg-devel qt6-qttranslations qt6-qtwayland qtkeychain-qt6-devel" \
             "$other_way"
     elif command -v pacman >/dev/null; then
         stop "Something that the build needs is missing. Run this, then try again:" \
-            "    sudo pacman -S --needed ccache clang cmake etcd gcc jemalloc libnghttp2 ninja openssl qt6-base qt6-svg qt6-tools qt6-translations qtkeychain-qt6 ttf-dejavu" \
+            "    sudo pacman -S --needed ccache clang cmake etcd gcc jemalloc libnghttp2 ninja openssl qt6-base qt6-svg qt6-tools qt6-translations qt6-wayland qtkeychain-qt6 ttf-dejavu" \
             "$other_way"
     fi
     stop "The build needs a C++20 compiler, Qt 6.4 or later and etcd 3.4 or later, which set-up cannot get from this system's packages." \

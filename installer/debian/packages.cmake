@@ -55,7 +55,7 @@ set(CPACK_DEBIAN_PROGRAMS_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_PROGRAMS_PACKAGE_DEPENDS "${CPACK_DEBIAN_COMMAND_PACKAGE_DEPENDS}, qt6-wayland")
 set(CPACK_DEBIAN_PROGRAMS_PACKAGE_PROVIDES "etcd-registry (= ${PROJECT_VERSION})")
 set(CPACK_DEBIAN_PROGRAMS_PACKAGE_RECOMMENDS
-    "fonts-wqy-microhei | fonts-noto-cjk, libsecret-1-0, qt6-translations-l10n")
+    "fonts-wqy-microhei | fonts-noto-cjk, libsecret-1-0, qt6-gtk-platformtheme, qt6-translations-l10n")
 set(CPACK_DEBIAN_PROGRAMS_PACKAGE_SUGGESTS etcd-server) # for the demo; it starts a service
 list(JOIN command_files " " command_files)
 foreach(script preinst postrm)

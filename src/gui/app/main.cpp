@@ -71,6 +71,8 @@ public:
     {
         s_noDisplay = MainText::tr(
             "Cannot open a window: %1. The etcd-registry command works without a display.");
+        s_noWayland = MainText::tr("Cannot open a window: Qt's Wayland plug-in is missing. Install "
+                                   "the package qt6-wayland (qt6-qtwayland on Fedora).");
     }
 
 private:
@@ -83,12 +85,16 @@ private:
             complain(s_fault);
             std::_Exit(usageError);
         }
-        complain(s_noDisplay.arg(s_heard.first().second));
+        const QString reason = s_heard.first().second;
+        const bool lacksWayland =
+            reason.startsWith("Could not find the Qt platform plugin \"wayland"_L1);
+        complain(lacksWayland ? s_noWayland : s_noDisplay.arg(reason));
         std::_Exit(EXIT_FAILURE);
     }
 
     inline static QString s_fault;
     inline static QString s_noDisplay;
+    inline static QString s_noWayland;
     inline static QList<std::pair<QString, QString>> s_heard;
 };
 
