@@ -6,7 +6,6 @@
 #include "gui/problems/problemmonitor.h"
 #include "gui/problems/problemsview.h"
 #include "gui/style/theme.h"
-#include "gui/widgets/factsview.h"
 #include "gui/widgets/tableview.h"
 #include "model/session/session.h"
 #include "referencecluster.h"
@@ -139,8 +138,8 @@ void TestProblems::incidentOnTheReferenceCluster()
                  .status,
              200);
     session.refresh();
-    TRY_SHOWS(nodes, u"elected leader");
-    QTRY_VERIFY(nodes.findChild<FactsView *>()->toPlainText().contains(u"NOSPACE"));
+    TRY_SHOWS(nodes, u"became the leader");
+    TRY_SHOWS(nodes, u"NOSPACE");
     TRY_SHOWS(view, u"NOSPACE");
     TRY_SHOWS(view, u"Unreachable nodes (1)");
     const QSignalSpy toNodes(&view, &ProblemsView::nodesRequested);

@@ -306,7 +306,7 @@ QString NodeModel::troubleOf(const Node &node) const
     QStringList parts = nodeWarnings(node);
     if (isLeaderless(node))
         parts.prepend(tr("No leader for %1").arg(time));
-    else if (node.unseen)
+    else if (node.unseen && node.troubles.isEmpty())
         parts += tr("Alarms unknown: %1").arg(whyUnseen(node));
     return parts.join(u" · ");
 }
