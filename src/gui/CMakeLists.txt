@@ -103,7 +103,6 @@ etcd_registry_library(gui
         keys/restoredialog.cpp keys/restoredialog.h
         keys/valueview.cpp keys/valueview.h
         scenario/scenariodialog.cpp scenario/scenariodialog.h
-        scenario/scenarioeditor.cpp scenario/scenarioeditor.h
         scenario/scenariofile.cpp scenario/scenariofile.h
         scenario/scenarios.cpp scenario/scenarios.h
         overview/banner.cpp overview/banner.h

@@ -1206,8 +1206,10 @@ void TestMainWindow::endsWhateverIsHeld()
     QVERIFY2(cluster.start(), qPrintable(cluster.error()));
     connectTo(cluster.connectionString(u"/held?api=v3"_s));
     join(u"held"_s, u"web"_s, 80, u"60"_s);
-    if (unsaved)
+    if (unsaved) {
+        action("editScenarioAction")->trigger();
         the<ScenarioDialog>()->findChild<QPlainTextEdit *>()->insertPlainText(u" "_s);
+    }
     QVERIFY(cluster.kill(0));
     QTimer::singleShot(0, this, [this] { leaveAndExit(m_window->sessions()); });
     QTimer late;

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include "gui/scenario/scenariodialog.h"
 
-#include "gui/scenario/scenarioeditor.h"
+#include "gui/document/documentedit.h"
+#include "gui/style/colors.h"
 #include "gui/style/theme.h"
 #include "gui/widgets/fieldmessage.h"
 #include "isolatedtest.h"
+#include "model/base/savefile.h"
 #include "testmain.h"
 #include "waiting.h"
 #include "widgets.h"
@@ -28,7 +30,8 @@ private Q_SLOTS:
     void initTestCase();
     void init();
     void cleanup() { m_dialog.reset(); }
-    void beginsWithTheExample();
+    void beginsWithNothingToRun();
+    void readsWindowsLineEnds();
     void showsWhereItIsWrong();
     void runsAndStops();
     void savesWhatItLoaded();
@@ -42,8 +45,18 @@ private:
     {
         return child<Widget>(*m_dialog, QString::fromLatin1(name));
     }
-    ScenarioEditor *editor() const { return the<ScenarioEditor>("editor"); }
+    DocumentEdit *editor() const { return the<DocumentEdit>("documentText"); }
     QString message() const { return the<FieldMessage>("message")->text(); }
+    bool marksAFault() const
+    {
+        const QImage picture = editor()->viewport()->grab().toImage();
+        const QColor tint = Theme::color(Theme::Role::RemovedBase, editor()->palette());
+        for (int y = 0; y < picture.height(); ++y) {
+            if (picture.pixelColor(picture.width() - 10, y) == tint)
+                return true;
+        }
+        return false;
+    }
     QByteArray saved() const
     {
         QFile file(m_path);
@@ -72,12 +85,34 @@ void TestScenarioDialog::init()
     m_dialog->show();
 }
 
-void TestScenarioDialog::beginsWithTheExample()
+void TestScenarioDialog::beginsWithNothingToRun()
 {
-    QVERIFY(editor()->toPlainText().contains(u"\"registrations\""_s));
     QVERIFY(!m_dialog->isUnsaved());
     QVERIFY(the("goButton")->isHidden());
+    QVERIFY(!the("runButton")->isEnabled());
     QCOMPARE(m_dialog->windowTitle(), u"New[*] — scenario"_s);
+
+    QVERIFY(editor()->find(u"// {"_s)); // its example works once it is no longer a comment
+    editor()->insertPlainText(u"{"_s);
+    QVERIFY(editor()->find(u"port"_s));
+    QCOMPARE(the<QLabel>("fieldPath")->text(), u"registrations.0.port"_s);
+    const QSignalSpy asked(m_dialog.get(), &ScenarioDialog::runRequested);
+    the("runButton")->click();
+    QCOMPARE(asked.size(), 1);
+
+    m_dialog->loadExample();
+    QVERIFY(editor()->toPlainText().contains(u"orders"));
+    QVERIFY(the("runButton")->isEnabled() && !m_dialog->isUnsaved());
+}
+
+void TestScenarioDialog::readsWindowsLineEnds()
+{
+    QCOMPARE(saveFile(m_path, "{\r\n\r\n \"registration\": []}"), QString());
+    QVERIFY(m_dialog->load(m_path));
+    QVERIFY(!m_dialog->isUnsaved());
+    the("goButton")->click();
+    QCOMPARE(editor()->textCursor().blockNumber(), 2);
+    QCOMPARE(editor()->textCursor().positionInBlock(), 1);
 }
 
 void TestScenarioDialog::showsWhereItIsWrong()
@@ -86,7 +121,7 @@ void TestScenarioDialog::showsWhereItIsWrong()
     editor()->setPlainText(u"{\n \"registration\": []}"_s);
     QTRY_COMPARE(message(), u"Line 2, column 2: unknown field registration; expected one of "
                             "$schema, registrations, marks."_s);
-    QCOMPARE(editor()->extraSelections().size(), 1);
+    QVERIFY(marksAFault());
     QVERIFY(the("goButton")->isVisible());
     editor()->moveCursor(QTextCursor::Start);
     QTest::mouseClick(the("goButton"), Qt::LeftButton);
@@ -102,7 +137,7 @@ void TestScenarioDialog::showsWhereItIsWrong()
 
     editor()->setPlainText(QString::fromUtf8(web));
     QTRY_VERIFY(the("goButton")->isHidden());
-    QCOMPARE(editor()->extraSelections().size(), 0);
+    QVERIFY(!marksAFault());
 }
 
 void TestScenarioDialog::runsAndStops()
@@ -143,7 +178,7 @@ void TestScenarioDialog::saysThatItCannotRead()
     QVERIFY(m_dialog->load(m_path));
     QVERIFY(!m_dialog->load(u"/does/not/exist.json"_s));
     QVERIFY2(message().contains(u"Can't read /does/not/exist.json"_s), qPrintable(message()));
-    QCOMPARE(editor()->text(), web);
+    QCOMPARE(editor()->toPlainText().toUtf8(), web);
 }
 
 void TestScenarioDialog::asksAboutChanges_data()
@@ -171,7 +206,7 @@ void TestScenarioDialog::asksAboutChanges()
     QTEST(saved(), "file");
     QCOMPARE(m_dialog->isUnsaved(), !closes);
     if (closes) // what it shows is what the file has
-        QCOMPARE(editor()->text(), saved());
+        QCOMPARE(editor()->toPlainText().toUtf8(), saved());
 }
 
 QTEST_MAIN(TestScenarioDialog)

@@ -2,9 +2,9 @@
 #include "await.h"
 #include "etcdcluster.h"
 #include "gui/connections/startpage.h"
+#include "gui/document/documentedit.h"
 #include "gui/page/closedialog.h"
 #include "gui/scenario/scenariodialog.h"
-#include "gui/scenario/scenarioeditor.h"
 #include "gui/style/theme.h"
 #include "gui/window/mainwindow.h"
 #include "gui/window/statusline.h"
@@ -130,10 +130,10 @@ void TestScenarios::onlyOpensADroppedFile()
     const QUrl scenario = QUrl::fromLocalFile(file(R"({"registrations": [{"name": "dropped"}]})"));
     QCOMPARE(drop({scenario, scenario}), Qt::IgnoreAction);
     QCOMPARE(drop({QUrl(u"about:blank"_s)}), Qt::IgnoreAction);
-    QVERIFY(!dialog()->isVisible());
+    QVERIFY(!dialog());
     QCOMPARE(drop({scenario}), Qt::CopyAction);
     QVERIFY(dialog()->isVisible());
-    QVERIFY(dialog()->findChild<ScenarioEditor *>()->toPlainText().contains(u"dropped"));
+    QVERIFY(dialog()->findChild<DocumentEdit *>()->toPlainText().contains(u"dropped"));
     QVERIFY(!action("stopScenarioAction")->isEnabled() && registry().registrations().isEmpty());
 }
 
@@ -241,7 +241,8 @@ void TestScenarios::leavesAllWhenItCloses()
 void TestScenarios::asksAboutTheText()
 {
     action("editScenarioAction")->trigger();
-    child<ScenarioEditor>(*dialog(), u"editor"_s)->insertPlainText(u"// mine\n"_s);
+    QVERIFY(!child<QPushButton>(*dialog(), u"runButton"_s)->isEnabled()); // no sample services
+    child<DocumentEdit>(*dialog(), {})->insertPlainText(u"// mine\n"_s);
     QVERIFY(!m_window->close());
     auto *box = dialog()->findChild<QMessageBox *>();
     QVERIFY(box);

@@ -320,6 +320,8 @@ void TestWindowGuards::guardScenarios()
 {
     QVERIFY(saveProduction(member(0)));
     QVERIFY(open(member(0) + u"/scenario"_s));
+    the<Scenarios>()->edit();
+    the<ScenarioDialog>()->loadExample();
     the<ScenarioDialog>()->run();
     QVERIFY(!the<Scenarios>()->isRunning());
     button(*m_window, u"Run scenario"_s)->click();

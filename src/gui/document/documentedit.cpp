@@ -58,6 +58,11 @@ DocumentEdit::DocumentEdit(QWidget *parent)
     });
 }
 
+void DocumentEdit::highlightComments()
+{
+    m_highlighter->setAlso(JsonHighlighter::Also::Comments);
+}
+
 void DocumentEdit::adopt(const DocumentText &text)
 {
     constexpr qsizetype maxColored = 100'000; // Qt colours a whole text at once

@@ -42,6 +42,7 @@ public:
     void markFault(std::optional<int> position); ///< until the next change
     const TextRanges &changedLines() const { return m_changed; }
 
+    void highlightComments(); ///< in the JSON that is set from now on
     void setShowsLineNumbers(bool showsNumbers);
     void setFolded(int position, bool isFolded); ///< the part that begins in this line, if any
     void foldAll();                              ///< the fields of the root

@@ -247,7 +247,7 @@ void SessionPage::follow()
 void SessionPage::makeCommands()
 {
     m_commands = new Commands(*m_session, m_settings, m_notice, this);
-    m_scenarios = new Scenarios(*m_session, m_notice, this);
+    m_scenarios = new Scenarios(*m_session, m_notice, isDemo(), this);
     if (m_demo) {
         m_commands->setDefaultHostname(u"127.0.0.1"_s); // like the sample services
         m_recordings = new Recordings(*m_demo, *m_session, m_notice, this);

@@ -6,6 +6,7 @@
 #include "gui/scenario/scenariofile.h"
 #include "gui/style/measures.h"
 #include "gui/widgets/writeguards.h"
+#include "layout/semantics.h"
 #include "model/base/savefile.h"
 #include "model/facts/connectionfacts.h"
 #include "ui_scenariodialog.h"
@@ -15,6 +16,7 @@
 #include <QFileInfo>
 #include <QMessageBox>
 #include <QPushButton>
+#include <QTextBlock>
 
 namespace EtcdRegistry {
 
@@ -26,16 +28,32 @@ constexpr qsizetype mostOfItsName = 40; ///< a button has room for it
 ScenarioDialog::ScenarioDialog(const ConnectionString &connection, QWidget *parent)
     : QDialog(parent)
     , m_ui(std::make_unique<Ui::ScenarioDialog>())
+    , m_connection(connection)
+    , m_skeleton(uR"({
+  "registrations": [
+    // %1
+    // { "name": "my-service", "port": 8080, "count": 2 }
+  ]
+}
+)"_s.arg(tr("Add an entry for each service, such as:")))
     , m_cluster(plainText(clusterName(connection), mostOfItsName).replace(u'&', u"&&"_s))
 {
     m_ui->setupUi(this);
     Measures::fit(*this);
     m_ui->runButton->setProperty("primary", true);
-    m_ui->editor->setConnection(connection);
-    connect(m_ui->editor, &ScenarioEditor::checked, this, &ScenarioDialog::showFault);
-    connect(m_ui->editor->document(), &QTextDocument::modificationChanged, this,
-            &QWidget::setWindowModified);
-    connect(m_ui->goButton, &QPushButton::clicked, m_ui->editor, &ScenarioEditor::goToFault);
+    DocumentEdit &edit = m_ui->editor->edit();
+    edit.highlightComments();
+    edit.setProperty("field", true);
+    m_ui->message->setBuddy(&edit);
+    m_checkTimer.setSingleShot(true);
+    m_checkTimer.setInterval(std::chrono::milliseconds(300));
+    m_checkTimer.callOnTimeout(this, [this] { check(); });
+    connect(&edit, &DocumentEdit::edited, this, [this] {
+        setWindowModified(isUnsaved());
+        showRunButton();
+        m_checkTimer.start();
+    });
+    connect(m_ui->goButton, &QPushButton::clicked, this, [this] { check(true); });
     connect(m_ui->openButton, &QPushButton::clicked, this, &ScenarioDialog::openFile);
     connect(m_ui->saveButton, &QPushButton::clicked, this, [this] { save(); });
     connect(m_ui->saveAsButton, &QPushButton::clicked, this, [this] { saveAs(); });
@@ -46,9 +64,7 @@ ScenarioDialog::ScenarioDialog(const ConnectionString &connection, QWidget *pare
         else
             run();
     });
-    QFile example(u":/demo/scenario.json"_s);
-    if (example.open(QIODevice::ReadOnly))
-        setText(QString::fromUtf8(example.readAll()), {});
+    setText(m_skeleton, {});
     showState(State::Idle, {});
 }
 
@@ -56,13 +72,11 @@ ScenarioDialog::~ScenarioDialog() = default;
 
 void ScenarioDialog::run()
 {
-    if (m_ui->editor->check()) {
-        m_ui->editor->goToFault();
+    const std::optional<Scenario> scenario = check(true);
+    if (!scenario)
         return;
-    }
-    const auto scenario = std::get<Scenario>(m_ui->editor->parsed());
-    const auto start = [this, scenario] { Q_EMIT runRequested(scenario); };
-    gainsMask({}, scenario.toText()) ? confirmMask(this, start) : start();
+    const auto start = [this, scenario] { Q_EMIT runRequested(*scenario); };
+    gainsMask({}, scenario->toText()) ? confirmMask(this, start) : start();
 }
 
 void ScenarioDialog::showState(State state, const QString &text)
@@ -72,37 +86,92 @@ void ScenarioDialog::showState(State state, const QString &text)
                                                     : std::nullopt);
     m_ui->progress->setText(text);
     m_ui->progress->setVisible(!text.isEmpty());
-    m_ui->runButton->setText(state == State::Idle ? tr("&Run on %1").arg(m_cluster) : tr("&Stop"));
-    m_ui->runButton->setEnabled(state != State::Stopping);
+    showRunButton();
 }
 
-void ScenarioDialog::showFault(const std::optional<Scenario::Fault> &fault)
+void ScenarioDialog::showRunButton()
+{
+    const bool isIdle = m_state == State::Idle;
+    m_ui->runButton->setText(isIdle ? tr("&Run on %1").arg(m_cluster) : tr("&Stop"));
+    showRefusal(m_ui->runButton, isIdle && isBlank() ? tr("Add a registration first.") : QString());
+    if (m_state == State::Stopping)
+        m_ui->runButton->setEnabled(false);
+}
+
+bool ScenarioDialog::isBlank() const
+{
+    const QString text = m_ui->editor->toPlainText().simplified();
+    return text.isEmpty() || text == m_skeleton.simplified();
+}
+
+/// Shows the text's first error or its warnings, and returns the scenario if it can run.
+std::optional<Scenario> ScenarioDialog::check(bool goesToFault)
 {
     constexpr qsizetype maxWarnings = 4;
-    if (fault)
+    m_checkTimer.stop();
+    DocumentEdit &edit = m_ui->editor->edit();
+    edit.markFault({});
+    m_ui->goButton->hide();
+    showRunButton();
+    m_ui->message->setHelp(
+        isBlank() ? tr("A scenario registers test instances, which can crash, flap or change on a "
+                       "schedule. Add a registration, or open a file.")
+                  : tr("All times are in seconds. Comments are allowed."));
+    if (isBlank())
+        return {};
+    const auto parsed =
+        Scenario::parse(edit.text().text().toUtf8(), m_connection, {}, Scenario::Purpose::Run);
+    if (const auto *fault = std::get_if<Scenario::Fault>(&parsed)) {
+        const QTextBlock line = edit.document()->findBlockByNumber(int(fault->position.line) - 1);
+        const int position =
+            line.position() + std::max(std::min(int(fault->position.column), line.length()) - 1, 0);
+        edit.markFault(position);
         m_ui->message->say(Kind::Error, fault->message());
-    else if (const QStringList &warnings = m_ui->editor->warnings(); !warnings.isEmpty())
+        m_ui->goButton->show();
+        if (goesToFault) {
+            edit.select({position, position});
+            edit.setFocus();
+        }
+        return {};
+    }
+    const auto &scenario = std::get<Scenario>(parsed);
+    QStringList warnings;
+    for (const Scenario::Group &group : scenario.groups)
+        warnings += joinWarnings(group.services(m_connection).value(0), m_connection);
+    warnings += scenario.changeWarnings(m_connection);
+    warnings.removeDuplicates();
+    if (!warnings.isEmpty())
         m_ui->message->say(Kind::Warning, warnings.mid(0, maxWarnings).join(u' '));
-    else
-        m_ui->message->clear();
-    m_ui->goButton->setVisible(fault.has_value());
+    return scenario;
 }
 
 // ---- the file
 
 void ScenarioDialog::setText(const QString &text, const QString &path)
 {
-    m_savedText = text;
-    m_ui->editor->setPlainText(text); // also marks it as not modified
-    m_ui->editor->check();
-    setPath(path);
+    // The editor has one character for the end of a line.
+    m_savedText = QString(text).replace("\r\n"_L1, "\n"_L1).replace(u'\r', u'\n');
+    DocumentEdit &edit = m_ui->editor->edit();
+    edit.stopEditing(); // the new text is nothing to undo
+    edit.setText({m_savedText, DocumentText::Kind::Json, DocumentText::LongLines::Whole});
+    setSaved(path);
+    check();
 }
 
-void ScenarioDialog::setPath(const QString &path)
+void ScenarioDialog::loadExample()
+{
+    QFile example(u":/demo/scenario.json"_s);
+    if (example.open(QIODevice::ReadOnly))
+        setText(QString::fromUtf8(example.readAll()), {});
+}
+
+void ScenarioDialog::setSaved(const QString &path)
 {
     m_path = path;
+    m_ui->editor->edit().startEditing(m_savedText); // marks the lines that change from now on
     setWindowTitle(
         tr("%1[*] — scenario").arg(path.isEmpty() ? tr("New") : QFileInfo(path).fileName()));
+    setWindowModified(false);
 }
 
 bool ScenarioDialog::load(const QString &path)
@@ -152,22 +221,22 @@ void ScenarioDialog::saveAs(const std::function<void()> &next)
 
 bool ScenarioDialog::write(const QString &path)
 {
-    const QString error = saveFile(path, m_ui->editor->text());
+    const QString text = m_ui->editor->toPlainText();
+    const QString error = saveFile(path, text.toUtf8());
     if (!error.isEmpty()) {
         m_ui->message->say(Kind::Error, error);
         m_ui->goButton->hide();
         return false;
     }
-    m_fileContent = m_ui->editor->text();
-    m_savedText = m_ui->editor->toPlainText();
-    m_ui->editor->document()->setModified(false);
-    setPath(path);
+    m_fileContent = text.toUtf8();
+    m_savedText = text;
+    setSaved(path);
     return true;
 }
 
 bool ScenarioDialog::isUnsaved() const
 {
-    return m_ui->editor->document()->isModified();
+    return m_ui->editor->toPlainText() != m_savedText;
 }
 
 void ScenarioDialog::whenSaved(const std::function<void()> &next)

@@ -4,6 +4,7 @@
 #include "scenario/scenario.h"
 
 #include <QDialog>
+#include <QTimer>
 
 #include <functional>
 #include <memory>
@@ -23,6 +24,7 @@ public:
     explicit ScenarioDialog(const ConnectionString &connection = {}, QWidget *parent = nullptr);
     ~ScenarioDialog() override;
 
+    void loadExample(); ///< the sample shop, as a new scenario
     /// Returns false if the file can't be read: the dialog then says so, and keeps its text.
     bool load(const QString &path);
     /// Emits runRequested() or, if the text has a fault, goes to that.
@@ -38,26 +40,30 @@ public:
 
     void reject() override;
 
-protected:
 Q_SIGNALS:
     void runRequested(const EtcdRegistry::Scenario &scenario);
     void stopRequested();
 
 private:
-    void showFault(const std::optional<Scenario::Fault> &fault);
+    bool isBlank() const; ///< nothing has been entered
+    std::optional<Scenario> check(bool goesToFault = false);
+    void showRunButton();
     void setText(const QString &text, const QString &path);
-    void setPath(const QString &path);
+    void setSaved(const QString &path);
     void openFile();
     void save(const std::function<void()> &next = [] {});
     void saveAs(const std::function<void()> &next = [] {});
     bool write(const QString &path);
 
     std::unique_ptr<Ui::ScenarioDialog> m_ui;
+    const ConnectionString m_connection;
+    const QString m_skeleton; ///< the text of a new scenario
     const QString m_cluster;  ///< as its name stands in a button
     QString m_path;           ///< empty: the text has no file yet
     QString m_savedText;      ///< the text as it was loaded or saved last
     QByteArray m_fileContent; ///< the same, as read from the file
     State m_state = State::Idle;
+    QTimer m_checkTimer;
 };
 
 } // namespace EtcdRegistry

@@ -22,15 +22,13 @@ namespace EtcdRegistry {
 
 using State = ScenarioDialog::State;
 
-Scenarios::Scenarios(Session &session, NoticeBar *notice, QWidget *window)
+Scenarios::Scenarios(Session &session, NoticeBar *notice, bool isDemo, QWidget *window)
     : QObject(window)
     , m_session(session)
     , m_notice(notice)
     , m_window(window)
-    , m_dialog(new ScenarioDialog(session.connection(), window))
+    , m_isDemo(isDemo)
 {
-    connect(m_dialog, &ScenarioDialog::runRequested, this, &Scenarios::confirmRun);
-    connect(m_dialog, &ScenarioDialog::stopRequested, this, [this] { stop(); });
     connect(this, &Scenarios::runningChanged, this, [this] {
         m_session.edits().undoStack().add(
             {isRunning() ? tr("You ran a scenario. Stop it instead.")
@@ -48,6 +46,13 @@ Scenarios::~Scenarios() = default;
 
 void Scenarios::edit()
 {
+    if (!m_dialog) {
+        m_dialog = new ScenarioDialog(m_session.connection(), m_window);
+        connect(m_dialog, &ScenarioDialog::runRequested, this, &Scenarios::confirmRun);
+        connect(m_dialog, &ScenarioDialog::stopRequested, this, [this] { stop(); });
+        if (m_isDemo)
+            m_dialog->loadExample();
+    }
     m_dialog->show();
     m_dialog->raise();
     m_dialog->activateWindow();
@@ -179,12 +184,12 @@ void Scenarios::saveHeld()
 
 bool Scenarios::isUnsaved() const
 {
-    return m_dialog->isUnsaved();
+    return m_dialog && m_dialog->isUnsaved();
 }
 
 void Scenarios::whenSaved(const std::function<void()> &next)
 {
-    m_dialog->whenSaved(next);
+    m_dialog ? m_dialog->whenSaved(next) : next();
 }
 
 } // namespace EtcdRegistry

@@ -24,8 +24,9 @@ class Scenarios : public QObject
 {
     Q_OBJECT
 public:
-    /// `notice` tells of a file that can't be written.
-    Scenarios(Session &session, NoticeBar *notice, QWidget *window);
+    /// `notice` tells of a file that can't be written. In a demo, the editor starts with an
+    /// example.
+    Scenarios(Session &session, NoticeBar *notice, bool isDemo, QWidget *window);
     ~Scenarios() override; ///< stops playing; the registrations stay held
 
     void openAndRun();
@@ -55,7 +56,8 @@ private:
     Session &m_session;
     NoticeBar *m_notice;
     QWidget *m_window;
-    ScenarioDialog *m_dialog;
+    const bool m_isDemo;
+    ScenarioDialog *m_dialog = nullptr; ///< null until edit() is first called
     std::unique_ptr<ScenarioRunner> m_runner;
     QString m_skipped; ///< about the last key that was left to another owner
     QString m_error;   ///< the last error of the scenario that runs

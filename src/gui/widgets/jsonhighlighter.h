@@ -20,6 +20,8 @@ public:
     /// The editor owns the highlighter.
     explicit JsonHighlighter(QPlainTextEdit *editor, Also also = Also::Rows);
 
+    void setAlso(Also also) { m_also = also; } ///< for the text that is set next
+
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 protected:

@@ -53,6 +53,14 @@ JsonOutline::JsonOutline(QString text)
             }
             continue;
         }
+        if (const QStringView rest = all.sliced(at);
+            rest.startsWith(u"//") || rest.startsWith(u"/*")) {
+            const QStringView close =
+                rest[1] == u'/' ? u"\n" : QStringView(u"*/"); // scenarios have comments
+            const qsizetype end = rest.indexOf(close, 2);
+            at += int(end < 0 ? rest.size() : end + close.size());
+            continue;
+        }
         const TextRange token{at, endOfToken(all, at)};
         at = token.end;
         if (c == u'"' && !name && parent && all[parent->value.start] == u'{') {
