@@ -692,13 +692,8 @@ void TestMainWindow::comesBackAsItWas()
     choose(u"was"_s, u"web"_s);
     the<FilterField>()->setText(u"web"_s);
     the<Browser>()->showNodes();
-    action("settingsAction")->trigger();
-    the<SettingsDialog>()->find(u"Columns from the document"_s);
-    QWidget *field = the<SettingsDialog>()->focusWidget();
-    QTest::keyClicks(field, u"zone"_s);
-    QTest::keyClick(field, Qt::Key_Return);
     const QStringList columns{u"zone"_s};
-    QCOMPARE(the<InstancePanel>()->model().fields(), columns);
+    the<InstancePanel>()->columns()->setFields(columns);
     m_window->close();
     m_window = std::make_unique<MainWindow>(*m_settings);
     m_window->show();

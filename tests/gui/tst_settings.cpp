@@ -26,12 +26,15 @@
 #include <QApplication>
 #include <QCheckBox>
 #include <QComboBox>
+#include <QFileDialog>
 #include <QFontInfo>
 #include <QHeaderView>
 #include <QLabel>
 #include <QLayout>
 #include <QMessageBox>
 #include <QScreen>
+#include <QScrollArea>
+#include <QScrollBar>
 #include <QSpinBox>
 #include <QTemporaryDir>
 #include <QTest>
@@ -58,7 +61,8 @@ private Q_SLOTS:
     void shrinksAgain();
     void outlivesWidgetsThatGo();
     void schemeOutlivesWidgetsThatGo();
-    void isNarrowedByWords();
+    void findsEachSetting();
+    void needsNoScrolling();
     void ignoresTheWheelWithoutTheFocus();
     void asksBeforeItDeletesHistory();
     void survivesABrokenFile_data();
@@ -150,9 +154,6 @@ void TestSettings::appliesAndKeepsEach()
     QVERIFY(!m_window->findChild<QAction *>(u"flashAction"_s)->isChecked());
     box(dialog, u"Keep the journal and history on disk"_s)->setChecked(false);
     field<QSpinBox>(dialog, u"Maximum size"_s)->setValue(25);
-    auto *columns = field<QLineEdit>(dialog, u"Columns from the document"_s);
-    QTest::keyClicks(columns, u"zone, weight"_s);
-    QTest::keyClick(columns, Qt::Key_Return);
     choose(field<QComboBox>(dialog, u"Delete entries"_s), u"After a month"_s);
     button(*child<QMessageBox>(*dialog, {}), u"Delete"_s)->click();
     choose(field<QComboBox>(dialog, u"Motion"_s), u"Off"_s);
@@ -170,7 +171,6 @@ void TestSettings::appliesAndKeepsEach()
     QVERIFY(!box(dialog, u"Flash changes"_s)->isChecked());
     QVERIFY(!box(dialog, u"Keep the journal and history on disk"_s)->isChecked());
     QCOMPARE(field<QSpinBox>(dialog, u"Maximum size"_s)->value(), 25);
-    QCOMPARE(field<QLineEdit>(dialog, u"Columns from the document"_s)->text(), u"zone, weight"_s);
     QCOMPARE(field<QComboBox>(dialog, u"Delete entries"_s)->currentText(), u"After a month"_s);
     QCOMPARE(m_settings->journalDays.value(), 30);
     QCOMPARE(field<QComboBox>(dialog, u"Motion"_s)->currentText(), u"Off"_s);
@@ -229,7 +229,7 @@ void TestSettings::growsAsIfMadeAnew()
 {
     const auto sizes = [this] {
         QList<int> heights;
-        for (const QString &name : {u"statusLine"_s, u"recent"_s, u"column"_s, u"startPage"_s}) {
+        for (const QString &name : {u"statusLine"_s, u"saved"_s, u"column"_s, u"startPage"_s}) {
             const auto *widget = child<QWidget>(*m_window, name);
             heights += {widget->minimumWidth(), widget->minimumHeight(),
                         QFontMetrics(widget->font()).height()};
@@ -315,23 +315,26 @@ void TestSettings::schemeOutlivesWidgetsThatGo()
     }
 }
 
-void TestSettings::isNarrowedByWords()
+void TestSettings::findsEachSetting()
+{
+    SettingsDialog *dialog = openDialog();
+    const QStringList names = dialog->names();
+    QSet<const QWidget *> found;
+    for (const QString &name : names) {
+        dialog->find(name);
+        found.insert(dialog->focusWidget());
+    }
+    QCOMPARE(found.size(), 15);
+    dialog->find(u"Show times in"_s);
+    QCOMPARE(dialog->focusWidget(), field<QComboBox>(dialog, u"Show times in"_s));
+}
+
+void TestSettings::needsNoScrolling()
 {
     const SettingsDialog *dialog = openDialog();
-    auto *search = dialog->findChild<QLineEdit *>({}, Qt::FindDirectChildrenOnly);
-    const auto shown = [&](const QString &text) {
-        search->setText(text);
-        QStringList labels;
-        for (const QLabel *each : dialog->findChildren<QLabel *>()) {
-            if (each->isVisible() && !each->text().isEmpty())
-                labels.append(withoutMnemonic(each->text()));
-        }
-        return labels;
-    };
-    QVERIFY(shown({}).size() > 8);
-    QCOMPARE(shown(u"utc"_s), QStringList({u"Times"_s, u"Show times in"_s}));
-    QVERIFY(shown(u"journal"_s).contains(u"Maximum size"_s)); // it stands below that title
-    QCOMPARE(shown(u"nothing like this"_s), QStringList(u"No matching settings."_s));
+    drainEvents();
+    QCOMPARE_LT(dialog->height(), 668); // with a title bar
+    QCOMPARE(dialog->findChild<QScrollArea *>()->verticalScrollBar()->maximum(), 0);
 }
 
 void TestSettings::ignoresTheWheelWithoutTheFocus()
@@ -359,7 +362,7 @@ void TestSettings::ignoresTheWheelWithoutTheFocus()
 
 void TestSettings::asksBeforeItDeletesHistory()
 {
-    const QString folder = m_folder->filePath(u"journal"_s);
+    const QString folder = m_folder->filePath(u"etcd-registry-journal"_s);
     m_settings->journalFolder.set(folder);
     const QDateTime old = QDateTime::currentDateTime().addDays(-10);
     const QString unused = findHistoryFile(folder, 1, {u"a:1"_s});
@@ -401,6 +404,16 @@ void TestSettings::asksBeforeItDeletesHistory()
     QVERIFY(answer(u"Cancel"_s).contains(u"oldest events: 2, about 2"));
     QTRY_COMPARE(size->value(), 50);
     QCOMPARE(m_settings->journalSize.value(), 50);
+
+    // The limits would apply to the histories in another folder.
+    m_settings->journalFolder.set(m_folder->filePath(u"empty"_s));
+    m_settings->journalDays.set(7);
+    button(*dialog, u"Change..."_s)->click();
+    auto *files = child<QFileDialog>(*dialog, {});
+    Q_EMIT files->fileSelected(folder);
+    files->close();
+    QVERIFY(answer(u"Cancel"_s).contains(u"entirely: 1, with 2"));
+    QCOMPARE(m_settings->journalFolder.value(), m_folder->filePath(u"empty"_s));
 }
 
 void TestSettings::survivesABrokenFile_data()

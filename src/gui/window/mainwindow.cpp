@@ -260,7 +260,7 @@ void MainWindow::updateActions()
 
 void MainWindow::showPalette()
 {
-    const QStringList names = SettingsDialog(*m_actions, m_settings, nullptr, this).names();
+    const QStringList names = SettingsDialog(*m_actions, m_settings, this).names();
     auto *palette =
         new Palette(paletteEntries(*m_actions, m_tabs->pages(), m_settings, names), this);
     connect(palette, &Palette::chosen, this, &MainWindow::goTo);
@@ -290,9 +290,7 @@ void MainWindow::goTo(const PaletteEntry::Target &target)
 
 SettingsDialog *MainWindow::showSettings()
 {
-    const SessionPage *page = m_tabs->currentPage();
-    auto *dialog = new SettingsDialog(
-        *m_actions, m_settings, page ? page->browser()->instances()->columns() : nullptr, this);
+    auto *dialog = new SettingsDialog(*m_actions, m_settings, this);
     connect(dialog, &SettingsDialog::zoomed, this, [this] { keepOnScreen(*this); });
     dialog->open();
     return dialog;
