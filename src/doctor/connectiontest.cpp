@@ -62,6 +62,11 @@ void ConnectionTest::start(Step last)
     begin(m_endpoint.isEmpty() ? Step::Api : Step::Name);
 }
 
+QString ConnectionTest::summary() const
+{
+    return m_summary.join(tr(", "));
+}
+
 /// Ends the test with the error, or with a better one that tells what is there instead of etcd.
 void ConnectionTest::explain(const Error &error)
 {
@@ -100,7 +105,8 @@ void ConnectionTest::begin(Step step)
     case Step::Tls:
         return text.isPlain() ? begin(Step::Api) : greet();
     case Step::Api:
-        return take(m_connection.open(), [](const Cluster &cluster) {
+        return take(m_connection.open(), [this](const Cluster &cluster) {
+            m_summary += tr("etcd %1").arg(cluster.version);
             return tr("etcd %1, %2")
                 .arg(cluster.version, cluster.api == Api::V2 ? u"v2"_s : u"v3"_s);
         });
@@ -227,6 +233,7 @@ void ConnectionTest::reportRegistries(const Result<Listing> &own, const QList<Fo
     }
     const QString here =
         m_prefix.isEmpty() ? counted(ownCount) : tr("%1 under %2").arg(counted(ownCount), m_prefix);
+    m_summary += counted(showsAll && !found.isEmpty() ? total : ownCount);
     if (found.isEmpty())
         pass(here);
     else if (showsAll)
@@ -255,6 +262,8 @@ void ConnectionTest::checkNodes()
             if (node.lastError && (!node.reachable || node.kind != Node::Kind::Etcd))
                 faults.append(*node.lastError);
         }
+        m_summary.prepend(
+            tr("%1 of %2 nodes available").arg(nodes.size() - faults.size()).arg(nodes.size()));
         pass(tr("%1 of %2 available").arg(nodes.size() - faults.size()).arg(nodes.size()), faults);
     });
 }

@@ -48,6 +48,7 @@ public:
     void start(Step last = Step::Write); ///< with which it ends
     /// Measures the current step from now, so that a prompt's time does not count.
     void restartTimer() { m_timer.start(); }
+    QString summary() const; ///< of what it has found, such as "etcd 3.5.30, 52 instances"
 
 Q_SIGNALS:
     void began(EtcdRegistry::ConnectionTest::Step step);
@@ -77,6 +78,7 @@ private:
     QUrl m_endpoint;  ///< the first that is asked
     QString m_prefix; ///< of the registry whose permissions are tested
     std::unique_ptr<Watch> m_watch;
+    QStringList m_summary;
     Step m_step = Step::Name;
     Step m_last = Step::Write;
     QElapsedTimer m_timer;

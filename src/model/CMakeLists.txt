@@ -39,11 +39,13 @@ etcd_registry_library(model
         document/documenttext.cpp document/documenttext.h
         document/jsonoutline.cpp document/jsonoutline.h
         document/textrange.h
+        connections/connectionform.cpp connections/connectionform.h
         connections/etcdctlvariables.cpp connections/etcdctlvariables.h
         connections/keychain.h
         connections/profile.h
         connections/profiles.cpp connections/profiles.h
         connections/sessionsecrets.cpp connections/sessionsecrets.h
+        connections/typedsecrets.cpp connections/typedsecrets.h
         edit/deregistration.cpp edit/deregistration.h
         edit/edit.h
         edit/editlog.cpp edit/editlog.h

@@ -243,6 +243,15 @@ Step details(const char *name, InstanceState state)
             }};
 }
 
+Step profileFold(const char *name, const char *fold)
+{
+    return {name, [fold](MainWindow &window) {
+                child<QPushButton>(window, u"saveButton"_s)->click();
+                child<QAbstractButton>(*openDialog(window), QString::fromLatin1(fold))->click();
+                drainEvents();
+            }};
+}
+
 /// What there is before a connection.
 const QList<Step> &firstSteps()
 {
@@ -260,6 +269,10 @@ const QList<Step> &firstSteps()
              child(window, u"connectionField"_s)->setText(u"https://10.0.0.1:2379/shop"_s);
              child<QPushButton>(window, u"saveButton"_s)->click();
          }},
+        profileFold("profile-sign-in", "signIn"),
+        profileFold("profile-tls", "tls"),
+        profileFold("profile-route", "route"),
+        profileFold("profile-more", "more"),
         action("signs", "signsAction"),
         action("shortcuts", "shortcutsAction"),
         {"shortcuts-taken",

@@ -14,6 +14,8 @@
 #include "gui/page/sessionpage.h"
 #include "gui/style/theme.h"
 #include "gui/widgets/fieldmessage.h"
+#include "gui/widgets/foldbutton.h"
+#include "gui/widgets/scrollview.h"
 #include "gui/widgets/tableview.h"
 #include "gui/window/mainwindow.h"
 #include "gui/window/pagetabs.h"
@@ -37,10 +39,10 @@
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QPointer>
+#include <QScrollBar>
 #include <QSignalSpy>
 #include <QTemporaryDir>
 #include <QTest>
-#include <QToolButton>
 #include <QTreeWidget>
 
 using namespace EtcdRegistry;
@@ -59,8 +61,15 @@ private Q_SLOTS:
     void cleanup();
     void savesWhatIsTyped();
     void editsAndFinds();
-    void fieldsAndStringAgree();
-    void enterSaves();
+    void movesSettingsToTheirFields();
+    void showsErrorsAtTheirFields();
+    void keepsEveryField_data();
+    void keepsEveryField();
+    void fitsASmallScreen();
+    void enterConnects();
+    void remembersThePassword_data();
+    void remembersThePassword();
+    void promptsAfterAWrongPassword();
     void testsAConnection();
     void aTestDoesNotCountThePrompt();
     void showsOtherRegistries();
@@ -81,6 +90,13 @@ private:
     {
         T *inTab = m_window->tabs()->currentTab()->findChild<T *>();
         return inTab ? inTab : m_window->findChild<T *>();
+    }
+    ProfileDialog *newConnection(const QString &address) const
+    {
+        button(*the<StartPage>(), u"New..."_s)->click();
+        auto *dialog = the<ProfileDialog>();
+        child(*dialog, u"address"_s)->setText(address);
+        return dialog;
     }
     void connectTo(const QString &connection, const Profile &profile);
     void select(int rows);
@@ -138,9 +154,7 @@ void TestConnections::savesWhatIsTyped()
     QTest::mouseClick(button(*the<StartPage>(), u"Save..."_s), Qt::LeftButton);
     auto *dialog = the<ProfileDialog>();
     QVERIFY(dialog);
-    QTest::mouseClick(button(*dialog, u"Save"_s), Qt::LeftButton); // without a name
-    QVERIFY(dialog->isVisible());
-    QTest::keyClicks(dialog->findChild<QLineEdit *>(), u"My shop"_s); // the first field
+    QTest::keyClicks(child(*dialog, u"name"_s), u"My shop"_s);
     const QString expected = m_folder.filePath(u"expected.json"_s);
     QCOMPARE(saveFile(expected, R"({"version":1,"services":[{"name":"never"}]})"), QString());
     QTest::keyClicks(child(*dialog, u"expectations"_s), expected);
@@ -152,7 +166,9 @@ void TestConnections::savesWhatIsTyped()
     QCOMPARE(saved->topLevelItemCount(), 1);
     QCOMPARE(saved->topLevelItem(0)->text(0), u"My shop"_s);
     QSignalSpy connected(m_window.get(), &MainWindow::connected);
-    saved->setCurrentItem(saved->topLevelItem(0));
+    QVERIFY(saved->topLevelItem(0)->isSelected());
+    QCOMPARE(saved->topLevelItem(0)->text(1), QString()); // no environment
+    QVERIFY(m_window->tabs()->currentTab()->isIdle());
     QTest::keyClick(saved, Qt::Key_Return);
     QVERIFY(connected.wait(hangLimit));
     QCOMPARE(the<SessionPage>()->title(), u"My shop"_s);
@@ -184,64 +200,140 @@ void TestConnections::editsAndFinds()
     QVERIFY(button(saved, u"Edit..."_s)->isEnabled());
 }
 
-/// A password in the string goes to its own field, and each field changes the string.
-void TestConnections::fieldsAndStringAgree()
+void TestConnections::movesSettingsToTheirFields()
 {
-    ProfileDialog dialog({.name = u"a"_s, .connection = u"http://b:1"_s}, {}, nullptr);
-    dialog.setAttribute(Qt::WA_DeleteOnClose, false);
-    dialog.show();
-    const auto field = [&](const QString &text) {
-        for (QLineEdit *each : dialog.findChildren<QLineEdit *>()) {
-            if (each->text() == text)
-                return each;
-        }
-        return static_cast<QLineEdit *>(nullptr);
+    ProfileDialog *dialog = newConnection({});
+    const auto text = [dialog](const QString &name) {
+        return child<QWidget>(*dialog, name)->property("text").toString();
     };
-    QLineEdit *connection = field(u"http://b:1"_s);
-    QVERIFY(connection);
-    const auto shownFields = [&] {
-        return std::ranges::count_if(dialog.findChildren<QLineEdit *>(), &QWidget::isVisible);
-    };
-    QCOMPARE(shownFields(), 4);
-    dialog.activateWindow();
-    connection->setFocus();
-    QTRY_VERIFY(connection->hasFocus());
-    connection->selectAll();
-    QTest::keyClicks(connection, u"ops:hunter2@b:1/ns"_s);
-    QTest::keyClick(connection, Qt::Key_Tab);
-    QCOMPARE(connection->text(), u"http://ops@b:1/ns"_s);
-    QVERIFY(field(u"ops"_s));
-    QCOMPARE(field(u"hunter2"_s)->echoMode(), QLineEdit::Password);
-    const auto headings = dialog.findChildren<QToolButton *>();
-    for (const int expected : {16, 6}) { // a section with a value stays open
-        std::ranges::for_each(headings, &QToolButton::click);
-        QCOMPARE(shownFields(), expected);
-    }
+    auto *address = child(*dialog, u"address"_s);
+    QTRY_VERIFY(address->hasFocus());
+    QTest::keyClicks(
+        address, u"etcdctl --endpoints=b:1 --user ops:hunter2 --cacert /etc/ca.pem --debug=true"_s);
+    QTest::keyClick(address, Qt::Key_Tab);
+    QCOMPARE(address->text(), u"https://b:1"_s);
+    QVERIFY2(text(u"addressMessage"_s).contains(u"--debug"), qPrintable(text(u"addressMessage"_s)));
+    QCOMPARE(text(u"password"_s), u"hunter2"_s);
+    QCOMPARE(child(*dialog, u"password"_s)->echoMode(), QLineEdit::Password);
+    QCOMPARE(child(*dialog, u"name"_s)->placeholderText(), u"b"_s);
+    QTRY_COMPARE(text(u"signInValues"_s), u"ops, password will not be saved"_s);
+    QCOMPARE(text(u"tlsValues"_s), u"ca.pem"_s);
+    QCOMPARE(text(u"routeValues"_s), u"Direct"_s);
 
-    field(u"ops"_s)->setFocus();
-    QTest::keyClicks(field(u"ops"_s), u"2"_s);
-    QCOMPARE(connection->text(), u"http://ops2@b:1/ns"_s);
-    QSignalSpy saved(&dialog, &ProfileDialog::saveRequested);
-    QTest::mouseClick(button(dialog, u"Save"_s), Qt::LeftButton);
-    QCOMPARE(saved.size(), 1);
-    QCOMPARE(saved.first().first().value<Profile>().connection, u"http://ops2@b:1/ns"_s);
+    QTest::keyClicks(child(*dialog, u"user"_s), u"2 "_s);
+    child<QCheckBox>(*dialog, u"readOnly"_s)->click();
+    for (const QString &name : {u"staging"_s, u"production"_s, u"production"_s})
+        child<QAbstractButton>(*dialog, name)->click();
+    button(*dialog, u"Save"_s)->click();
+    QCOMPARE(loadProfile(u"b"_s).value(),
+             (Profile{.name = u"b"_s,
+                      .connection = u"https://ops2@b:1?ca=/etc/ca.pem&readonly=true"_s}));
+    drainEvents();
+    button(*newConnection(u"b:2"_s), u"Save"_s)->click();
+    QCOMPARE(loadProfile(u"b (2)"_s).value().connection, u"http://b:2"_s);
 }
 
-void TestConnections::enterSaves()
+void TestConnections::showsErrorsAtTheirFields()
 {
-    QTest::mouseClick(button(*the<StartPage>(), u"New..."_s), Qt::LeftButton);
-    auto *dialog = the<ProfileDialog>();
+    QCOMPARE(Profiles().save({.name = u"taken"_s, .connection = u"a:1"_s}), QString());
+    the<StartPage>()->setRecent({}); // reads the file again
+    ProfileDialog *dialog = newConnection({});
+    const auto errors = [dialog] {
+        QStringList names;
+        for (const auto all = dialog->findChildren<FieldMessage *>(); const auto *each : all) {
+            if (each->isVisible() && each->kind() == FieldMessage::Kind::Error)
+                names += each->objectName();
+        }
+        return names.join(u' ');
+    };
+    const auto errorsWith = [&](const QString &field, const QString &text) {
+        child(*dialog, field)->setText(text);
+        button(*dialog, u"Save"_s)->click();
+        return errors();
+    };
+    QCOMPARE(errors(), QString());
+    QCOMPARE(errorsWith(u"name"_s, u"taken"_s), u"addressMessage"_s);
+    QVERIFY(child<QLabel>(*dialog, u"addressMessage"_s)->text().contains(u":2379"));
+    QCOMPARE(errorsWith(u"address"_s, u"b:1"_s), u"nameMessage"_s);
+    QCOMPARE(errorsWith(u"password"_s, u"x"_s), u"userMessage"_s);
+    QCOMPARE(errorsWith(u"proxy"_s, u"ftp://c"_s), u"routeMessage"_s);
+    QCOMPARE(errorsWith(u"key"_s, u"client.key"_s), u"tlsMessage"_s);
+}
+
+void TestConnections::keepsEveryField_data()
+{
+    QTest::addColumn<Profile>("profile");
+    const auto row = [](const char *name, const QString &connection, Profile profile = {}) {
+        profile.name = u" eu "_s;
+        profile.connection = connectionTo(connection).toString();
+        QTest::newRow(name) << profile;
+    };
+    row("no port", u"a"_s);
+    row("everything",
+        u"https://o%40ps@a:1,[::1]:2/shop/eu?refresh=false&api=v3&layout=kratos&root=/r&ca=%20c%26a"
+        "&cert=c&key=k&servername=n&tunnel=ops@b&path=/p&readonly=true&history=local&timeout=1000"
+        "&ttl=10&heartbeat=2&pin="_s
+            + QString(64, u'a'),
+        {.folder = u"Shop "_s,
+         .color = u"blue"_s,
+         .environment = Environment::Staging,
+         .expectations = u"~/e.json"_s,
+         .isQuiet = true});
+    row("unknown colour", u"a:1?proxy=none"_s,
+        {.color = u"mauve"_s, .environment = Environment::Development});
+    row("Kubernetes", u"etcd:2379?kubecontext=p&kubenamespace=i&kubetarget=svc/etcd"_s,
+        {.environment = Environment::Production});
+    row("socket", u"unixs://ops@/run/e.sock?namespace=shop&ca=c"_s);
+    row("discovery", u"discovery+http://d/token?ca=c&proxy=socks5://p:1"_s);
+}
+
+void TestConnections::keepsEveryField()
+{
+    QFETCH(Profile, profile);
+    QCOMPARE(Profiles().save(profile), QString());
+    the<StartPage>()->setRecent({}); // reads the file again
+    the<SavedConnections>()->edit(profile);
+    const QPointer dialog = the<ProfileDialog>();
+    for (const auto folds = dialog->findChildren<FoldButton *>(); FoldButton * fold : folds)
+        fold->click();
+    button(*dialog, u"Save"_s)->click();
+    QTRY_VERIFY(!dialog);
+    const Profile saved = loadProfile(profile.name).value();
+    QCOMPARE(Profiles::exported({saved}), Profiles::exported({profile}));
+}
+
+void TestConnections::fitsASmallScreen()
+{
+    const ProfileDialog *dialog =
+        newConnection(m_locked.connectionString(u"?api=v3"_s).replace(u"://"_s, u"://ops:x@"_s));
+    drainEvents();
+    const int untested = dialog->height();
+    button(*dialog, u"Test"_s)->click(); // its error takes several lines
+    QTRY_COMPARE(child<FieldMessage>(*dialog, u"outcome"_s)->kind(), FieldMessage::Kind::Error);
+    const int closed = dialog->height();
+    QCOMPARE_GT(closed, untested);
+    for (const auto folds = dialog->findChildren<FoldButton *>(); FoldButton * fold : folds) {
+        fold->click();
+        drainEvents();
+        QCOMPARE_GT(dialog->height(), closed);
+        QCOMPARE(dialog->focusWidget()->parent()->objectName(), fold->objectName() + u"Fields"_s);
+        QCOMPARE_LT(dialog->height(), 668); // with a title bar
+        QCOMPARE(dialog->minimumHeight(), dialog->height());
+        QTRY_COMPARE(dialog->findChild<ScrollView *>()->verticalScrollBar()->maximum(), 0);
+    }
+}
+
+void TestConnections::enterConnects()
+{
+    ProfileDialog *dialog = newConnection(u"http://b:1"_s);
     dialog->activateWindow();
     QVERIFY(QTest::qWaitForWindowActive(dialog, hangLimit));
     dialog->disconnect(the<SavedConnections>()); // so that it stays open
     QSignalSpy saved(dialog, &ProfileDialog::saveRequested);
+    const QSignalSpy pressed(button(*dialog, u"Connect"_s), &QPushButton::clicked);
     const auto fields = dialog->findChildren<QLineEdit *>();
-    fields[0]->setText(u"eu"_s);
-    fields[2]->setText(u"http://b:1"_s);
     for (const bool visitsBrowse : {false, true}) {
         for (QLineEdit *field : fields) {
-            if (!field->isEnabled())
-                continue;
             if (visitsBrowse)
                 button(*dialog, u"Browse..."_s)->setFocus();
             field->setFocus();
@@ -251,6 +343,62 @@ void TestConnections::enterSaves()
             QCOMPARE(saved.size(), 1);
         }
     }
+    QCOMPARE(pressed.size(), 2 * fields.size());
+}
+
+void TestConnections::remembersThePassword_data()
+{
+    QTest::addColumn<QStringList>("steps");
+    QTest::newRow("typed") << QStringList{u"type"_s, u"Connect"_s};
+    QTest::newRow("typed and saved") << QStringList{u"type"_s, u"Save"_s};
+    QTest::newRow("tested") << QStringList{u"Test"_s, u"Connect"_s};
+    QTest::newRow("tested and saved") << QStringList{u"Test"_s, u"Save"_s};
+}
+
+/// There is no keychain, and a prompt would keep the window from connecting.
+void TestConnections::remembersThePassword()
+{
+    QFETCH(QStringList, steps);
+    const QString address = m_locked.connectionString(u"?api=v3"_s).replace(u"://"_s, u"://ops@"_s);
+    const QPointer dialog = newConnection(address);
+    if (steps.first() == u"type") {
+        child(*dialog, u"password"_s)->setText(u"hunter2"_s);
+    } else {
+        drainEvents();
+        const int height = dialog->height();
+        button(*dialog, u"Test"_s)->click();
+        QTRY_VERIFY(the<SecretDialog>());
+        child(*the<SecretDialog>(), u"secret"_s)->setText(u"hunter2"_s);
+        button(*the<SecretDialog>(), u"Connect"_s)->click();
+        const auto *outcome = child<QLabel>(*dialog, u"outcome"_s);
+        static const QRegularExpression summary(uR"(^etcd 3[\d.]+, 1 instance$)"_s);
+        QTRY_VERIFY2(outcome->text().contains(summary), qPrintable(outcome->text()));
+        QCOMPARE(dialog->height(), height);
+        button(*dialog, u"Details..."_s)->click();
+        QVERIFY(the<TestDialog>()->isVisible());
+        the<TestDialog>()->close();
+    }
+    button(*dialog, steps.last())->click();
+    QTRY_VERIFY(!dialog);
+    if (steps.last() == u"Save") {
+        StartPage *start = the<StartPage>();
+        QVERIFY(start->withTypedSecrets(connectionTo(address)).credentials);
+        QVERIFY(!start->withTypedSecrets(connectionTo(u"ops@elsewhere:1"_s)).credentials);
+        button(*start, u"Connect"_s)->click();
+    }
+    QTRY_VERIFY(m_window->session() && m_window->session()->rows().size() == 1);
+    QCOMPARE(the<SessionPage>()->profile().name, connectionTo(address).endpoints.first().host());
+    if (steps == QStringList{u"type"_s, u"Connect"_s})
+        QTRY_VERIFY(textIn(the<SessionPage>()).contains(u"The secret was not saved"));
+}
+
+void TestConnections::promptsAfterAWrongPassword()
+{
+    const QString address = m_locked.connectionString(u"?api=v3"_s);
+    button(*newConnection(QString(address).replace(u"://"_s, u"://ops:x@"_s)), u"Connect"_s)
+        ->click();
+    QTRY_VERIFY(the<SecretDialog>());
+    QVERIFY(the<SecretDialog>()->isRetry());
 }
 
 void TestConnections::testsAConnection()
@@ -393,7 +541,7 @@ void TestConnections::showsRegistriesSideBySide()
 void TestConnections::aTestDoesNotCountThePrompt()
 {
     const QString address = m_locked.connectionString(u"?api=v3"_s).replace(u"://"_s, u"://ops@"_s);
-    testConnection(*ConnectionString::parse(address), {}, m_window.get());
+    (new TestDialog(*ConnectionString::parse(address), m_window.get()))->open();
     QTRY_VERIFY(the<SecretDialog>());
     constexpr std::chrono::milliseconds typing = std::chrono::hours(1);
     advanceClock(typing);

@@ -32,6 +32,8 @@
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QRegularExpression>
+#include <QScrollArea>
+#include <QScrollBar>
 #include <QTabBar>
 #include <QTest>
 
@@ -274,6 +276,9 @@ void TestEveryWindow::hasRoom()
     QStringList found;
     m_windows.visit(look, [&](const QString &name, QWidget &window) {
         found += cutWidgetsIn(window).replaceInStrings(QRegularExpression(u"^"_s), name + u": "_s);
+        if (look.room.height() >= 700 && (name == u"settings" || name.startsWith(u"profile"))
+            && window.findChild<QScrollArea *>()->verticalScrollBar()->maximum() > 0)
+            found.append(u"%1 scrolls"_s.arg(name));
         const QSize room(Measures::units(look.room.width()), Measures::units(look.room.height()));
         if (window.width() > room.width() || window.height() > room.height())
             found.append(u"%1 needs %2x%3"_s.arg(name).arg(window.width()).arg(window.height()));

@@ -281,8 +281,8 @@ void TestMainWindow::saysThatNobodyAnswers()
     QVERIFY(!QFileInfo::exists(m_folder.filePath(u"journal"_s))); // nothing was seen
 
     // and again
-    auto *retry = the<StartPage>()->findChild<QPushButton *>(u"retryButton"_s);
-    QVERIFY(retry && retry->isVisible());
+    auto *retry = the<StartPage>()->findChild<QPushButton *>(u"connectButton"_s);
+    QVERIFY(retry && retry->isVisible() && retry->isEnabled());
     QCOMPARE(textIn(m_window.get()).count(failed.constFirst().at(0).toString()), 1);
 }
 

@@ -5,6 +5,7 @@
 #include "gui/widgets/factsview.h"
 #include "gui/widgets/fieldmessage.h"
 #include "isolatedtest.h"
+#include "model/connections/profiles.h"
 #include "testmain.h"
 #include "waiting.h"
 #include "widgets.h"
@@ -13,6 +14,7 @@
 #include <QLabel>
 #include <QSignalSpy>
 #include <QTcpServer>
+#include <QTemporaryDir>
 #include <QTest>
 #include <QTreeWidget>
 
@@ -46,7 +48,11 @@ class TestStartPage : public IsolatedTest
 {
     Q_OBJECT
 private Q_SLOTS:
-    void initTestCase() { Theme::apply(*qApp, Theme::Scheme::Light); }
+    void initTestCase()
+    {
+        Theme::apply(*qApp, Theme::Scheme::Light);
+        qputenv("XDG_CONFIG_HOME", m_folder.path().toLocal8Bit());
+    }
 
     void followsTheScheme()
     {
@@ -147,29 +153,24 @@ private Q_SLOTS:
         page.showError(u"Can't connect."_s);
         QVERIFY(connectButton->isEnabled());
         QCOMPARE(child<QLabel>(page, u"outcome"_s)->text(), u"Can't connect."_s);
-        auto *retry = child<QPushButton>(page, u"retryButton"_s);
-        QVERIFY(retry->isVisible());
-        retry->click();
+        connectButton->click();
         QCOMPARE(connecting.size(), 2);
-        QVERIFY(!retry->isVisible());
+        QVERIFY(!child<QLabel>(page, u"outcome"_s)->isVisible());
         page.setBusy(false);
 
         child<QPushButton>(page, u"demoButton"_s)->click();
         QCOMPARE(demo.size(), 1);
         page.showError(u"No etcd."_s);
-        retry->click();
+        QCOMPARE(page.focusWidget()->objectName(), u"demoButton"_s);
+        child<QPushButton>(page, u"demoButton"_s)->click();
         QCOMPARE(demo.size(), 2);
         QCOMPARE(connecting.size(), 2);
 
         page.setConnecting(u"elsewhere/shop"_s); // asked for on the command line, say
         QVERIFY(!connectButton->isEnabled());
         page.showError(u"Can't connect."_s);
-        retry->click();
+        connectButton->click();
         QCOMPARE(connecting.last().first().toString(), u"elsewhere/shop"_s);
-        page.setStartingDemo();
-        page.showError(u"No etcd."_s);
-        retry->click();
-        QCOMPARE(demo.size(), 3);
     }
 
     /// A node that accepts connections and says nothing.
@@ -190,38 +191,47 @@ private Q_SLOTS:
         QVERIFY(child<FactsView>(page, u"understood"_s)->isVisible());
     }
 
-    void startRecent()
+    void listsSavedAndRecentOnce()
     {
+        const Profile shop{.name = u"shop"_s, .connection = u"http://a:4001"_s};
+        QCOMPARE(Profiles().save(shop), QString());
         StartPage page;
-        page.setRecent({u"http://a:4001"_s, u"http://ops@b:4001/shop"_s, u"http://c:4001"_s});
+        page.setRecent({shop.connection, u"http://ops@b:4001/shop"_s, u"http://c:4001"_s});
         page.resize(1024, 700);
         page.show();
-        QVERIFY(QTest::qWaitForWindowExposed(&page));
+        QVERIFY(QTest::qWaitForWindowActive(&page));
         QSignalSpy connecting(&page, &StartPage::connectRequested);
+        QSignalSpy opening(&page, &StartPage::profileRequested);
         QSignalSpy removed(&page, &StartPage::recentRemoved);
-        auto *recent = child<QTreeWidget>(page, u"recent"_s);
-        const auto click = [recent](int row, int column) {
-            const auto index = recent->model()->index(row, column);
-            QTest::mouseClick(recent->viewport(), Qt::LeftButton, {},
-                              recent->visualRect(index).center());
+        auto *list = child<QTreeWidget>(page, u"saved"_s);
+        QCOMPARE(list->topLevelItemCount(), 3);
+        QVERIFY(list->isColumnHidden(1)); // none has an environment
+        const auto click = [list](int row) {
+            QTest::mouseClick(list->viewport(), Qt::LeftButton, {},
+                              list->visualItemRect(list->topLevelItem(row)).center());
         };
-        click(2, 0);
-        QCOMPARE(connecting.takeFirst().first().toString(), u"http://c:4001"_s);
+        click(0);
+        button(page, u"Connect"_s)->click();
+        QCOMPARE(opening.takeFirst().first().value<Profile>(), shop);
         page.setBusy(false);
+        page.setTyped(u"other"_s);
+        QVERIFY(list->selectedItems().isEmpty());
 
-        click(1, 0); // its password is asked for when the cluster wants it
+        click(1); // its password is asked for when the cluster wants it
+        QTest::keyClick(list, Qt::Key_Return);
         QCOMPARE(connecting.takeFirst().first().toString(), u"http://ops@b:4001/shop"_s);
         page.setBusy(false);
 
-        click(0, 1);
-        QCOMPARE(removed.takeFirst().first().toString(), u"http://a:4001"_s);
-        QCOMPARE(connecting.size(), 0);
-        QCOMPARE(recent->topLevelItemCount(), 2);
-        recent->setCurrentItem(recent->topLevelItem(1));
-        QTest::keyClick(recent, Qt::Key_Delete);
+        click(2);
+        QTest::keyClick(list, Qt::Key_Delete);
         QCOMPARE(removed.takeFirst().first().toString(), u"http://c:4001"_s);
-        QCOMPARE(recent->topLevelItemCount(), 1);
+        QCOMPARE(list->topLevelItemCount(), 2);
+        QCOMPARE(page.typed(), QString());
+        QCOMPARE(connecting.size() + opening.size(), 0);
     }
+
+private:
+    QTemporaryDir m_folder;
 };
 
 QTEST_MAIN(TestStartPage)

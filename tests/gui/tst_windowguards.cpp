@@ -29,7 +29,6 @@
 
 #include <QAction>
 #include <QCheckBox>
-#include <QComboBox>
 #include <QSignalSpy>
 #include <QTemporaryDir>
 #include <QTest>
@@ -47,7 +46,7 @@ private Q_SLOTS:
     void initTestCase();
     void init();
     void cleanup();
-    void connectOpensWhatEnterSaved();
+    void connectOpensWhatWasSaved();
     void followTheCluster_data();
     void followTheCluster();
     void recogniseAnAddressThatNoMemberAdvertises();
@@ -124,15 +123,15 @@ void TestWindowGuards::cleanup()
     m_settings.reset();
 }
 
-void TestWindowGuards::connectOpensWhatEnterSaved()
+void TestWindowGuards::connectOpensWhatWasSaved()
 {
     the<StartPage>()->setTyped(member(0));
     button(*the<StartPage>(), u"Save..."_s)->click();
     auto *dialog = the<ProfileDialog>();
-    dialog->findChild<QLineEdit *>()->setText(u"prod"_s);
-    dialog->findChildren<QComboBox *>().at(1)->setCurrentText(u"Production"_s);
-    dialog->findChild<QCheckBox *>()->click();
-    QTest::keyClick(dialog->findChild<QLineEdit *>(), Qt::Key_Return);
+    child(*dialog, u"name"_s)->setText(u"prod"_s);
+    child<QAbstractButton>(*dialog, u"production"_s)->click();
+    child<QCheckBox>(*dialog, u"readOnly"_s)->click();
+    button(*dialog, u"Save"_s)->click();
     QVERIFY(QFile::exists(Profiles::defaultFile()));
     button(*the<StartPage>(), u"Connect"_s)->click();
     QTRY_VERIFY(m_window->session());

@@ -77,7 +77,7 @@ private:
     bool split(const QString &text)
     {
         if (text.isEmpty())
-            return fail(tr("Enter the address of a node, such as %1.").arg(u"127.0.0.1:4001"_s));
+            return fail(tr("Enter the address of a node, such as %1.").arg(u"127.0.0.1:2379"_s));
         static const QRegularExpression control(u"[\\x00-\\x1f\\x7f]"_s);
         if (text.contains(control))
             return fail(

@@ -1,326 +1,402 @@
 // SPDX-License-Identifier: MIT
 #include "gui/connections/profiledialog.h"
 
+#include "base/continuation.h"
+#include "base/plaintext.h"
+#include "gui/connections/testdialog.h"
 #include "gui/style/colors.h"
 #include "gui/style/measures.h"
-#include "gui/widgets/fieldmessage.h"
 #include "gui/widgets/mnemonic.h"
 #include "gui/widgets/scrollview.h"
 #include "gui/widgets/writeguards.h"
 #include "model/connections/keychain.h"
+#include "ui_profiledialog.h"
 
-#include <QCheckBox>
-#include <QComboBox>
-#include <QDialogButtonBox>
+#include <QCompleter>
 #include <QFileDialog>
-#include <QFormLayout>
-#include <QLineEdit>
-#include <QPushButton>
 #include <QScreen>
-#include <QToolButton>
 
 namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
 using Kind = FieldMessage::Kind;
 
-ProfileDialog::ProfileDialog(const Profile &profile, const QStringList &folders, QWidget *parent)
+/// Spaces around a stored value stay, as they may be part of a name.
+static QString enteredText(const QLineEdit *line)
+{
+    return line->isModified() ? line->text().trimmed() : line->text();
+}
+
+ProfileDialog::ProfileDialog(const Profile &profile, const Profiles &saved,
+                             const std::shared_ptr<TypedSecrets> &typed, QWidget *parent)
     : QDialog(parent)
-    , m_form(new QFormLayout(new QWidget))
-    , m_outcome(new FieldMessage)
+    , m_ui(std::make_unique<Ui::ProfileDialog>())
+    , m_saved(saved)
+    , m_formerName(saved.find(profile.name) ? profile.name : QString())
+    , m_typed(typed)
 {
+    Ui::ProfileDialog &ui = *m_ui;
+    ui.setupUi(this);
     setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(tr("Saved connection"));
-    m_form->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
-    m_form->setLabelAlignment(Qt::AlignLeft | Qt::AlignVCenter);
-    m_form->setHorizontalSpacing(Measures::gap());
-    m_form->setVerticalSpacing(Measures::narrowGap());
-    addMain(profile, folders);
-    addOptions();
+    setWindowTitle(m_formerName.isEmpty() ? tr("New connection") : tr("Edit connection"));
+    ui.headline->setText(windowTitle());
+    ui.address->setPlaceholderText(tr("e.g. %1").arg("127.0.0.1:2379"_L1));
+    ui.proxy->setPlaceholderText(tr("e.g. %1").arg("socks5://127.0.0.1:1080"_L1));
+    ui.connectButton->setProperty("primary", true);
+    ui.connectButton->setDefault(true);
+    using C = ConnectionString;
+    m_options = {{ui.user, &C::user},
+                 {ui.ca, &C::caFile},
+                 {ui.certificate, &C::certFile},
+                 {ui.key, &C::keyFile},
+                 {ui.serverName, &C::serverName},
+                 {ui.proxy, &C::proxy},
+                 {ui.tunnel, &C::tunnel},
+                 {ui.kubeContext, &C::kubeContext},
+                 {ui.kubeNamespace, &C::kubeNamespace},
+                 {ui.kubeTarget, &C::kubeTarget}};
+    m_environments = {ui.development, ui.staging, ui.production};
+    setUpLayout();
+    setUpFiles();
 
-    auto *buttons = new QDialogButtonBox;
-    QPushButton *test = buttons->addButton(tr("&Test connection"), QDialogButtonBox::ActionRole);
-    QPushButton *cancel = buttons->addButton(tr("&Cancel"), QDialogButtonBox::RejectRole);
-    QPushButton *save = buttons->addButton(tr("&Save"), QDialogButtonBox::ActionRole);
-    connect(test, &QPushButton::clicked, this, &ProfileDialog::test);
-    connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
-    connect(save, &QPushButton::clicked, this, &ProfileDialog::save);
-
-    auto *layout = new QVBoxLayout(this);
-    Measures::fitDialog(*layout);
-    m_form->setContentsMargins({});
-    auto *view = new ScrollView(m_form->parentWidget(), 80);
-    view->setFocusPolicy(Qt::NoFocus); // it follows the focus of its fields
-    layout->addWidget(view);
-    layout->addWidget(m_outcome);
-    layout->addWidget(buttons);
-    save->setDefault(true); // only works once the button is in the dialog
-    readConnection();
-    takeSecretsApart();
-    Measures::resizeOnScreen(*this, layout->totalSizeHint());
+    connect(ui.address, &QLineEdit::textChanged, this, [this](const QString &text) {
+        const auto parsed = ConnectionString::parse(text);
+        m_warnings = parsed ? parsed->warnings : QStringList();
+    });
+    for (const auto lines = findChildren<QLineEdit *>(); const QLineEdit *line : lines) {
+        connect(line, &QLineEdit::textChanged, this, &ProfileDialog::refresh);
+        connect(line, &QLineEdit::editingFinished, this, &ProfileDialog::normalize);
+        if (line != ui.name && !ui.moreFields->isAncestorOf(line))
+            connect(line, &QLineEdit::textChanged, this, &ProfileDialog::dropTest);
+    }
+    for (QAbstractButton *chosen : std::as_const(m_environments)) {
+        connect(chosen, &QAbstractButton::clicked, this, [this, chosen](bool isOn) {
+            for (QAbstractButton *each : std::as_const(m_environments))
+                each->setChecked(isOn && each == chosen);
+        });
+    }
+    connect(ui.color, &QComboBox::currentIndexChanged, this, &ProfileDialog::showValues);
+    connect(ui.quiet, &QCheckBox::toggled, this, &ProfileDialog::showValues);
+    connect(ui.readOnly, &QCheckBox::toggled, this, &ProfileDialog::dropTest);
+    connect(ui.testButton, &QPushButton::clicked, this, &ProfileDialog::test);
+    connect(ui.cancelButton, &QPushButton::clicked, this, &QDialog::reject);
+    connect(ui.saveButton, &QPushButton::clicked, this, &ProfileDialog::save);
+    connect(ui.connectButton, &QPushButton::clicked, this, [this] {
+        save();
+        if (result() == Accepted)
+            Q_EMIT connectRequested();
+    });
+    showProfile(profile);
     m_given = this->profile();
-    m_name->setFocus();
+    ui.address->setFocus();
+    fit();
 }
 
-QLineEdit *ProfileDialog::addLine(const QString &label, const QString &placeholder)
+ProfileDialog::~ProfileDialog()
 {
-    auto *line = new QLineEdit;
-    line->setPlaceholderText(placeholder);
-    m_form->addRow(label, line);
-    return line;
+    m_ui->form->removeEventFilter(this);
+    for (const auto lines = findChildren<QLineEdit *>(); QLineEdit * line : lines)
+        line->disconnect(this); // the one with the focus reports losing it
 }
 
-void ProfileDialog::addMain(const Profile &profile, const QStringList &folders)
+void ProfileDialog::setUpLayout()
 {
-    m_name = addLine(tr("Na&me"), tr("e.g. prod-eu"));
-    m_name->setText(profile.name);
-    m_folder = new QComboBox;
-    m_folder->setEditable(true);
-    m_folder->addItems(folders);
-    m_folder->setCurrentText(profile.folder);
-    m_folder->lineEdit()->setPlaceholderText(tr("none"));
-    m_folder->lineEdit()->setAccessibleName(tr("Folder"));
-    m_form->addRow(tr("&Folder"), m_folder);
-    m_environment = new QComboBox;
-    for (const Environment environment : allEnvironments())
-        m_environment->addItem(nameOf(environment), int(environment));
-    m_environment->setCurrentIndex(m_environment->findData(int(profile.environment)));
-    m_form->addRow(tr("&Environment"), m_environment);
-    m_color = new QComboBox;
-    m_color->addItem(tr("Automatic"), QString());
+    Ui::ProfileDialog &ui = *m_ui;
+    Measures::fit(*this);
+    int labelWidth = 0; // the same in all folds, so that no field moves when one opens
+    for (const auto labels = ui.form->findChildren<QLabel *>(); QLabel * label : labels) {
+        if (!label->objectName().endsWith("Label"_L1))
+            continue;
+        label->setForegroundRole(QPalette::PlaceholderText);
+        label->setIndent(label->parent() == ui.form ? 0 : Measures::signColumn());
+        labelWidth = std::max(labelWidth, label->sizeHint().width());
+    }
+    for (QGridLayout *grid : {ui.grid, ui.signInGrid, ui.tlsGrid, ui.routeGrid, ui.moreGrid})
+        grid->setColumnMinimumWidth(0, labelWidth);
+    for (const auto folds = findChildren<FoldButton *>(); FoldButton * fold : folds) {
+        auto *fields = findChild<QWidget *>(fold->objectName() + "Fields"_L1);
+        auto *values = findChild<QLabel *>(fold->objectName() + "Values"_L1);
+        values->setForegroundRole(QPalette::PlaceholderText);
+        fields->hide();
+        connect(fold, &FoldButton::toggled, this, [=, this](bool isOpen) {
+            normalize();
+            for (FoldButton *other : folds) { // all of them would not fit a small screen
+                if (isOpen && other != fold)
+                    other->setChecked(false);
+            }
+            fields->setVisible(isOpen);
+            values->setVisible(!isOpen);
+            if (isOpen)
+                fields->findChild<QLabel *>()->buddy()->setFocus();
+        });
+    }
+    auto *view = new ScrollView(ui.form, 84);
+    view->setFocusPolicy(Qt::NoFocus); // it follows the focus of its fields
+    ui.column->insertWidget(1, view, 1);
+    ui.form->setAutoFillBackground(false);
+    ui.form->installEventFilter(this);
+    QSizePolicy kept = ui.detailsButton->sizePolicy();
+    kept.setRetainSizeWhenHidden(true); // a test does not move the buttons
+    ui.detailsButton->setSizePolicy(kept);
+    ui.detailsButton->hide();
+}
+
+void ProfileDialog::setUpFiles()
+{
+    for (QLineEdit *line : {m_ui->ca, m_ui->certificate, m_ui->key, m_ui->expectations}) {
+        auto *browse = findChild<QPushButton *>(line->objectName() + "Browse"_L1);
+        const QString label = findChild<QLabel *>(line->objectName() + "Label"_L1)->text();
+        browse->setAccessibleName(tr("Browse for %1").arg(withoutMnemonic(label)));
+        connect(browse, &QPushButton::clicked, this, [this, line] {
+            auto *dialog = new QFileDialog(this, tr("Select a file"), line->text());
+            dialog->setAttribute(Qt::WA_DeleteOnClose);
+            connect(dialog, &QFileDialog::fileSelected, this, [this, line](const QString &path) {
+                line->setText(path);
+                normalize();
+            });
+            dialog->open();
+        });
+    }
+}
+
+void ProfileDialog::showProfile(const Profile &profile)
+{
+    Ui::ProfileDialog &ui = *m_ui;
+    ui.folder->addItems(m_saved.folders());
+    ui.folder->completer()->setCaseSensitivity(Qt::CaseSensitive);
+    ui.folder->lineEdit()->setAccessibleName(tr("Folder"));
+    ui.folder->setCurrentText(profile.folder);
+    ui.color->addItem(tr("Automatic"), QString());
     for (const auto &[keyword, name] : Theme::identityColors()) {
         QPixmap swatch(Measures::signWidth(), Measures::signWidth());
         swatch.fill(Theme::identityColor(keyword, palette()));
-        m_color->addItem(swatch, name, keyword);
+        ui.color->addItem(swatch, name, keyword);
     }
-    m_color->setCurrentIndex(std::max(0, m_color->findData(profile.color)));
-    m_form->addRow(tr("C&olour"), m_color);
-
-    m_connection =
-        addLine(tr("Co&nnection"), tr("e.g. %1").arg("10.0.0.1:2379,10.0.0.2:2379/shop"_L1));
-    m_connection->setText(profile.connection);
-    m_connection->setCursorPosition(0); // the hosts are what tells it from others
-    m_message = new FieldMessage;
-    m_message->setBuddy(m_connection);
-    m_form->addRow({}, m_message);
-    connect(m_connection, &QLineEdit::textEdited, this, &ProfileDialog::readConnection);
-    connect(m_connection, &QLineEdit::editingFinished, this, &ProfileDialog::takeSecretsApart);
-    m_readOnly = new QCheckBox(tr("&Read-only: block all changes from this app"));
-    m_form->addRow({}, m_readOnly);
-    connect(m_readOnly, &QCheckBox::clicked, this, [this](bool on) {
-        change([on](ConnectionString &connection) { connection.readOnly = on; });
-    });
-    m_quiet = new QCheckBox(tr("&Quiet: raise no alarms for stops and restarts"));
-    m_quiet->setChecked(profile.isQuiet);
-    m_form->addRow({}, m_quiet);
-    m_expectations = addFile(tr("Expected services fi&le"));
-    m_expectations->setObjectName(u"expectations"_s);
-    m_expectations->setText(profile.expectations);
+    if (ui.color->findData(profile.color) < 0) // written into the file by hand
+        ui.color->addItem(plainLine(profile.color), profile.color);
+    ui.color->setCurrentIndex(ui.color->findData(profile.color));
+    if (QAbstractButton *chosen = m_environments.value(int(profile.environment)))
+        chosen->setChecked(true);
+    ui.name->setText(profile.name);
+    ui.quiet->setChecked(profile.isQuiet);
+    ui.expectations->setText(profile.expectations);
+    ui.address->setText(profile.connection);
+    normalize();
+    refresh();
 }
 
-QLineEdit *ProfileDialog::addOption(const QString &label, QString ConnectionString::*option,
-                                    const QString &placeholder)
+void ProfileDialog::omitConnect()
 {
-    QLineEdit *line = addLine(label, placeholder);
-    m_options.append({line, option});
-    connect(line, &QLineEdit::textEdited, this, [this, option](const QString &text) {
-        change([&](ConnectionString &connection) { connection.*option = text.trimmed(); });
-    });
-    return line;
+    m_ui->connectButton->hide();
+    m_ui->saveButton->setProperty("primary", true);
+    m_ui->saveButton->setDefault(true);
 }
 
-QLineEdit *ProfileDialog::addFile(const QString &label, QString ConnectionString::*option)
+bool ProfileDialog::eventFilter(QObject *watched, QEvent *event)
 {
-    QLineEdit *line = option ? addOption(label, option) : addLine(label, tr("none"));
-    auto *browse = new QPushButton(tr("Browse..."));
-    browse->setProperty("small", true);
-    browse->setAccessibleName(tr("Browse for %1").arg(withoutMnemonic(label)));
-    auto *row = new QHBoxLayout;
-    row->setSpacing(Measures::narrowGap());
-    m_form->removeWidget(line);
-    row->addWidget(line, 1);
-    row->addWidget(browse);
-    m_form->setLayout(m_form->rowCount() - 1, QFormLayout::FieldRole, row);
-    connect(browse, &QPushButton::clicked, this, [this, line, option] {
-        auto *dialog = new QFileDialog(this, tr("Select a file"), line->text());
-        dialog->setAttribute(Qt::WA_DeleteOnClose);
-        connect(dialog, &QFileDialog::fileSelected, this, [=, this](const QString &path) {
-            line->setText(path);
-            if (option)
-                change([&](ConnectionString &connection) { connection.*option = path; });
-        });
-        dialog->open();
-    });
-    return line;
+    if (watched == m_ui->form && event->type() == QEvent::LayoutRequest)
+        fit();
+    return QDialog::eventFilter(watched, event);
 }
 
-void ProfileDialog::addSection(const QString &title, const std::function<void()> &addRows)
+/// Makes the dialog as high as its content, as far as the screen has room.
+void ProfileDialog::fit()
 {
-    auto *heading = new QToolButton;
-    heading->setText(title);
-    heading->setCheckable(true);
-    heading->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    m_form->addRow(heading);
-    QWidget *page = m_form->parentWidget();
-    const int firstRow = m_form->rowCount();
-    const qsizetype firstLine = page->findChildren<QLineEdit *>().size();
-    addRows();
-    const QList<QLineEdit *> lines = page->findChildren<QLineEdit *>().mid(firstLine);
-    const auto fold = [=, this, endRow = m_form->rowCount()] {
-        if (!std::ranges::all_of(lines, &QString::isEmpty, &QLineEdit::text))
-            heading->setChecked(true);
-        heading->setArrowType(heading->isChecked() ? Qt::DownArrow : Qt::RightArrow);
-        for (int row = firstRow; row < endRow; ++row)
-            m_form->setRowVisible(row, heading->isChecked());
-    };
-    fold();
-    for (const QLineEdit *line : lines)
-        connect(line, &QLineEdit::textChanged, this, fold);
-    connect(heading, &QToolButton::toggled, this, [this, fold] {
-        fold();
-        layout()->itemAt(0)->widget()->updateGeometry(); // the scroll view
-        if (isVisible()) { // it grows as far as the screen's edge, and then scrolls
-            const int room = screen()->availableGeometry().bottom() - geometry().top();
-            resize(width(), std::min(room, layout()->totalSizeHint().height()));
-        }
-    });
+    const QRect room = screen()->availableGeometry();
+    m_ui->column->itemAt(1)->widget()->updateGeometry();
+    layout()->activate(); // or the inner layouts keep their old heights
+    const int wide = std::max(width(), layout()->totalMinimumSize().width());
+    const int high = std::min(layout()->totalHeightForWidth(wide),
+                              room.height() - Measures::units(32)); // the title bar
+    // Without a minimum, Wayland restores the first height whenever the focus leaves the dialog.
+    setMinimumHeight(std::min(high, parentWidget() ? parentWidget()->height() : high));
+    resize(wide, high);
+    if (const int excess = frameGeometry().bottom() - room.bottom(); isVisible() && excess > 0)
+        move(x(), y() - excess);
 }
 
-void ProfileDialog::addOptions()
+ConnectionForm ProfileDialog::form() const
 {
-    const QString kept = Keychain::isBuiltIn()
-                             ? tr("Leave blank to use the keychain or be prompted")
-                             : tr("Prompted for in each session");
-    addSection(tr("Authentication"), [&] {
-        addOption(tr("&User"), &ConnectionString::user, tr("none"));
-        m_password = addLine(tr("Pass&word"), kept);
-    });
-    addSection(tr("TLS certificates"), [&] {
-        addFile(tr("C&A certificate"), &ConnectionString::caFile);
-        addFile(tr("Client cert&ificate"), &ConnectionString::certFile);
-        addFile(tr("Client &key"), &ConnectionString::keyFile);
-        m_passphrase = addLine(tr("Key &passphrase"), kept);
-        addOption(tr("TLS ser&ver name"), &ConnectionString::serverName, tr("defaults to host"));
-    });
-    for (QLineEdit *secret : {m_password, m_passphrase}) {
-        secret->setEchoMode(QLineEdit::Password);
-        secret->setEnabled(Keychain::isBuiltIn());
-    }
-    addSection(tr("Proxy or tunnel"), [this] {
-        addOption(tr("Pro&xy"), &ConnectionString::proxy,
-                  tr("e.g. %1").arg("socks5://127.0.0.1:1080"_L1));
-        addOption(tr("SS&H tunnel"), &ConnectionString::tunnel, tr("e.g. ops@bastion"));
-    });
-    addSection(tr("Kubernetes"), [this] {
-        auto *help = new FieldMessage;
-        help->setHelp(tr("Runs kubectl port-forward. Needs one host above."));
-        m_form->addRow({}, help);
-        addOption(tr("Ku&beconfig context"), &ConnectionString::kubeContext, tr("none"));
-        addOption(tr("Namespace"), &ConnectionString::kubeNamespace, tr("e.g. default"));
-        addOption(tr("Service or po&d"), &ConnectionString::kubeTarget,
-                  tr("e.g. svc/etcd or pod/etcd-0"));
-    });
-}
-
-/// Shows what the user has typed as the connection in the fields below it. They are disabled while
-/// it makes no sense.
-void ProfileDialog::readConnection()
-{
-    const auto connection = ConnectionString::parse(m_connection->text());
-    if (connection)
-        m_parsed = *connection;
-    tellFaults();
-    m_readOnly->setEnabled(connection.has_value());
-    m_readOnly->setChecked(m_parsed.readOnly);
-    for (const auto &[line, option] : std::as_const(m_options)) {
-        line->setEnabled(connection.has_value());
-        line->setText(m_parsed.*option);
-    }
-}
-
-void ProfileDialog::tellFaults()
-{
-    const auto connection = ConnectionString::parse(m_connection->text());
-    if (!connection)
-        m_message->say(Kind::Error, connection.error().message());
-    else if (!connection->warnings.isEmpty())
-        m_message->say(Kind::Warning, connection->warnings.join(u'\n'));
-    else
-        m_message->clear();
-}
-
-/// Changes the connection by one of the fields below it. Until several of them fit together, as a
-/// certificate and its key, the message says what is missing.
-void ProfileDialog::change(const std::function<void(ConnectionString &)> &how)
-{
-    how(m_parsed);
-    // Certificates mean https, as they do in a connection string without a protocol.
-    const bool isTls = !m_parsed.caFile.isEmpty() || !m_parsed.certFile.isEmpty();
-    for (QUrl &endpoint : m_parsed.endpoints) {
-        if (isTls)
-            endpoint.setScheme(isUnixSocket(endpoint) ? u"unixs"_s : u"https"_s);
-    }
-    m_connection->setText(m_parsed.toString());
-    tellFaults();
-}
-
-/// A password that was typed as a part of the connection string goes to its own field, where nobody
-/// reads it.
-void ProfileDialog::takeSecretsApart()
-{
-    if (!m_parsed.credentials || !ConnectionString::parse(m_connection->text()))
-        return; // what can't be read was typed after what was parsed last, and stays as it is
-    m_password->setText(*m_parsed.credentials->ask(Credentials::Secret::Password).result());
-    m_parsed.credentials.reset();
-    m_connection->setText(m_parsed.toString());
+    ConnectionForm form{
+        m_ui->address->text(), {}, m_ui->password->text(), m_ui->passphrase->text()};
+    for (const auto &[line, option] : m_options)
+        form.options.*option = enteredText(line);
+    form.options.readOnly = m_ui->readOnly->isChecked();
+    return form;
 }
 
 Profile ProfileDialog::profile() const
 {
-    const auto connection = ConnectionString::parse(m_connection->text());
-    return {.name = m_name->text().trimmed(),
-            .folder = m_folder->currentText().trimmed(),
-            .color = m_color->currentData().toString(),
-            .environment = Environment(m_environment->currentData().toInt()),
-            .connection = connection ? connection->toString() : m_connection->text(),
-            .expectations = m_expectations->text().trimmed(),
-            .isQuiet = m_quiet->isChecked()};
+    const auto connection = form().connection();
+    const QString name = enteredText(m_ui->name);
+    const auto chosen = std::ranges::find_if(m_environments, &QAbstractButton::isChecked);
+    return {.name = name.isEmpty() ? defaultName() : name,
+            .folder = enteredText(m_ui->folder->lineEdit()),
+            .color = m_ui->color->currentData().toString(),
+            .environment = Environment(chosen - m_environments.begin()), // Unset is the last
+            .connection = connection ? connection->toString() : m_ui->address->text(),
+            .expectations = enteredText(m_ui->expectations),
+            .isQuiet = m_ui->quiet->isChecked()};
+}
+
+QString ProfileDialog::defaultName() const
+{
+    const auto connection = form().connection();
+    const QString host = connection ? defaultProfileName(*connection) : QString();
+    return host == m_formerName ? host : m_saved.freeName(host);
+}
+
+void ProfileDialog::normalize()
+{
+    ConnectionForm next = form();
+    next.normalize();
+    if (next.address == m_ui->address->text())
+        return;
+    const QStringList warnings = m_warnings; // they may be about what the address loses now
+    m_ui->address->setText(next.address);
+    m_ui->address->setCursorPosition(0);
+    m_warnings = warnings;
+    for (const auto &[line, option] : std::as_const(m_options))
+        line->setText(next.options.*option);
+    m_ui->password->setText(next.password);
+    m_ui->readOnly->setChecked(next.options.readOnly);
+    refresh();
+}
+
+/// Reads it only once a secret matters, because the keychain may ask to be unlocked.
+void ProfileDialog::readKeychain()
+{
+    if (m_keychain || (m_ui->user->text().isEmpty() && m_ui->passphrase->text().isEmpty()))
+        return;
+    if (!Keychain::isBuiltIn()) {
+        m_keychain = Error{.detail = tr("This build has no keychain support.")};
+        return;
+    }
+    m_keychain = false;
+    Keychain::read(m_formerName, Credentials::Secret::Password)
+        | then(this, [this](const Result<QString> &kept) {
+              m_keychain = kept ? Result<bool>(!kept->isNull()) : kept.error();
+              refresh();
+          });
+}
+
+/// Shows the first error at its group of fields, and what will become of the secrets.
+void ProfileDialog::refresh()
+{
+    Ui::ProfileDialog &ui = *m_ui;
+    using enum ConnectionForm::Part;
+    bool isReported = ui.address->text().trimmed().isEmpty();
+    for (const auto &[part, message] :
+         {std::pair(Address, ui.addressMessage), {Tls, ui.tlsMessage}, {Route, ui.routeMessage}}) {
+        if (const auto parsed = form().connection(part);
+            !parsed && !std::exchange(isReported, true))
+            message->say(Kind::Error, parsed.error().message());
+        else if (part == Address && !m_warnings.isEmpty())
+            message->say(Kind::Warning, m_warnings.join(u'\n'));
+        else
+            message->clear();
+    }
+    ui.nameMessage->clear();
+    ui.userMessage->clear();
+    ui.name->setPlaceholderText(defaultName().isEmpty() ? tr("optional") : defaultName());
+    readKeychain();
+    for (const auto &[line, message] :
+         {std::pair(ui.password, ui.passwordMessage), {ui.passphrase, ui.passphraseMessage}}) {
+        line->setPlaceholderText(tr("Leave blank to use the keychain or be prompted"));
+        if (line->text().isEmpty())
+            message->clear();
+        else if (m_keychain && !*m_keychain)
+            message->say(Kind::Warning, tr("Can't be saved. %1").arg(m_keychain->error().detail));
+        else
+            message->say(Kind::Help, tr("Will be saved in the system keychain."));
+    }
+    showValues();
+}
+
+void ProfileDialog::showValues()
+{
+    Ui::ProfileDialog &ui = *m_ui;
+    const ConnectionForm shown = form();
+    QStringList more{ui.folder->currentText(),
+                     ui.color->currentIndex() > 0 ? ui.color->currentText() : QString(),
+                     QFileInfo(ui.expectations->text()).fileName(),
+                     ui.quiet->isChecked() ? tr("Quiet") : QString()};
+    more.removeAll(QString());
+    for (const auto &[fold, values, text] :
+         {std::tuple(ui.signIn, ui.signInValues, shown.signInText(m_keychain.value_or(false))),
+          {ui.tls, ui.tlsValues, shown.tlsText()},
+          {ui.route, ui.routeValues, shown.routeText()},
+          {ui.more, ui.moreValues, more.join(tr(", "))}}) {
+        values->setText(plainLine(text));
+        fold->setAccessibleDescription(values->text());
+    }
+}
+
+/// Returns whether the connection is valid. If not, leads the user to the error.
+bool ProfileDialog::check()
+{
+    Ui::ProfileDialog &ui = *m_ui;
+    normalize();
+    const auto connection = form().connection();
+    if (const auto address = ConnectionString::parse(ui.address->text()); !address) {
+        ui.addressMessage->say(Kind::Error, address.error().message());
+        ui.address->setFocus();
+    } else if (!connection) {
+        (ui.tlsMessage->kind() == Kind::Error ? ui.tls : ui.route)->setChecked(true);
+    } else if (connection->user.isEmpty() && !ui.password->text().isEmpty()) {
+        ui.signIn->setChecked(true);
+        ui.userMessage->say(Kind::Error, tr("Enter the user that this password belongs to."));
+        ui.user->setFocus();
+    } else {
+        return true;
+    }
+    return false;
 }
 
 void ProfileDialog::test()
 {
-    takeSecretsApart();
-    auto connection = ConnectionString::parse(m_connection->text());
-    if (!connection)
-        return m_connection->setFocus();
-    ConnectionString tested = *connection;
-    if (!m_password->text().isEmpty() || !m_passphrase->text().isEmpty())
-        tested.credentials =
-            std::make_shared<KnownSecrets>(m_password->text(), m_passphrase->text());
-    Q_EMIT testRequested(tested);
+    dropTest();
+    if (!check())
+        return;
+    m_test = new TestDialog(*form().connection(), this, m_typed, m_formerName);
+    m_test->setAttribute(Qt::WA_DeleteOnClose, false);
+    m_ui->outcome->say(Kind::Help, tr("Testing..."));
+    m_ui->detailsButton->show();
+    connect(m_ui->detailsButton, &QPushButton::clicked, m_test, &QDialog::open);
+    connect(m_test, &TestDialog::tested, this, [this](Kind kind, const QString &summary) {
+        m_ui->outcome->say(kind, summary);
+        if (kind == Kind::Help)
+            m_ui->outcome->setSign(InstanceState::Alive);
+        m_ui->testButton->setAccessibleDescription(summary);
+        fit();
+    });
+}
+
+/// A result is only valid for the settings that were tested.
+void ProfileDialog::dropTest()
+{
+    delete std::exchange(m_test, nullptr);
+    m_ui->outcome->clear();
+    m_ui->detailsButton->hide();
+    m_ui->testButton->setAccessibleDescription({});
 }
 
 void ProfileDialog::save()
 {
-    takeSecretsApart();
-    const Profile profile = this->profile();
-    if (profile.name.isEmpty()) {
-        m_name->setFocus();
-        return fail(tr("Enter a name for the connection."));
-    }
-    if (!ConnectionString::parse(profile.connection)) {
-        m_connection->setFocus();
+    if (!check())
         return;
-    }
-    const auto typed = [](const QLineEdit *line) {
-        return line->text().isEmpty() ? QString() : line->text();
-    };
-    Q_EMIT saveRequested(profile, {typed(m_password), typed(m_passphrase)});
+    m_typed->remember(*form().connection());
+    Q_EMIT saveRequested(profile(), {m_ui->password->text(), m_ui->passphrase->text()});
 }
 
 void ProfileDialog::fail(const QString &message)
 {
-    m_outcome->say(Kind::Error, message);
+    const bool isTaken = profile().name != m_formerName && m_saved.find(profile().name);
+    dropTest();
+    (isTaken ? m_ui->nameMessage : m_ui->outcome)->say(Kind::Error, message);
+    if (isTaken)
+        m_ui->name->setFocus();
+    fit();
 }
 
 void ProfileDialog::reject()

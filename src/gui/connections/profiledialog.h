@@ -1,33 +1,38 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "base/connectionstring.h"
-#include "model/connections/profile.h"
+#include "model/connections/connectionform.h"
+#include "model/connections/profiles.h"
 
 #include <QDialog>
 
-class QCheckBox;
-class QComboBox;
-class QFormLayout;
+class QAbstractButton;
 class QLineEdit;
 
 namespace EtcdRegistry {
 
-class FieldMessage;
+class TestDialog;
+class TypedSecrets;
 
-/// Edits a saved connection. The connection string and the fields below it show the same: either
-/// may be changed. Secrets are told apart, as they belong into the keychain. Show it with open();
-/// it deletes itself when it closes.
+namespace Ui {
+class ProfileDialog;
+}
+
+/// Edits and tests a saved connection. Settings that are typed or pasted into the address move to
+/// their own fields. Show it with open(); it deletes itself when it closes.
 class ProfileDialog : public QDialog
 {
     Q_OBJECT
 public:
-    /// folders: those that are in use, to choose from.
-    ProfileDialog(const Profile &profile, const QStringList &folders, QWidget *parent);
+    /// `profile` is new unless `saved` has its name. `typed` gets the secrets of a test or a save.
+    ProfileDialog(const Profile &profile, const Profiles &saved,
+                  const std::shared_ptr<TypedSecrets> &typed, QWidget *parent);
+    ~ProfileDialog() override;
 
+    void omitConnect();                ///< for a connection that is open already
     void fail(const QString &message); ///< it could not be saved, and stays open
 
-    /// What the user typed; null: the secret that is kept stays.
+    /// What the user typed; empty: the secret in the keychain stays.
     struct Secrets
     {
         QString password;
@@ -37,46 +42,41 @@ public:
 Q_SIGNALS:
     /// accept() is to follow, or fail().
     void saveRequested(const EtcdRegistry::Profile &profile, const Secrets &secrets);
-    void testRequested(const EtcdRegistry::ConnectionString &connection);
+    void connectRequested(); ///< follows a save that was accepted
 
 protected:
     void reject() override;
+    bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    QLineEdit *addLine(const QString &label, const QString &placeholder = {});
-    QLineEdit *addOption(const QString &label, QString ConnectionString::*option,
-                         const QString &placeholder = {});
-    /// Without an option, the file is not part of the connection string.
-    QLineEdit *addFile(const QString &label, QString ConnectionString::*option = nullptr);
-    void addMain(const Profile &profile, const QStringList &folders);
-    void addOptions();
-    /// Folds the rows that `addRows` adds below a heading. They are shown while any has a value.
-    void addSection(const QString &title, const std::function<void()> &addRows);
+    void setUpLayout();
+    void setUpFiles();
+    void showProfile(const Profile &profile);
+    void fit();
 
+    ConnectionForm form() const;
     Profile profile() const;
-    void takeSecretsApart();
-    void readConnection();
-    void tellFaults();
-    void change(const std::function<void(ConnectionString &)> &how);
+    QString defaultName() const;
+    void normalize();
+    void readKeychain();
+    void refresh();
+    void showValues();
+    bool check();
     void test();
+    void dropTest();
     void save();
 
-    QFormLayout *m_form;
-    QLineEdit *m_name;
-    QComboBox *m_folder;
-    QComboBox *m_environment;
-    QCheckBox *m_quiet;
-    QComboBox *m_color;
-    QLineEdit *m_connection;
-    FieldMessage *m_message; ///< below m_connection
-    QLineEdit *m_expectations = nullptr;
-    QLineEdit *m_password;
-    QLineEdit *m_passphrase;
-    QCheckBox *m_readOnly;
-    FieldMessage *m_outcome;
+    std::unique_ptr<Ui::ProfileDialog> m_ui;
+    const Profiles m_saved;
+    const QString m_formerName; ///< empty: the connection is new
+    const std::shared_ptr<TypedSecrets> m_typed;
     QList<std::pair<QLineEdit *, QString ConnectionString::*>> m_options;
-    ConnectionString m_parsed; ///< the last valid one, and what the fields have changed since
-    Profile m_given;           ///< as the dialog showed it first
+    QList<QAbstractButton *> m_environments; ///< by Environment
+    QStringList m_warnings;                  ///< about the address as it was typed
+    /// Whether the keychain has a password, or why it can't be read. No value: not asked yet.
+    std::optional<Result<bool>> m_keychain;
+    TestDialog *m_test = nullptr; ///< hidden until the user wants the details
+    Profile m_given;              ///< as the dialog showed it first
 };
 
 } // namespace EtcdRegistry

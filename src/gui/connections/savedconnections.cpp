@@ -5,7 +5,6 @@
 #include "base/plaintext.h"
 #include "base/userfile.h"
 #include "gui/connections/profiledialog.h"
-#include "gui/connections/testdialog.h"
 #include "gui/style/colors.h"
 #include "gui/style/measures.h"
 #include "gui/widgets/fieldmessage.h"
@@ -13,6 +12,7 @@
 #include "model/base/savefile.h"
 #include "model/connections/etcdctlvariables.h"
 #include "model/connections/keychain.h"
+#include "model/items/tablemodel.h"
 
 #include <QFileDialog>
 #include <QHBoxLayout>
@@ -37,7 +37,7 @@ namespace {
 constexpr int visibleRows = 8;
 constexpr qsizetype fewEnoughToSee = 8; ///< without a field to search in
 
-/// Paints the colour of a connection before its name.
+/// Paints the colour of a saved connection before its name.
 class ProfileDelegate : public RowDelegate
 {
     static int stripWidth() { return Measures::signWidth() / 2; }
@@ -56,12 +56,14 @@ protected:
                    const QModelIndex &index) const override
     {
         if (index.column() > 0)
-            return paintText(painter, rect, option, index, Theme::Role::Dim);
+            return void(paintName(painter, rect, option, index, Theme::Role::Dim));
         const int width = stripWidth();
-        painter.fillRect(rect.left(), rect.top() + Measures::hairGap(), width,
-                         rect.height() - 2 * Measures::hairGap(),
-                         Theme::identityColor(index.data(Qt::UserRole).toString(), option.palette));
-        paintText(painter, rect.adjusted(width + Measures::narrowGap(), 0, 0, 0), option, index);
+        const auto profile = index.data(Qt::UserRole).value<Profile>();
+        if (!profile.name.isEmpty())
+            painter.fillRect(rect.left(), rect.top() + Measures::hairGap(), width,
+                             rect.height() - 2 * Measures::hairGap(),
+                             Theme::identityColor(profile.colorKey(), option.palette));
+        paintName(painter, rect.adjusted(width + Measures::narrowGap(), 0, 0, 0), option, index);
     }
 };
 
@@ -71,11 +73,16 @@ QString fullName(const Profile &profile)
     return profile.folder.isEmpty() ? profile.name : profile.folder + u" / "_s + profile.name;
 }
 
+QString environmentText(const Profile &profile)
+{
+    return profile.environment == Environment::Unset ? QString() : nameOf(profile.environment);
+}
+
 bool matches(const Profile &profile, const QString &filter)
 {
     return fullName(profile).contains(filter, Qt::CaseInsensitive)
            || profile.connection.contains(filter, Qt::CaseInsensitive)
-           || nameOf(profile.environment).contains(filter, Qt::CaseInsensitive);
+           || environmentText(profile).contains(filter, Qt::CaseInsensitive);
 }
 
 } // namespace
@@ -83,25 +90,23 @@ bool matches(const Profile &profile, const QString &filter)
 SavedConnections::SavedConnections(QWidget *parent, const QString &file)
     : QWidget(parent)
     , m_profiles(file)
-    , m_caption(new QLabel(tr("Save&d connections")))
     , m_filter(new QLineEdit)
     , m_edit(new QPushButton(tr("Ed&it...")))
     , m_more(new QPushButton(tr("M&ore")))
     , m_list(new QTreeWidget)
     , m_fault(new FieldMessage)
 {
-    QFont strong = m_caption->font();
-    strong.setWeight(QFont::DemiBold);
-    m_caption->setFont(strong);
-    m_caption->setBuddy(m_list);
+    auto *caption = new QLabel(tr("Save&d and recent connections"));
+    caption->setProperty("caption", true);
+    caption->setBuddy(m_list);
     m_filter->setPlaceholderText(tr("Search"));
-    m_filter->setAccessibleName(tr("Search saved connections"));
+    m_filter->setAccessibleName(tr("Search connections"));
     m_filter->setClearButtonEnabled(true);
     m_filter->setMaximumWidth(Measures::characters(24));
     auto *create = new QPushButton(tr("Ne&w..."));
     auto *line = new QHBoxLayout;
     line->setSpacing(Measures::narrowGap());
-    line->addWidget(m_caption, 1);
+    line->addWidget(caption, 1);
     line->addWidget(m_filter);
     for (QPushButton *button : {create, m_edit, m_more}) {
         button->setProperty("small", true);
@@ -110,7 +115,7 @@ SavedConnections::SavedConnections(QWidget *parent, const QString &file)
     setUpMenu();
 
     m_list->setObjectName(u"saved"_s);
-    m_list->setAccessibleName(tr("Saved connections"));
+    m_list->setAccessibleName(tr("Saved and recent connections"));
     m_list->setColumnCount(3);
     m_list->setHeaderHidden(true);
     m_list->setRootIsDecorated(false);
@@ -125,17 +130,20 @@ SavedConnections::SavedConnections(QWidget *parent, const QString &file)
     layout->setContentsMargins({});
     layout->setSpacing(Measures::smallGap());
     layout->addLayout(line);
-    layout->addWidget(m_fault);
     layout->addWidget(m_list);
+    layout->addWidget(m_fault);
 
-    connect(m_filter, &QLineEdit::textChanged, this, &SavedConnections::showMatching);
-    connect(create, &QPushButton::clicked, this, [this] { this->create({}); });
+    connect(m_filter, &QLineEdit::textChanged, this, [this] { showRows(current()); });
+    connect(create, &QPushButton::clicked, this, [this] { edit({}); });
     connect(m_edit, &QPushButton::clicked, this, [this] {
         if (const auto profile = current())
-            edit(*profile, profile->name);
+            edit(*profile);
     });
-    connect(m_list, &QTreeWidget::itemActivated, this, &SavedConnections::open);
-    connect(m_list, &QTreeWidget::itemSelectionChanged, this, &SavedConnections::updateButtons);
+    connect(m_list, &QTreeWidget::itemActivated, this, [this] {
+        announce();
+        Q_EMIT openRequested();
+    });
+    connect(m_list, &QTreeWidget::itemSelectionChanged, this, &SavedConnections::announce);
     connect(new QShortcut(QKeySequence::Delete, m_list, nullptr, nullptr, Qt::WidgetShortcut),
             &QShortcut::activated, this, &SavedConnections::remove);
     load();
@@ -147,7 +155,7 @@ void SavedConnections::setUpMenu()
     m_duplicate = menu->addAction(tr("&Duplicate"), this, [this] {
         if (auto profile = current()) {
             profile->name = m_profiles.freeName(profile->name);
-            edit(*profile, {});
+            edit(*profile);
         }
     });
     m_remove = menu->addAction(tr("&Remove"), this, &SavedConnections::remove);
@@ -169,60 +177,84 @@ void SavedConnections::showEvent(QShowEvent *event)
 void SavedConnections::load()
 {
     const QString fault = m_profiles.load();
-    m_fault->setHelp(
-        m_profiles.all().isEmpty() ? tr(
-            "None yet. Save a connection to name it, or to mark it as production or read-only.")
-                                   : QString());
+    showRows(current());
     tell(fault);
-    m_filter->setVisible(m_profiles.all().size() > fewEnoughToSee);
-    showMatching(m_filter->isHidden() ? QString() : m_filter->text());
 }
 
-void SavedConnections::showMatching(const QString &filter)
+void SavedConnections::setRecent(const QStringList &connections)
 {
-    const auto chosen = current();
-    QList<Profile> shown = m_profiles.all();
-    shown.removeIf([&](const Profile &profile) { return !matches(profile, filter); });
-    std::ranges::sort(shown, [](const Profile &a, const Profile &b) {
+    m_recent = connections;
+    load();
+}
+
+void SavedConnections::showRows(const std::optional<Profile> &chosen)
+{
+    QList<Profile> all = m_profiles.all();
+    std::ranges::sort(all, [](const Profile &a, const Profile &b) {
         return QString::localeAwareCompare(fullName(a), fullName(b)) < 0;
     });
+    for (const QString &connection : std::as_const(m_recent)) {
+        if (std::ranges::count(all, connection, &Profile::connection) == 0)
+            all.append({.connection = connection});
+    }
+    m_filter->setVisible(all.size() > fewEnoughToSee || !m_filter->text().isEmpty());
+    const QSignalBlocker blocker(m_list);
     m_list->clear();
-    for (const Profile &profile : shown) {
+    for (const Profile &profile : std::as_const(all)) {
+        if (!matches(profile, m_filter->text()))
+            continue;
+        const bool isRecent = profile.name.isEmpty();
+        const QString address = plainLine(profile.connection);
         auto *item =
-            new QTreeWidgetItem(m_list, {plainLine(fullName(profile)), nameOf(profile.environment),
-                                         plainLine(profile.connection)});
-        item->setData(0, Qt::UserRole, profile.colorKey());
-        item->setData(0, Qt::UserRole + 1, profile.name);
-        item->setToolTip(2, plainTip(profile.connection));
-        if (chosen && chosen->name == profile.name)
+            new QTreeWidgetItem(m_list, isRecent ? QStringList{address}
+                                                 : QStringList{plainLine(fullName(profile)),
+                                                               environmentText(profile), address});
+        item->setFirstColumnSpanned(isRecent);
+        item->setData(0, Qt::UserRole, QVariant::fromValue(profile));
+        item->setData(0, TableModel::PlaceRole, isRecent ? tr("not saved") : QString());
+        if (chosen && chosen->name == profile.name
+            && (!isRecent || chosen->connection == profile.connection))
             m_list->setCurrentItem(item);
     }
+    m_list->setColumnHidden(1, std::ranges::all_of(all, &QString::isEmpty, environmentText));
     m_list->ensurePolished(); // so that frameWidth() is right
-    const auto rows = std::clamp<qsizetype>(m_profiles.all().size(), 1, visibleRows);
+    const auto rows = std::clamp<qsizetype>(all.size(), 1, visibleRows);
     m_list->setFixedHeight(2 * m_list->frameWidth() + int(rows) * Measures::rowHeight());
-    m_list->setVisible(!m_profiles.all().isEmpty());
+    m_list->setVisible(!all.isEmpty());
+    m_fault->setHelp(
+        all.isEmpty() ? tr(
+            "None yet. Save a connection to name it, or to mark it as production or read-only.")
+                      : QString());
     updateButtons();
 }
 
 void SavedConnections::updateButtons()
 {
-    const bool isChosen = current().has_value();
-    m_edit->setEnabled(isChosen);
-    m_duplicate->setEnabled(isChosen);
-    m_remove->setEnabled(isChosen);
+    const auto chosen = current();
+    m_edit->setEnabled(chosen.has_value());
+    m_duplicate->setEnabled(chosen && !chosen->name.isEmpty());
+    m_remove->setEnabled(chosen.has_value());
     m_export->setEnabled(!m_profiles.all().isEmpty());
 }
 
 std::optional<Profile> SavedConnections::current() const
 {
     const QTreeWidgetItem *item = m_list->currentItem();
-    return item ? m_profiles.find(item->data(0, Qt::UserRole + 1).toString()) : std::nullopt;
+    return item ? std::optional(item->data(0, Qt::UserRole).value<Profile>()) : std::nullopt;
 }
 
-void SavedConnections::open()
+void SavedConnections::announce()
 {
+    updateButtons();
     if (const auto profile = current())
-        Q_EMIT openRequested(*profile);
+        Q_EMIT selected(*profile);
+}
+
+void SavedConnections::deselectUnless(const QString &connection)
+{
+    if (const auto profile = current(); profile && profile->connection != connection)
+        m_list->setCurrentItem(nullptr);
+    updateButtons();
 }
 
 void SavedConnections::tell(const QString &fault)
@@ -233,56 +265,50 @@ void SavedConnections::tell(const QString &fault)
         m_fault->say(FieldMessage::Kind::Error, fault);
 }
 
-void SavedConnections::create(const QString &connection)
+void SavedConnections::edit(const Profile &profile)
 {
-    edit({.connection = connection}, {});
-}
-
-void SavedConnections::edit(const Profile &profile, const QString &formerName)
-{
-    QStringList folders;
-    for (const Profile &each : m_profiles.all())
-        folders.append(each.folder);
-    folders.removeDuplicates();
-    folders.sort();
-    auto *dialog = new ProfileDialog(profile, folders, window());
-    connect(dialog, &ProfileDialog::testRequested, dialog,
-            [dialog, formerName](const ConnectionString &typed) {
-                testConnection(typed, formerName, dialog);
-            });
+    const QString formerName = m_profiles.find(profile.name) ? profile.name : QString();
+    auto *dialog = new ProfileDialog(profile, m_profiles, m_typed, window());
+    if (!isVisible())
+        dialog->omitConnect();
+    connect(dialog, &ProfileDialog::connectRequested, this, &SavedConnections::openRequested);
     connect(dialog, &ProfileDialog::saveRequested, this,
             [=, this](const Profile &saved, const ProfileDialog::Secrets &secrets) {
                 const QString fault = m_profiles.save(saved, formerName, profile);
                 if (!fault.isEmpty())
                     return dialog->fail(fault);
                 dialog->accept();
-                load();
+                m_filter->clear();
+                showRows(saved);
+                announce();
+                if (isVisible())
+                    m_list->setFocus();
                 if (!formerName.isEmpty() && formerName != saved.name)
                     Q_EMIT profileRenamed(formerName, saved);
-                Q_EMIT profileSaved(saved, profile.connection);
+                Q_EMIT profileSaved(saved);
                 keep(Credentials::Secret::Password, secrets.password, saved.name, formerName);
                 keep(Credentials::Secret::Passphrase, secrets.passphrase, saved.name, formerName);
             });
     dialog->open();
 }
 
-/// Keeps a secret under the name of its connection; a null one is that which the former name has.
+/// Keeps a secret under the name of its connection; an empty one is that which the former name has.
 void SavedConnections::keep(Credentials::Secret secret, const QString &text, const QString &name,
                             const QString &formerName)
 {
     const bool isRenamed = !formerName.isEmpty() && formerName != name;
-    if (text.isNull() && isRenamed) {
+    if (text.isEmpty() && isRenamed) {
         Keychain::read(formerName, secret) | then(this, [=, this](const Result<QString> &kept) {
-            if (kept && !kept->isNull())
+            if (kept && !kept->isEmpty())
                 keep(secret, *kept, name, formerName);
         });
-        return;
     }
-    if (text.isNull())
+    if (text.isEmpty())
         return;
-    Keychain::write(name, secret, text) | then(this, [this](const QString &why) {
-        if (!why.isEmpty())
-            tell(tr("The secret was not saved, so you will be prompted for it. %1").arg(why));
+    saveSecret(name, secret, text) | then(this, [this](const SecretReport &report) {
+        m_fault->say(report.isSaved ? FieldMessage::Kind::Help : FieldMessage::Kind::Warning,
+                     report.text);
+        Q_EMIT secretReported(report);
     });
     if (isRenamed)
         Keychain::write(formerName, secret, {});
@@ -293,6 +319,12 @@ void SavedConnections::remove()
     const auto profile = current();
     if (!profile)
         return;
+    if (profile->name.isEmpty()) {
+        m_recent.removeAll(profile->connection);
+        Q_EMIT recentRemoved(profile->connection);
+        Q_EMIT selected({});
+        return load();
+    }
     auto *box = new QMessageBox(QMessageBox::NoIcon, tr("Remove"),
                                 tr("Remove %1 from the saved connections? Nothing on the cluster "
                                    "changes.")
@@ -308,6 +340,7 @@ void SavedConnections::remove()
             return tell(fault);
         for (const auto secret : {Credentials::Secret::Password, Credentials::Secret::Passphrase})
             Keychain::write(name, secret, QString());
+        Q_EMIT selected({});
         load();
     });
     box->open();
@@ -344,7 +377,7 @@ void SavedConnections::importFromEtcdctl()
 {
     const auto connection = EtcdctlVariables::connection();
     if (connection)
-        edit({.name = m_profiles.freeName(u"etcdctl"_s), .connection = connection->toString()}, {});
+        edit({.name = m_profiles.freeName(u"etcdctl"_s), .connection = connection->toString()});
     else
         tell(connection.error().message());
 }

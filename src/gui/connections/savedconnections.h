@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "base/credentials.h"
 #include "model/connections/profiles.h"
+#include "model/connections/typedsecrets.h"
 
 #include <QWidget>
 
-class QLabel;
 class QLineEdit;
 class QPushButton;
 class QTreeWidget;
@@ -14,10 +13,9 @@ class QTreeWidget;
 namespace EtcdRegistry {
 
 class FieldMessage;
-class ProfileDialog;
 
-/// The list of saved connections on the start page: to open, find, edit, duplicate and remove them,
-/// and to bring them to another machine. It reads them again whenever it is shown.
+/// The start page's list of connections: the saved ones, which it reads again whenever it is shown,
+/// and then the recent ones. A recent connection is a Profile without a name.
 class SavedConnections : public QWidget
 {
     Q_OBJECT
@@ -25,14 +23,19 @@ public:
     explicit SavedConnections(QWidget *parent = nullptr,
                               const QString &file = Profiles::defaultFile());
 
-    /// Opens the editor for a new one; `connection` may be empty.
-    void create(const QString &connection);
+    void setRecent(const QStringList &connections);
+    void deselectUnless(const QString &connection);
+    /// Opens the editor, for a new saved connection unless one has this name.
+    void edit(const Profile &profile);
+    const std::shared_ptr<TypedSecrets> &typedSecrets() const { return m_typed; }
     std::optional<Profile> find(const QString &name) const { return m_profiles.find(name); }
 
 Q_SIGNALS:
-    void openRequested(const EtcdRegistry::Profile &profile);
-    /// `from`: the connection string that the editor was opened with.
-    void profileSaved(const EtcdRegistry::Profile &profile, const QString &from);
+    void selected(const EtcdRegistry::Profile &profile); ///< an empty one: it was removed
+    void openRequested();                                ///< of the selected one
+    void recentRemoved(const QString &connection);
+    void secretReported(const EtcdRegistry::SecretReport &report);
+    void profileSaved(const EtcdRegistry::Profile &profile);
     void profileRenamed(const QString &formerName, const EtcdRegistry::Profile &profile);
 
 protected:
@@ -41,11 +44,10 @@ protected:
 private:
     void setUpMenu();
     void load();
-    void showMatching(const QString &filter);
+    void showRows(const std::optional<Profile> &chosen);
     void updateButtons();
     std::optional<Profile> current() const;
-    void open();
-    void edit(const Profile &profile, const QString &formerName);
+    void announce();
     void keep(Credentials::Secret secret, const QString &text, const QString &name,
               const QString &formerName);
     void remove();
@@ -55,7 +57,8 @@ private:
     void tell(const QString &fault);
 
     Profiles m_profiles;
-    QLabel *m_caption;
+    QStringList m_recent;
+    const std::shared_ptr<TypedSecrets> m_typed = std::make_shared<TypedSecrets>();
     QLineEdit *m_filter;
     QPushButton *m_edit;
     QPushButton *m_more;

@@ -8,14 +8,11 @@
 #include "gui/style/colors.h"
 #include "gui/style/icons.h"
 #include "gui/style/measures.h"
-#include "gui/widgets/rowdelegate.h"
 #include "gui/widgets/scrollview.h"
 #include "model/facts/connectionfacts.h"
 #include "ui_startpage.h"
 
-#include <QHeaderView>
 #include <QKeyEvent>
-#include <QShortcut>
 
 #include <array>
 
@@ -26,7 +23,6 @@ using Kind = FieldMessage::Kind;
 
 namespace {
 
-constexpr int visibleRecent = 3;
 constexpr int adviceRows = 7; ///< kept free, so that nothing below moves while the user types
 constexpr int moment = 700;   ///< milliseconds that connecting may take without a word
 
@@ -69,9 +65,9 @@ StartPage::StartPage(QWidget *parent)
     large.setPointSizeF(large.pointSizeF() * 1.6);
     large.setWeight(QFont::DemiBold);
     m_ui->title->setFont(large);
-    QFont strong = m_ui->recentCaption->font();
+    QFont strong = m_ui->connectCaption->font();
     strong.setWeight(QFont::DemiBold);
-    for (QLabel *caption : {m_ui->connectCaption, m_ui->recentCaption, m_ui->demoCaption})
+    for (QLabel *caption : {m_ui->connectCaption, m_ui->demoCaption})
         caption->setFont(strong);
     m_ui->logo->setAccessibleName(tr("Logo"));
     Measures::fit(*this);
@@ -88,76 +84,42 @@ StartPage::StartPage(QWidget *parent)
     showThemedParts();
     m_ui->advice->setFixedHeight(adviceRows * (fontMetrics().height() + 2 * Measures::hairGap()));
 
-    connect(m_ui->connectionField, &QLineEdit::textChanged, this, &StartPage::refresh);
-    connect(m_ui->connectionField, &QLineEdit::textChanged, this, [this] { m_profile = {}; });
+    connect(m_ui->connectionField, &QLineEdit::textChanged, this, [this](const QString &text) {
+        m_profile = {};
+        m_ui->saved->deselectUnless(text);
+        refresh();
+    });
     connect(m_ui->saveButton, &QPushButton::clicked, this, [this] { save(typed().trimmed()); });
     connect(m_ui->testButton, &QPushButton::clicked, this, [this] {
         if (const auto connection = ConnectionString::parse(typed()))
-            testConnection(*connection, m_profile.name, window());
+            (new TestDialog(*connection, window(), m_ui->saved->typedSecrets(), m_profile.name))
+                ->open();
     });
     connect(m_ui->saved, &SavedConnections::profileSaved, this, &StartPage::profileSaved);
-    connect(m_ui->saved, &SavedConnections::profileSaved, this,
-            [this](const Profile &profile, const QString &from) {
-                if (from.isEmpty() || from != typed().trimmed())
-                    return;
-                setTyped(profile.connection);
-                m_profile = profile; // Connect opens what was just saved
-            });
+    connect(m_ui->saved, &SavedConnections::selected, this, &StartPage::choose);
+    connect(m_ui->saved, &SavedConnections::recentRemoved, this, &StartPage::recentRemoved);
+    connect(m_ui->saved, &SavedConnections::secretReported, this, &StartPage::secretReported);
     connect(m_ui->saved, &SavedConnections::profileRenamed, this, &StartPage::profileRenamed);
-    connect(m_ui->saved, &SavedConnections::openRequested, this, &StartPage::requestProfile);
+    connect(m_ui->saved, &SavedConnections::openRequested, this, &StartPage::requestConnection);
     connect(m_ui->connectionField, &QLineEdit::returnPressed, this, &StartPage::requestConnection);
     connect(m_ui->connectButton, &QPushButton::clicked, this, &StartPage::requestConnection);
     connect(m_ui->cancelButton, &QPushButton::clicked, this, &StartPage::cancelRequested);
     connect(m_ui->demoButton, &QPushButton::clicked, this, &StartPage::requestDemo);
-    connect(m_ui->retryButton, &QPushButton::clicked, this,
-            [this] { m_demoAsked ? requestDemo() : requestConnection(); });
     connect(m_ui->examples, &QLabel::linkActivated, this, [this](const QString &example) {
         m_ui->connectionField->setText(example);
         m_ui->connectionField->setFocus();
     });
-    m_ui->recent->setAccessibleName(tr("Recent connections"));
-    m_ui->recent->setItemDelegate(new RowDelegate(m_ui->recent));
-    m_ui->recent->header()->setStretchLastSection(false);
-    m_ui->recent->header()->setSectionResizeMode(0, QHeaderView::Stretch);
-    m_ui->recent->header()->setSectionResizeMode(1, QHeaderView::ResizeToContents);
-    connect(m_ui->recent, &QTreeWidget::itemClicked, this,
-            [this](const QTreeWidgetItem *item, int column) {
-                column == 0 ? useRecent(item->text(0)) : removeRecent(item->text(0));
-            });
-    // By the Enter key, or a double click, whose first click has made the page busy already.
-    connect(m_ui->recent, &QTreeWidget::itemActivated, this,
-            [this](const QTreeWidgetItem *item) { useRecent(item->text(0)); });
-    connect(new QShortcut(QKeySequence::Delete, m_ui->recent, nullptr, nullptr, Qt::WidgetShortcut),
-            &QShortcut::activated, this, [this] {
-                if (const auto *item = m_ui->recent->currentItem())
-                    removeRecent(item->text(0));
-            });
     m_patience.setSingleShot(true);
     connect(&m_patience, &QTimer::timeout, this, &StartPage::showSteps);
     setFocusProxy(m_ui->connectionField);
-    setRecent({});
     setBusy(false);
-    clearError();
-    refresh();
 }
 
 StartPage::~StartPage() = default;
 
 void StartPage::setRecent(const QStringList &connections)
 {
-    m_recent = connections;
-    m_ui->recent->clear();
-    for (const QString &connection : connections) {
-        auto *item = new QTreeWidgetItem(m_ui->recent, {connection, u"×"_s});
-        item->setToolTip(0, plainTip(connection));
-        item->setToolTip(1, tr("Remove from this list (Delete)"));
-    }
-    m_ui->recent->ensurePolished(); // so that frameWidth() is right
-    m_ui->recent->setFixedHeight(2 * m_ui->recent->frameWidth()
-                                 + Measures::rowHeight()
-                                       * std::min<int>(visibleRecent, int(connections.size())));
-    m_ui->recent->setVisible(!connections.isEmpty());
-    m_ui->recentCaption->setVisible(!connections.isEmpty());
+    m_ui->saved->setRecent(connections);
 }
 
 void StartPage::setConnecting(const QString &connection, const Profile &profile)
@@ -165,7 +127,7 @@ void StartPage::setConnecting(const QString &connection, const Profile &profile)
     m_demoAsked = false;
     m_ui->connectionField->setText(connection);
     m_profile = profile; // for another try
-    clearError();
+    m_ui->outcome->clear();
     setBusy(true);
     m_patience.start(moment);
 }
@@ -173,7 +135,7 @@ void StartPage::setConnecting(const QString &connection, const Profile &profile)
 void StartPage::setStartingDemo()
 {
     m_demoAsked = true;
-    clearError();
+    m_ui->outcome->clear();
     setBusy(true);
 }
 
@@ -196,8 +158,7 @@ void StartPage::setBusy(bool busy)
     m_busy = busy;
     for (QWidget *part : std::initializer_list<QWidget *>{
              m_ui->connectionField, m_ui->connectButton, m_ui->examples, m_ui->understood,
-             m_ui->recent, m_ui->recentCaption, m_ui->demoButton, m_ui->demoChoice,
-             m_ui->missingEtcd, m_ui->saved})
+             m_ui->demoButton, m_ui->demoChoice, m_ui->missingEtcd, m_ui->saved})
         part->setEnabled(!busy);
     m_ui->connectButton->setText(busy && !m_demoAsked ? tr("Connecting...") : tr("Co&nnect"));
     m_ui->demoButton->setText(busy && m_demoAsked ? tr("Starting...")
@@ -243,6 +204,7 @@ void StartPage::setConnected()
 {
     setBusy(false);
     m_ui->connectionField->setText({});
+    m_ui->saved->typedSecrets()->clear();
     m_ui->missingEtcd->hide();
 }
 
@@ -268,13 +230,12 @@ void StartPage::showError(const QString &message)
 {
     setBusy(false);
     m_ui->outcome->say(Kind::Error, message);
-    m_ui->retryButton->show();
     m_demoAsked ? focusIfShown(m_ui->demoButton) : focusIfShown(m_ui->connectionField);
 }
 
 void StartPage::askForEtcd(const QString &message)
 {
-    clearError();
+    m_ui->outcome->clear();
     m_ui->missingEtcd->ask(message);
 }
 
@@ -288,19 +249,18 @@ void StartPage::setTyped(const QString &connection)
     m_ui->connectionField->setText(connection);
 }
 
-void StartPage::clearError()
+ConnectionString StartPage::withTypedSecrets(const ConnectionString &connection) const
 {
-    m_ui->outcome->clear();
-    m_ui->retryButton->hide();
+    return m_ui->saved->typedSecrets()->completed(connection);
 }
 
 void StartPage::refresh()
 {
-    clearError();
+    m_ui->outcome->clear();
     m_ui->connectionMessage->clear();
     const QString text = m_ui->connectionField->text();
     const auto connection = ConnectionString::parse(text);
-    m_ui->saveButton->setEnabled(connection.has_value());
+    m_ui->saveButton->setEnabled(connection && m_profile.name.isEmpty());
     m_ui->testButton->setEnabled(connection.has_value());
     m_ui->examples->setVisible(!connection);
     m_ui->understood->setVisible(connection.has_value());
@@ -321,18 +281,24 @@ void StartPage::renameProfile(const QString &formerName, const QString &name)
         m_profile.name = name;
 }
 
-void StartPage::requestProfile(const Profile &profile)
+/// Connect and Test then apply to the row that is selected in the list.
+void StartPage::choose(const Profile &profile)
 {
-    if (m_busy)
-        return;
-    setConnecting(profile.connection, profile);
-    Q_EMIT profileRequested(profile);
+    setTyped(profile.connection);
+    m_ui->connectionField->setCursorPosition(0);
+    m_profile = profile;
+    refresh();
 }
 
 void StartPage::requestConnection()
 {
-    if (!m_profile.name.isEmpty()) // which may have been edited since it failed
-        return requestProfile(m_ui->saved->find(m_profile.name).value_or(m_profile));
+    if (m_busy)
+        return;
+    if (!m_profile.name.isEmpty()) { // which may have been edited since it failed
+        const Profile profile = m_ui->saved->find(m_profile.name).value_or(m_profile);
+        setConnecting(profile.connection, profile);
+        return Q_EMIT profileRequested(profile);
+    }
     const QString text = m_ui->connectionField->text().trimmed();
     if (const auto connection = ConnectionString::parse(text); !connection) {
         m_ui->connectionMessage->say(Kind::Error, connection.error().message());
@@ -349,25 +315,9 @@ void StartPage::requestDemo()
     Q_EMIT demoRequested();
 }
 
-void StartPage::useRecent(const QString &connection)
-{
-    if (m_busy)
-        return;
-    m_ui->connectionField->setText(connection);
-    requestConnection();
-}
-
-void StartPage::removeRecent(const QString &connection)
-{
-    QStringList rest = m_recent;
-    rest.removeAll(connection);
-    setRecent(rest);
-    Q_EMIT recentRemoved(connection);
-}
-
 void StartPage::save(const QString &connection)
 {
-    m_ui->saved->create(connection);
+    m_ui->saved->edit({.connection = connection});
 }
 
 void StartPage::showThemedParts()

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "model/connections/profile.h"
+#include "model/connections/typedsecrets.h"
 
 #include <QTimer>
 #include <QWidget>
@@ -42,8 +43,10 @@ public:
     void setConnected();   ///< clears the field, which may have a password
     QString typed() const; ///< into the field
     void setTyped(const QString &connection);
-    void save(const QString &connection);    ///< opens the editor for a new saved connection
-    void showError(const QString &message);  ///< with a button to try again
+    void save(const QString &connection); ///< opens the editor for a new saved connection
+    /// Adds the secrets that were just typed or tested for this connection.
+    ConnectionString withTypedSecrets(const ConnectionString &connection) const;
+    void showError(const QString &message);
     void askForEtcd(const QString &message); ///< instead of an error: a demo takes one
 
 Q_SIGNALS:
@@ -52,6 +55,7 @@ Q_SIGNALS:
     void demoRequested();
     void profileSaved(const EtcdRegistry::Profile &profile);
     void profileRenamed(const QString &formerName, const EtcdRegistry::Profile &profile);
+    void secretReported(const EtcdRegistry::SecretReport &report);
     void cancelRequested(); ///< while busy
     void backRequested();
     void recentRemoved(const QString &connection); ///< the user removed it from the list
@@ -65,16 +69,12 @@ private:
     void showThemedParts();
     void requestConnection();
     void requestDemo();
-    void requestProfile(const Profile &profile);
-    void useRecent(const QString &connection);
-    void removeRecent(const QString &connection);
-    void clearError();
+    void choose(const Profile &profile);
     void showSteps();
 
     std::unique_ptr<Ui::StartPage> m_ui;
-    QStringList m_recent;
     Profile m_profile; ///< the saved connection whose text is in the field; else it has no name
-    bool m_demoAsked = false; ///< the demo was requested last: trying again starts it
+    bool m_demoAsked = false; ///< the demo was requested last
     bool m_busy = false;
     QTimer m_patience;
     std::unique_ptr<ConnectionTest> m_test; ///< null: none runs

@@ -4,7 +4,6 @@
 #include "base/plaintext.h"
 #include "gui/page/secretdialog.h"
 #include "gui/style/measures.h"
-#include "gui/widgets/fieldmessage.h"
 #include "gui/widgets/rowdelegate.h"
 #include "model/connections/sessionsecrets.h"
 #include "model/facts/connectionfacts.h"
@@ -12,7 +11,6 @@
 #include <QDialogButtonBox>
 #include <QHeaderView>
 #include <QPainter>
-#include <QPointer>
 #include <QPushButton>
 #include <QTreeWidget>
 #include <QVBoxLayout>
@@ -54,13 +52,21 @@ private:
     const QTreeWidget *m_view;
 };
 
+ConnectionString withSecrets(ConnectionString connection, std::shared_ptr<Credentials> secrets)
+{
+    connection.credentials = std::move(secrets);
+    return connection;
+}
+
 } // namespace
 
-TestDialog::TestDialog(const ConnectionString &connection, QWidget *parent)
+TestDialog::TestDialog(const ConnectionString &connection, QWidget *parent,
+                       const std::shared_ptr<TypedSecrets> &typed, const QString &profile)
     : QDialog(parent)
     , m_steps(new QTreeWidget)
     , m_result(new FieldMessage)
-    , m_test(connection)
+    , m_secrets(typed->secretsFor(connection, profile))
+    , m_test(withSecrets(connection, m_secrets))
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Connection test: %1").arg(plainLine(clusterName(connection))));
@@ -91,7 +97,15 @@ TestDialog::TestDialog(const ConnectionString &connection, QWidget *parent)
     layout->addWidget(buttons);
     Measures::resizeOnScreen(*this, 84);
 
-    connect(&m_test, &ConnectionTest::stepped, this, &TestDialog::add);
+    // Queued, because the test starts before the dialog is shown.
+    connect(m_secrets.get(), &SessionSecrets::wanted, this, &TestDialog::prompt,
+            Qt::QueuedConnection);
+    connect(&m_test, &ConnectionTest::stepped, this,
+            [=, this](const ConnectionTest::Outcome &step) {
+                if (step.step == ConnectionTest::Step::Read && !step.error)
+                    typed->remember(withSecrets(connection, m_secrets));
+                add(step);
+            });
     connect(&m_test, &ConnectionTest::finished, this, [this](bool works) {
         if (works && m_warnings.isEmpty())
             m_result->setHelp(tr("The connection works. Nothing on the cluster was changed."));
@@ -100,6 +114,7 @@ TestDialog::TestDialog(const ConnectionString &connection, QWidget *parent)
                           tr("The connection works, but not through every node.\n%1")
                               .arg(m_warnings.join(u'\n')));
         fitSteps();
+        Q_EMIT tested(m_result->kind(), works ? m_test.summary() : m_result->text());
     });
     m_test.start();
 }
@@ -130,31 +145,18 @@ void TestDialog::fitSteps()
         resize(width(), std::max(this->height(), heightForWidth(width())));
 }
 
-void testConnection(ConnectionString connection, const QString &profile, QWidget *parent)
+void TestDialog::prompt(Credentials::Secret secret)
 {
-    const auto secrets = std::make_shared<SessionSecrets>(profile);
-    if (!connection.credentials)
-        connection.credentials = secrets;
-    const auto dialog = std::make_shared<QPointer<TestDialog>>();
-    const auto prompt = [dialog, known = secrets.get()](Credentials::Secret secret) {
-        if (!*dialog)
-            return;
-        auto *question =
-            new SecretDialog({.question = (*dialog)->windowTitle(),
-                              .isPassphrase = secret == Credentials::Secret::Passphrase,
-                              .warning = known->keychainProblem()},
-                             *dialog);
-        QObject::connect(question, &SecretDialog::answered, dialog->data(),
-                         &TestDialog::restartTimer);
-        QObject::connect(question, &SecretDialog::answered, known,
-                         [known, secret](const QString &text) { known->answer(secret, text); });
-        question->open();
-    };
-    // Queued, because the test starts in the dialog's constructor.
-    QObject::connect(secrets.get(), &SessionSecrets::wanted, secrets.get(), prompt,
-                     Qt::QueuedConnection);
-    *dialog = new TestDialog(connection, parent);
-    (*dialog)->open();
+    auto *question = new SecretDialog({.question = windowTitle(),
+                                       .isPassphrase = secret == Credentials::Secret::Passphrase,
+                                       .warning = m_secrets->keychainProblem()},
+                                      isVisible() ? this : parentWidget());
+    connect(this, &QObject::destroyed, question, &QObject::deleteLater);
+    connect(question, &SecretDialog::answered, this, [this, secret](const QString &text) {
+        m_test.restartTimer();
+        m_secrets->answer(secret, text);
+    });
+    question->open();
 }
 
 } // namespace EtcdRegistry

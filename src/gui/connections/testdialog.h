@@ -2,6 +2,8 @@
 #pragma once
 
 #include "doctor/connectiontest.h"
+#include "gui/widgets/fieldmessage.h"
+#include "model/connections/typedsecrets.h"
 
 #include <QDialog>
 
@@ -9,30 +11,31 @@ class QTreeWidget;
 
 namespace EtcdRegistry {
 
-class FieldMessage;
-
 /// Tests a connection, and shows each step as it ends. Show it with open(); it deletes itself when
 /// it closes, which ends the test.
 class TestDialog : public QDialog
 {
     Q_OBJECT
 public:
-    TestDialog(const ConnectionString &connection, QWidget *parent);
+    /// A secret that the connection lacks comes from `typed`, or from the keychain entry of the
+    /// saved connection `profile`, or is prompted for. `typed` gets the secrets that work.
+    TestDialog(const ConnectionString &connection, QWidget *parent,
+               const std::shared_ptr<TypedSecrets> &typed = std::make_shared<TypedSecrets>(),
+               const QString &profile = {});
 
-    void restartTimer() { m_test.restartTimer(); } ///< see ConnectionTest
+Q_SIGNALS:
+    void tested(EtcdRegistry::FieldMessage::Kind kind, const QString &summary); ///< Help: it works
 
 private:
+    void prompt(Credentials::Secret secret);
     void add(const ConnectionTest::Outcome &outcome);
     void fitSteps();
 
     QTreeWidget *m_steps;
     FieldMessage *m_result;
     QStringList m_warnings;
+    const std::shared_ptr<SessionSecrets> m_secrets;
     ConnectionTest m_test;
 };
-
-/// Opens a TestDialog. A secret that the connection lacks is read from the keychain entry of the
-/// saved connection `profile`, if there is one, or else prompted for.
-void testConnection(ConnectionString connection, const QString &profile, QWidget *parent);
 
 } // namespace EtcdRegistry

@@ -7,6 +7,7 @@
 #include "model/connections/keychain.h"
 #include "model/connections/profiles.h"
 #include "model/connections/sessionsecrets.h"
+#include "model/connections/typedsecrets.h"
 
 namespace EtcdRegistry {
 
@@ -79,17 +80,17 @@ void SecretPrompter::accept()
 {
     if (m_toKeep.isEmpty())
         return;
-    const auto report = [this](const QString &why) {
-        if (!why.isEmpty())
-            Q_EMIT keychainFailed(
-                tr("The secret was not saved, so you will be prompted for it. %1").arg(why));
-    };
     const Result<Profile> saved = saveSignIn(m_page.profile(), m_page.connection(), m_page.name());
     if (!saved)
-        return report(saved.error().detail);
+        return Q_EMIT keychainFailed(
+            tr("The secret was not saved, so you will be prompted for it. %1")
+                .arg(saved.error().detail));
     m_page.setProfile(*saved);
+    const auto show = [this](const SecretReport &report) {
+        report.isSaved ? Q_EMIT m_page.done(report.text) : Q_EMIT keychainFailed(report.text);
+    };
     for (const auto &[secret, text] : std::exchange(m_toKeep, {}))
-        Keychain::write(saved->name, secret, text) | then(this, report);
+        saveSecret(saved->name, secret, text) | then(this, show);
 }
 
 } // namespace EtcdRegistry

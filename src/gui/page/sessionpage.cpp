@@ -24,6 +24,7 @@
 #include "gui/widgets/noticebar.h"
 #include "gui/widgets/tableview.h"
 #include "layout/layouts.h"
+#include "model/connections/sessionsecrets.h"
 #include "model/facts/connectionfacts.h"
 #include "model/history/history.h"
 #include "model/session/alerts.h"
@@ -111,7 +112,8 @@ void SessionPage::open(const ConnectionString &connection, const Profile &profil
     ConnectionString complete = connection;
     if (complete.layout == "all"_L1) // as on the command line; here it is the default
         complete.layout = ConnectionString().layout;
-    if (!complete.credentials || !complete.certFile.isEmpty()) {
+    if (!complete.credentials || !complete.certFile.isEmpty()
+        || dynamic_cast<SessionSecrets *>(complete.credentials.get())) {
         m_secrets = new SecretPrompter(*this, complete.credentials.get());
         connect(m_secrets, &SecretPrompter::keychainFailed, this,
                 [this](const QString &message) { m_notice->show(message, {}, {}); });

@@ -131,6 +131,7 @@ public:
     /// The connection string without its password; the title for a demo cluster, which can't be
     /// connected to again.
     QString identity() const;
+    NoticeBar &notice() const { return *m_notice; }
     bool isDemo() const { return m_demo != nullptr; }
     DemoSession *demo() const { return m_demo.get(); } ///< null: a real cluster
     DemoPanel *demoPanel() const;                      ///< null: there is none

@@ -5,6 +5,7 @@
 #include "gui/browser/browser.h"
 #include "gui/connections/startpage.h"
 #include "gui/page/sessionpage.h"
+#include "gui/widgets/noticebar.h"
 #include "model/connections/profiles.h"
 #include "model/facts/connectionfacts.h"
 #include "model/session/session.h"
@@ -25,6 +26,15 @@ ClusterTab::ClusterTab(Settings &settings, QWidget *parent)
     connect(m_start, &StartPage::cancelRequested, this, [this] {
         end();
         focusContent();
+    });
+    connect(m_start, &StartPage::secretReported, this, [this](const SecretReport &report) {
+        if (m_page && !report.isSaved)
+            m_page->notice().inform(report.text, {}, {}, InstanceState::Late);
+        else if (page())
+            Q_EMIT m_page->done(report.text);
+        else if (m_page)
+            connect(m_page, &SessionPage::listed, m_page,
+                    [page = m_page, report] { Q_EMIT page->done(report.text); });
     });
     connect(m_start, &StartPage::profileSaved, this, [this](const Profile &profile) {
         const auto saved = ConnectionString::parse(profile.connection);

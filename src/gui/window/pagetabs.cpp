@@ -69,12 +69,16 @@ ClusterTab *PageTabs::addTab()
     connect(tab, &ClusterTab::failed, this, &PageTabs::failed);
 
     const StartPage *start = tab->startPage();
-    connect(start, &StartPage::connectRequested, this,
-            [this](const QString &text) { open(text, ConnectionString::parse(text), {}); });
-    connect(start, &StartPage::profileRequested, this, [this, tab](const Profile &profile) {
+    const auto signedIn = [start](const Result<ConnectionString> &connection) {
+        return connection ? start->withTypedSecrets(*connection) : connection;
+    };
+    connect(start, &StartPage::connectRequested, this, [this, signedIn](const QString &text) {
+        open(text, signedIn(ConnectionString::parse(text)), {});
+    });
+    connect(start, &StartPage::profileRequested, this, [=, this](const Profile &profile) {
         const bool isRetry = tab->bookmark().profile == profile.name;
         const Bookmark bookmark = isRetry ? tab->bookmark() : Bookmark{.profile = profile.name};
-        open(profile.connection, bookmark.resolve(profile.connection), profile);
+        open(profile.connection, signedIn(bookmark.resolve(profile.connection)), profile);
     });
     connect(start, &StartPage::profileRenamed, this, &PageTabs::renameProfile);
     connect(start, &StartPage::demoRequested, this, [this] { openDemo(demoOptions(m_settings)); });

@@ -250,6 +250,16 @@ std::optional<Profile> Profiles::find(const QString &name) const
     return found == m_all.end() ? std::nullopt : std::optional(*found);
 }
 
+QStringList Profiles::folders() const
+{
+    QStringList folders;
+    for (const Profile &each : m_all)
+        folders.append(each.folder);
+    folders.removeDuplicates();
+    folders.sort();
+    return folders;
+}
+
 QString Profiles::freeName(const QString &wanted) const
 {
     QString name = wanted;

@@ -25,6 +25,7 @@ public:
 
     const QList<Profile> &all() const { return m_all; } ///< as the last load() found them
     std::optional<Profile> find(const QString &name) const;
+    QStringList folders() const; ///< that are in use, sorted
 
     // These return an empty text, or a sentence that says why nothing was changed.
 

@@ -45,15 +45,15 @@ void SessionSecrets::find(Secret secret)
 
 void SessionSecrets::take(Credentials &known)
 {
-    if (auto *former = dynamic_cast<SessionSecrets *>(&known)) { // asked, it would ask the user
-        for (const Secret secret : {Secret::Password, Secret::Passphrase})
-            this->known(secret).text = former->known(secret).text;
-        return;
-    }
+    auto *former = dynamic_cast<SessionSecrets *>(&known); // asked, it would ask the user
     for (const Secret secret : {Secret::Password, Secret::Passphrase}) {
-        const QFuture<Result<QString>> text = known.ask(secret);
-        if (text.isFinished() && text.result())
-            this->known(secret).text = *text.result();
+        QString text;
+        if (former)
+            text = former->known(secret).text;
+        else if (const auto asked = known.ask(secret); asked.isFinished() && asked.result())
+            text = *asked.result();
+        if (!text.isNull())
+            this->known(secret).text = text;
     }
 }
 

@@ -49,7 +49,7 @@ QList<Fact> connectionFacts(const ConnectionString &connection)
                             : ConnectionFactsText::tr("v2 if available, otherwise v3");
     const QString login = connection.user.isEmpty() ? ConnectionFactsText::tr("none")
                           : !connection.credentials
-                              ? ConnectionFactsText::tr("%1, without a password")
+                              ? u"%1"_s
                               : ConnectionFactsText::tr("%1, with a password");
     QList<Fact> facts{
         {ConnectionFactsText::tr("Nodes"), connection.discovery.isEmpty()
