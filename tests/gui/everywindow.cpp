@@ -652,6 +652,10 @@ void EveryWindow::visit(const Look &look, const Visit &visit)
     const auto take = [&](const Step &step) {
         step.open(window);
         auto *wall = window.findChild<Wall *>();
+        if (wall) { // it has chosen another screen
+            wall->showNormal();
+            wall->setGeometry(window.screen()->geometry());
+        }
         QWidget *dialog = wall ? wall : openDialog(window);
         if (step.waitsForList && !eventually([&] { return !listFilledIn(*dialog).isEmpty(); }))
             qFatal("nothing in %s", step.name);

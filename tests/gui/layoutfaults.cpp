@@ -70,7 +70,8 @@ static QString cutIn(QWidget &widget)
     }
     const auto *label = qobject_cast<QLabel *>(&widget);
     const QString text = widget.property("text").toString();
-    if (text.isEmpty() || (!label && !qobject_cast<QAbstractButton *>(&widget)))
+    const bool isOnlySpoken = widget.inherits("EtcdRegistry::WallTile"); // see unreadableRowsIn()
+    if (text.isEmpty() || isOnlySpoken || (!label && !qobject_cast<QAbstractButton *>(&widget)))
         return {};
     const int least =
         widget.minimumWidth() > 0 ? widget.minimumWidth() : widget.minimumSizeHint().width();
@@ -201,11 +202,17 @@ private:
 
 QStringList unreadableRowsIn(QWidget &window)
 {
-    QStringList found;
+    QStringList found, tiles;
     for (const QWidgetList widgets = widgetsIn(window); QWidget * each : widgets) {
         if (auto *view = qobject_cast<QTreeView *>(each);
             view && view->isVisible() && view->model())
             found += ViewReader(*view).faults();
+        if (!each->inherits("EtcdRegistry::WallTile"))
+            continue;
+        const QString text = textIn(paintedTexts(*each), each->rect());
+        if (text.contains("<cut>"_L1) || tiles.contains(text))
+            found += u"a tile is cut, or reads as another: %1"_s.arg(text);
+        tiles += text;
     }
     return found;
 }

@@ -12,7 +12,7 @@ QWidgetList widgetsIn(QWidget &window); ///< without those of its dialogs
 
 /// Labels, buttons, tabs and headers whose text has no room, unless a tool tip has it.
 QStringList cutWidgetsIn(QWidget &window);
-/// Rows of tables and trees that are painted with the same text as a sibling, and cells that are
+/// Rows and tiles that are painted with the same text as a sibling, and cells that are
 /// shortened while their table has room. It scrolls through all rows.
 QStringList unreadableRowsIn(QWidget &window);
 

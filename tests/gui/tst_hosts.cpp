@@ -209,6 +209,16 @@ private Q_SLOTS:
             QVERIFY2(!entries.contains(m_window->action(id)), qPrintable(id));
     }
 
+    void columnsNeedNoMouse()
+    {
+        m_window->action(u"columns"_s)->trigger();
+        const QList<QAction *> entries = m_window->panel().table()->findChild<QMenu *>()->actions();
+        const auto port = std::ranges::find(entries, u"Port"_s, &QAction::text);
+        QVERIFY(port != entries.end());
+        (*port)->trigger();
+        QTRY_VERIFY(!m_window->panel().table()->isColumnHidden(InstanceModel::Port));
+    }
+
     /// The last test, as it deletes keys.
     void leaveSparesReadOnlyInstances()
     {

@@ -5,6 +5,7 @@
 #include "gui/actions/contextmenu.h"
 #include "gui/browser/browser.h"
 #include "gui/browser/commands.h"
+#include "gui/browser/instancecolumns.h"
 #include "gui/browser/instancepanel.h"
 #include "gui/browser/panels.h"
 #include "gui/connections/testdialog.h"
@@ -214,6 +215,13 @@ void PageActions::setUpViewActions()
 {
     on("testConnection"_L1,
        [this] { (new TestDialog(m_page->session()->connection(), m_page))->open(); });
+    on("columns"_L1, [this] {
+        InstancePanel *panel = m_page->browser()->instances();
+        m_page->browser()->setPage(Browser::Page::Services);
+        if (!panel->showsInstances())
+            panel->setMode(InstancePanel::Mode::Instances);
+        panel->columns()->showMenu({});
+    });
     on("refresh"_L1, [this] { m_page->session()->refresh(); });
     on("pause"_L1, [this](bool paused) { m_page->session()->setPaused(paused); });
     on("exportView"_L1, [this] {

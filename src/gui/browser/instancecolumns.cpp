@@ -18,22 +18,6 @@ namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
 
-void addColumnSwitches(QMenu &menu, HiddenColumns hidden, const InstanceColumns *table,
-                       QObject *context, const std::function<void(int)> &toggle)
-{
-    for (int column = 0; column < InstanceColumn::count(); ++column) {
-        if (column == InstanceModel::State || column == InstanceModel::Service)
-            continue;
-        const QString title = InstanceColumn::titleOf(column);
-        const bool hasRoom = !table || table->hasRoom(column);
-        QAction *action = menu.addAction(
-            hasRoom ? title : InstanceColumns::tr("%1 (does not fit)", "a column").arg(title));
-        action->setCheckable(true);
-        action->setChecked(hasRoom && !hidden.contains(column));
-        QObject::connect(action, &QAction::toggled, context, [toggle, column] { toggle(column); });
-    }
-}
-
 InstanceColumns::InstanceColumns(TableView &table, InstanceModel &model, QObject *parent)
     : QObject(parent)
     , m_table(table)
@@ -251,7 +235,14 @@ void InstanceColumns::showMenu(const QPoint &position)
     auto *menu = new QMenu(&m_table);
     menu->setAttribute(Qt::WA_DeleteOnClose);
     menu->addSection(tr("Columns"));
-    addColumnSwitches(*menu, m_hidden, this, this, [this](int column) { toggle(column); });
+    for (int column = InstanceModel::Service + 1; column < InstanceColumn::count(); ++column) {
+        const QString name = InstanceColumn::titleOf(column);
+        QAction *action =
+            menu->addAction(hasRoom(column) ? name : tr("%1 (does not fit)", "a column").arg(name));
+        action->setCheckable(true);
+        action->setChecked(hasRoom(column) && !m_hidden.contains(column));
+        connect(action, &QAction::toggled, this, [this, column] { toggle(column); });
+    }
     const QString title = tr("Columns from the document");
     menu->addSection(title);
     menu->setMinimumWidth(menu->fontMetrics().horizontalAdvance(title)

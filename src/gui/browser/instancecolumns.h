@@ -7,31 +7,21 @@
 #include <QDeadlineTimer>
 #include <QObject>
 
-#include <functional>
 #include <vector>
 
-class QMenu;
 class QPoint;
 
 namespace EtcdRegistry {
 
 class ColumnFitter;
-class InstanceColumns;
 class InstanceModel;
 class TableView;
 struct ColumnFormat;
 struct ViewSettings;
 
-/// Adds a switch to the menu for each InstanceColumn that can be hidden: not the state, nor the
-/// name of the service. The switches say what has no room
-/// in this table, if there is one. `toggle` is called with the column, as long as the context
-/// lives.
-void addColumnSwitches(QMenu &menu, HiddenColumns hidden, const InstanceColumns *table,
-                       QObject *context, const std::function<void(int)> &toggle);
-
 /// Manages the columns of the table of instances: which are shown, their widths, the sorting, and
 /// which fields of the documents have a column of their own. The user chooses columns and fields in
-/// the header's context menu or in the settings dialog; until then the fields are the
+/// the header's context menu; until then the fields are the
 /// defaultColumns() that have values. The settings keep all of it. In a narrow window some columns
 /// are narrower than the user wants them, or not there. Must not outlive the table and its model.
 class InstanceColumns : public QObject
@@ -46,7 +36,6 @@ public:
     /// To be called when the scope has changed: hides the service column if the scope is a service.
     void update();
 
-    HiddenColumns hidden() const { return m_hidden; }
     void toggle(int column); ///< one that is then shown has room before others
     bool hasRoom(int column) const;
     ColumnFitter &fitter() const { return m_fitter; }
@@ -54,6 +43,7 @@ public:
     std::vector<int> wanted() const;
     QStringList fields() const; ///< that have a column
     void setFields(const QStringList &fields);
+    void showMenu(const QPoint &position); ///< in the header
 
 private:
     enum class FieldSource { Layouts, LastView, User };
@@ -62,7 +52,6 @@ private:
     void showDefaultFields();
     std::optional<ColumnFormat> formatOf(int column) const;
     void restoreHeader(const ViewSettings &view);
-    void showMenu(const QPoint &position);
 
     TableView &m_table;
     InstanceModel &m_model;

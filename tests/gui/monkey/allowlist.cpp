@@ -39,7 +39,7 @@ const QStringList &actionNames()
         u"showServices showInstances showHosts showProblems showNodes showKeys showLeases "
         "showHistory nextTab previousTab disconnect join joinLike inspect beat leave edit weight "
         "drain undrain undo accept optional required monitoring registries hideRegistry "
-        "showAsServices "
+        "showAsServices columns "
         "newKey editKey deleteKeys searchKeys showKey revokeLease copyUrl copyKey copyDocument "
         "copyRows refresh pause journal present back forward widen nextPane previousPane filter "
         "showHeld clearFilter worstFirst flash schemeLight schemeDark signs"_s.split(u' ')
