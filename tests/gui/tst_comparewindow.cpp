@@ -70,7 +70,7 @@ static void enter(const SourcePicker &picker, const QString &text)
 static QString summary(const CompareWindow &compare)
 {
     const auto *label = child<QLabel>(compare, u"summary"_s);
-    return label->isVisible() ? label->text().section(u" Compared at"_s, 0, 0) : QString();
+    return label->isVisible() ? label->text() : QString();
 }
 
 static QString cells(const CompareWindow &compare, const QString &table, int row)
@@ -113,9 +113,7 @@ void TestCompareWindow::comparesTwoTabs()
     QVERIFY(window.open(reference.connectionString(), {.name = u"prod"_s}));
     CompareWindow &compare = openCompare(window);
     QVERIFY(!compare.isModal());
-    const QString counts = u"Services that differ in presence, version or fields: 2 of 18. "
-                           "Only in count or instances: %1."_s;
-    QTRY_COMPARE(summary(compare), counts.arg(1));
+    QTRY_COMPARE(summary(compare), u"3 of 18 services differ."_s);
     const QString services = u"differingServices"_s;
     QCOMPARE(cells(compare, services, 0), u"mail.rpc|go-zero|only in A|10|0||"_s);
     QCOMPARE(cells(compare, services, 1),
@@ -134,7 +132,7 @@ void TestCompareWindow::comparesTwoTabs()
     QVERIFY(QGuiApplication::clipboard()->text().startsWith("- A: staging\n- B: prod\n"_L1));
 
     child<QCheckBox>(compare, u"ignoresAddresses"_s)->click();
-    QTRY_COMPARE(summary(compare), counts.arg(6));
+    QTRY_COMPARE(summary(compare), u"8 of 18 services differ."_s);
     const QTemporaryDir folder;
     const QString path = folder.filePath(u"result.json"_s);
     child<QPushButton>(compare, u"exportButton"_s)->click();
@@ -163,17 +161,21 @@ void TestCompareWindow::comparesNameSpacesAndFiles()
     QVERIFY(pick(a, u"scope"_s, u"staging"_s));
     QVERIFY(pick(b, u"source"_s, u"now"_s));
     QVERIFY(pick(b, u"scope"_s, u"prod"_s));
-    QTRY_COMPARE(summary(compare), u"No differences. Services compared: 1."_s);
+    QTRY_COMPARE(summary(compare), u"The only service is the same on both sides."_s);
 
     QVERIFY(pick(b, u"source"_s, u"file"_s));
     enter(b, sourcePath("tests/compat/056c473/export.jsonl"));
-    QTRY_COMPARE(summary(compare), u"Services that differ: 2 of 2."_s);
+    QTRY_COMPARE(summary(compare), u"2 of 2 services differ."_s);
     QCOMPARE(cells(compare, u"differingServices"_s, 1),
              u"orders|etcd-registry|count, versions, fields|1|2|2 (1)|2.14.1 (2)"_s);
-    enter(b, sourcePath("tests/compat/056c473/table.csv"));
-    QTRY_VERIFY(child<QLabel>(b, u"sourceMessage"_s)->text().contains("line 1"_L1));
-    QVERIFY(!compare.comparison());
-    QVERIFY(!child<QPushButton>(compare, u"copyButton"_s)->isEnabled());
+    for (const char *table :
+         {"tests/compat/056c473/table.csv", "tests/compat/056c473/table.json"}) {
+        enter(b, sourcePath(table));
+        QTRY_VERIFY(
+            child<QLabel>(b, u"sourceMessage"_s)->text().contains("Choose a JSON Lines"_L1));
+        QVERIFY(!compare.comparison());
+        QVERIFY(!child<QPushButton>(compare, u"copyButton"_s)->isEnabled());
+    }
 }
 
 void TestCompareWindow::reportsAStaleTab()
@@ -185,7 +187,7 @@ void TestCompareWindow::reportsAStaleTab()
     QVERIFY(window.open(etcd.connectionString()));
     const CompareWindow &compare = openCompare(window);
     QVERIFY(pick(side(compare, u"B"_s), u"source"_s, u"now"_s));
-    QTRY_VERIFY(summary(compare).startsWith("No differences"_L1));
+    QTRY_VERIFY(summary(compare).endsWith("the same on both sides."_L1));
     QVERIFY(!child<QCheckBox>(compare, u"ignoresAddresses"_s)->isChecked());
     const auto *remarks = child<FieldMessage>(compare, u"remarks"_s);
 
@@ -230,12 +232,19 @@ void TestCompareWindow::comparesAMomentWithNow()
     QTRY_VERIFY(selectFirstEvent());
     window.trigger("compare");
     const CompareWindow &compare = *window->findChild<CompareWindow *>();
-    QTRY_COMPARE(summary(compare), u"Services that differ: 1 of 1."_s);
+    QTRY_COMPARE(summary(compare), u"The only service differs."_s);
     QCOMPARE(cells(compare, u"differences"_s, 2), u"http://192.0.2.1:2|(absent)|registered"_s);
 
     const SourcePicker &a = side(compare, u"A"_s);
     enter(a, u"rev:%1"_s.arg(RawKeys::revision(etcd)));
-    QTRY_VERIFY(summary(compare).startsWith("No differences"_L1));
+    QTRY_VERIFY(summary(compare).endsWith("the same on both sides."_L1));
+    enter(a, u"1s"_s);
+    QTRY_VERIFY(compare.comparison());
+    const QString title = child<TableView>(compare, u"differences"_s)
+                              ->model()
+                              ->headerData(1, Qt::Horizontal)
+                              .toString();
+    QVERIFY2(!title.contains(QDate::currentDate().toString(Qt::ISODate)), qPrintable(title));
     enter(a, u"2001-01-01"_s);
     QTRY_VERIFY(summary(compare).startsWith("The comparison is incomplete"_L1));
     enter(a, u"soon"_s);

@@ -11,7 +11,6 @@
 #include "model/base/savefile.h"
 #include "model/base/timetext.h"
 #include "model/compare/comparisontext.h"
-#include "model/session/session.h"
 
 #include <QCheckBox>
 #include <QClipboard>
@@ -42,6 +41,7 @@ CompareWindow::CompareWindow(QWidget *parent)
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Compare"));
     m_summary->setObjectName(u"summary"_s);
+    m_summary->setProperty("headline", true);
     m_remarks->setObjectName(u"remarks"_s);
     m_outcome->setObjectName(u"outcome"_s);
     m_pages->addWidget(m_empty);
@@ -205,23 +205,23 @@ void CompareWindow::showComparison(const Comparison &comparison)
 {
     m_comparison = comparison;
     m_ignoresAddresses->setChecked(!comparison.includesAddresses);
-    QString summary = summaryText(comparison);
-    const auto routine = std::ranges::count_if(comparison.services, &ServiceDifference::isRoutine);
-    if (routine > 0 && comparison.isComplete())
-        summary = tr("Services that differ in presence, version or fields: %1 of %2. Only in count "
-                     "or instances: %3.")
-                      .arg(comparison.services.size() - routine)
-                      .arg(comparison.services.size() + comparison.equalServices)
-                      .arg(routine);
-    m_summary->setText(
-        tr("%1 Compared at %2.").arg(summary, clockText(QDateTime::currentDateTime())));
+    m_summary->setText(headlineText(comparison));
     m_summary->setSign(comparison.isEqual()      ? InstanceState::Alive
                        : comparison.isComplete() ? InstanceState::Late
                                                  : InstanceState::Unchecked);
     m_summary->show();
+    const QStringList remarks =
+        gapTexts(comparison) + comparison.notes
+        << tr("Compared at %1.").arg(recentTimeText(QDateTime::currentDateTime()));
     m_remarks->say(comparison.isComplete() ? FieldMessage::Kind::Help : FieldMessage::Kind::Warning,
-                   plainLines((gapTexts(comparison) + comparison.notes).join(u'\n'), longestTip));
-    m_tables->setComparison(comparison);
+                   plainLines(remarks.join(u'\n'), longestTip));
+    Comparison shown = comparison; // exports keep the date of a moment that is today
+    const QDateTime now = QDateTime::currentDateTime();
+    for (const size_t side : {0U, 1U}) {
+        if (m_pickers[side]->choice().kind == SourcePicker::Kind::Past)
+            shown.titles[side].remove(dateTimeText(now).chopped(clockText(now).size()));
+    }
+    m_tables->setComparison(shown);
     if (comparison.isEqual())
         m_empty->setText(tr("No differences"), addressRuleText(comparison));
     else

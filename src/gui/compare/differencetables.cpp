@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "gui/compare/differencetables.h"
 
-#include "base/plaintext.h"
-#include "gui/style/measures.h"
 #include "gui/widgets/tableview.h"
 #include "model/rows/registrytitles.h"
 
@@ -14,7 +12,6 @@ namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
 
-/// A table of texts, each row of which is made when it is shown.
 QList<ColumnModel<ServiceDifference>::ColumnSpec> DifferenceTables::serviceColumns()
 {
     using Item = const ServiceDifference &;
@@ -24,7 +21,7 @@ QList<ColumnModel<ServiceDifference>::ColumnSpec> DifferenceTables::serviceColum
         {.title = tr("Registry"),
          .text = [](Item each) { return registryPath(each.id); },
          .format = registryFormat,
-         .shown = [](Item each) { return RegistryTitles().briefPlace(each.id); }},
+         .shown = [](Item each) { return RegistryTitles().place(each.id); }},
         {tr("Difference"), kindsText, ColumnFormat{20, 20}, &ServiceDifference::rank},
         {tr("In A"), [](Item each) { return QString::number(each.count[0]); }, count},
         {tr("In B"), [](Item each) { return QString::number(each.count[1]); }, count},
@@ -60,7 +57,7 @@ void DifferenceTables::setComparison(const Comparison &comparison)
         m_lineModel.setTitle(
             int(side) + 1,
             fontMetrics().elidedText(tr("%1: %2").arg(sideLetter(side), comparison.titles[side]),
-                                     Qt::ElideMiddle, Measures::characters(42)));
+                                     Qt::ElideMiddle, window()->width() / 3));
     m_serviceModel.setRows(services);
     m_lineModel.setRows({});
     const int row = m_serviceModel.find(m_selected, &ServiceDifference::id);

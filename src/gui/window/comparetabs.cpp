@@ -5,6 +5,7 @@
 #include "gui/history/historyview.h"
 #include "gui/page/sessionpage.h"
 #include "gui/window/pagetabs.h"
+#include "model/base/timetext.h"
 #include "model/session/session.h"
 
 namespace EtcdRegistry {
@@ -44,10 +45,11 @@ static void chooseHistorySelection(CompareWindow &window, const SessionPage &pag
     if (moment.isNull())
         return;
     const CompareTab tab{page.name(), page.session()};
-    const QString text =
-        moment.revision > 0
-            ? QStringLiteral("rev:%1").arg(moment.revision)
-            : moment.time.toLocalTime().toString(QStringLiteral("yyyy-MM-dd hh:mm:ss"));
+    // A typed time is local unless it names its zone.
+    const QString zone =
+        shownTime(moment.time).timeSpec() == Qt::UTC ? QStringLiteral(" UTC") : QString();
+    const QString text = moment.revision > 0 ? QStringLiteral("rev:%1").arg(moment.revision)
+                                             : QString(recentTimeText(moment.time) + zone);
     window.choose({.kind = SourcePicker::Kind::Past, .tab = tab, .text = text, .moment = moment},
                   {.kind = SourcePicker::Kind::Live, .tab = tab});
 }

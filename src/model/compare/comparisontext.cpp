@@ -171,6 +171,24 @@ QString summaryText(const Comparison &comparison)
                       : ComparisonText::tr("No differences. Services compared: %1.").arg(equal);
 }
 
+QString headlineText(const Comparison &comparison)
+{
+    const int different = int(comparison.services.size());
+    const int all = different + comparison.equalServices;
+    if (!comparison.isComplete())
+        return ComparisonText::tr("The comparison is incomplete.");
+    if (all == 0)
+        return ComparisonText::tr("Both sides are empty.");
+    if (all == 1)
+        return different == 0 ? ComparisonText::tr("The only service is the same on both sides.")
+                              : ComparisonText::tr("The only service differs.");
+    return different == 0
+               ? ComparisonText::tr("All %L1 services are the same on both sides.").arg(all)
+           : different == 1
+               ? ComparisonText::tr("1 of %L1 services differs.").arg(all)
+               : ComparisonText::tr("%L1 of %L2 services differ.").arg(different).arg(all);
+}
+
 QString addressRuleText(const Comparison &comparison)
 {
     return comparison.includesAddresses ? ComparisonText::tr("Addresses and IDs are included.")

@@ -15,8 +15,9 @@ struct DifferenceLine
     PerSide<QString> values;
 };
 
-QString sideLetter(size_t side); ///< "A" or "B"
-QString summaryText(const Comparison &comparison);
+QString sideLetter(size_t side);                    ///< "A" or "B"
+QString summaryText(const Comparison &comparison);  ///< for the command and exports
+QString headlineText(const Comparison &comparison); ///< one sentence, for the window
 QString addressRuleText(const Comparison &comparison);
 QStringList gapTexts(const Comparison &comparison); ///< each names its side
 

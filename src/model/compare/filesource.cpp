@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/compare/sources.h"
 
+#include "base/audience.h"
 #include "base/jsonpath.h"
 #include "base/plaintext.h"
 #include "base/userfile.h"
@@ -9,6 +10,7 @@
 #include "model/transfer/recordplace.h"
 
 #include <QDir>
+#include <QRegularExpression>
 
 using namespace Qt::StringLiterals;
 
@@ -27,6 +29,13 @@ public:
     static QString titleOf(const QString &path)
     {
         return path == "-"_L1 ? tr("standard input") : plainLine(QDir::toNativeSeparators(path));
+    }
+
+    static QString tableRefusal(const QString &title)
+    {
+        return tr("%1 is an exported table, which has no documents to compare. Choose a JSON Lines "
+                  "export from the command line, or the cluster at an earlier time.")
+            .arg(title);
     }
 
     Result<CompareSide> read(const QByteArray &text)
@@ -112,7 +121,14 @@ private:
 Result<CompareSide> parseSide(const QByteArray &text, const QString &title,
                               const ConnectionString &hint)
 {
-    return SideReader(title, hint).read(text);
+    Result<CompareSide> side = SideReader(title, hint).read(text);
+    // The window exports tables, as CSV, TSV or JSON.
+    static const QRegularExpression table(uR"(^("?\w+"?[,;\t]|\[\s*\{"state":))"_s);
+    if (side || !QString::fromUtf8(text.left(100)).contains(table))
+        return side;
+    Error error = side.error();
+    error.detail = forAudience(error.detail, SideReader::tableRefusal(title));
+    return error;
 }
 
 CompareSource fileSource(const QString &path, const ConnectionString &hint)
