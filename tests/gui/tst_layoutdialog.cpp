@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "etcdcluster.h"
 #include "gui/browser/browser.h"
+#include "gui/browser/instancepanel.h"
 #include "gui/keys/layoutdialog.h"
 #include "gui/widgets/tableview.h"
 #include "isolatedtest.h"
@@ -46,6 +47,11 @@ static bool displays(const TestWindow &window, const QString &text)
     return std::ranges::any_of(window->findChildren<QLabel *>(), [&](const QLabel *label) {
         return label->isVisible() && label->text().contains(text);
     });
+}
+
+static QList<QComboBox *> rolesIn(const LayoutDialog &dialog)
+{
+    return dialog.findChildren<QComboBox *>(u"segmentRole"_s);
 }
 
 class TestLayoutDialog : public IsolatedTest
@@ -161,10 +167,22 @@ private Q_SLOTS:
         };
         window.trigger("showAsServices");
         auto *dialog = window->findChild<LayoutDialog *>();
-        QTRY_VERIFY(sourceBoxes(*dialog).constFirst()->count() > 0);
+        QTRY_VERIFY(!rolesIn(*dialog).isEmpty());
         QTest::keyClicks(child<QLineEdit>(*dialog, u"separators"_s), separators);
-        for (int i = 0; i < choices.size(); ++i) {
+        const int segment =
+            choices[0].startsWith("Segment"_L1) ? choices[0].back().digitValue() : 0;
+        if (segment > 0)
+            rolesIn(*dialog).at(segment - 1)->setCurrentText(u"Service"_s);
+        for (const auto roles = rolesIn(*dialog); QComboBox * role : roles) {
+            if (role->currentText() != "Service"_L1)
+                continue;
+            QVERIFY(sourceBoxes(*dialog).constFirst()->isHidden()); // it is chosen only once
+            if (choices[0].startsWith("Field"_L1))
+                role->setCurrentText(u"Fixed text"_s);
+        }
+        for (int i = segment > 0 ? 1 : 0; i < choices.size(); ++i) {
             QComboBox *box = sourceBoxes(*dialog).at(i);
+            QVERIFY(choices[i].isEmpty() || !box->isHidden());
             if (!choices[i].isEmpty())
                 box->setCurrentIndex(box->findText(choices[i], Qt::MatchStartsWith));
         }
@@ -180,7 +198,9 @@ private Q_SLOTS:
         QTRY_VERIFY(!window->findChild<LayoutDialog *>());
         window.trigger("showAsServices");
         dialog = window->findChild<LayoutDialog *>();
-        for (int i = 0; i < choices.size(); ++i)
+        QTRY_VERIFY(!rolesIn(*dialog).isEmpty());
+        QVERIFY(segment == 0 || rolesIn(*dialog).at(segment - 1)->currentText() == "Service"_L1);
+        for (int i = segment > 0 ? 1 : 0; i < choices.size(); ++i)
             QTRY_VERIFY2(sourceBoxes(*dialog).at(i)->currentText().startsWith(choices[i]),
                          qPrintable(sourceBoxes(*dialog).at(i)->currentText()));
     }
@@ -190,18 +210,63 @@ private Q_SLOTS:
         EtcdCluster etcd;
         QVERIFY(etcd.start());
         QVERIFY(etcd.put(Api::V3, u"/myco/web/n1"_s,
-                         R"({"ip":"127.7.0.1","port":80,"load":{"at":1}})", 600));
+                         R"({"ip":"127.7.0.1","port":80,"load":{"at":1},"a":1,"b":2,"c":3})", 600));
         const TestWindow window;
         QVERIFY(window.open(etcd.connectionString()));
         window.trigger("showAsServices");
         const auto *dialog = window->findChild<LayoutDialog *>();
         const auto *fields = child<QListWidget>(*dialog, u"noise"_s);
-        QTRY_COMPARE(fields->count(), 3);
+        QTRY_COMPARE(fields->count(), 6);
+        QTRY_VERIFY(fields->viewport()->rect().contains(fields->visualItemRect(fields->item(5))));
         fields->findItems(u"load.at"_s, Qt::MatchExactly).constFirst()->setCheckState(Qt::Checked);
         child<QPushButton>(*dialog, u"saveLayoutButton"_s)->click();
         QTRY_COMPARE(servicesIn(window), u"myco web"_s);
         QVERIFY(isNoiseField({Api::V3, u"myco"_s}, u"load.at"_s));
         QVERIFY(!isNoiseField({Api::V3, u"myco"_s}, u"port"_s));
+    }
+
+    void savingCallsNothingGone()
+    {
+        EtcdCluster etcd;
+        QVERIFY(etcd.start());
+        QVERIFY(etcd.put(Api::V3, u"/myco/web/blue/1"_s, R"({"ip":"127.7.0.1","port":80})", 600));
+        QVERIFY(etcd.put(
+            Api::V3, u"/microservices/db/1"_s,
+            R"({"id":"1","name":"db","version":"1","metadata":{},"endpoints":["http://127.7.0.2:80"]})",
+            600));
+        const TestWindow window;
+        QVERIFY(window.open(etcd.connectionString()));
+        Session &session = *window->session();
+        QTRY_COMPARE(instancesIn(window), u"blue 127.7.0.1:80,db 127.7.0.2:80"_s);
+        QTRY_VERIFY(session.knowsPast());
+        InstancePanel &panel = *window.page().browser()->instances();
+        panel.setMode(InstancePanel::Mode::Instances);
+
+        QStringList gone;
+        const QObject context;
+        connect(&session.model(), &RegistryModel::updated, &context, [&] {
+            for (int row = 0; row < panel.model().rowCount(); ++row) {
+                if (panel.model().isGone(row))
+                    gone += u"table: "_s + panel.model().row(row).instance->service;
+            }
+            const QAbstractItemModel &tree = session.model();
+            for (const auto all = tree.match(tree.index(0, 0), Qt::AccessibleTextRole, u"gone"_s,
+                                             -1, Qt::MatchContains | Qt::MatchRecursive);
+                 const QModelIndex &index : all)
+                gone += u"tree: "_s + index.data().toString();
+        });
+        // The second time, the registry keeps its identity, and its service gets another name.
+        for (const auto &[segment, name] : {std::pair(1, u"web"_s), {2, u"blue"_s}}) {
+            window.trigger("showAsServices");
+            const auto *dialog = window->findChild<LayoutDialog *>();
+            QTRY_VERIFY(!rolesIn(*dialog).isEmpty());
+            rolesIn(*dialog).at(segment)->setCurrentText(u"Service"_s);
+            child<QPushButton>(*dialog, u"saveLayoutButton"_s)->click();
+            Q_EMIT panel.table()->hovered(true); // the pointer is where the button was
+            QTRY_VERIFY(servicesIn(window).contains(u"myco "_s + name) && session.isComplete());
+            QTRY_VERIFY(session.knowsPast() && !window->findChild<LayoutDialog *>());
+            QCOMPARE(gone.join(u','), QString());
+        }
     }
 
     void titlesRegistriesWithoutCodes()

@@ -136,6 +136,7 @@ void LayoutDialog::offerSegments()
         role->setAccessibleName(tr("Role of %1").arg(label->text()));
         role->addItems({tr("Fixed text"), tr("Namespace"), tr("Service"), tr("Version"),
                         tr("Instance"), tr("Any text")});
+        role->setToolTip(tr("If no segment is the service, you can choose a field of the value."));
         connect(role, &QComboBox::currentIndexChanged, this, [this, i](int index) {
             m_draft.setRole(i, KeyRoles::Role(index));
             showChoices();
@@ -172,6 +173,8 @@ void LayoutDialog::offerSources()
         if (box == m_ui->portSource)
             box->addItem(tr("None"), QVariant::fromValue(Source{.kind = Source::Kind::None}));
         for (const auto &[source, name, text] : choices) {
+            if (box == m_ui->serviceSource && source.kind != Source::Kind::Field)
+                continue; // a segment is chosen by its role
             const QString form =
                 source.kind == Source::Kind::Field ? tr("Field %1: %2") : tr("Segment %1: %2");
             box->addItem(fitted(form, name, text), QVariant::fromValue(source));
@@ -190,6 +193,8 @@ void LayoutDialog::offerNoise()
         item->setSizeHint({0, Measures::rowHeight()});
         item->setCheckState(m_draft.noise.contains(path) ? Qt::Checked : Qt::Unchecked);
     }
+    m_ui->noise->setFixedHeight(std::min(m_ui->noise->count(), 6) * Measures::rowHeight()
+                                + 2 * m_ui->noise->frameWidth());
     for (QWidget *widget :
          std::initializer_list<QWidget *>{m_ui->noiseLabel, m_ui->noise, m_ui->noiseHelp})
         widget->setVisible(m_ui->noise->count() > 0);
@@ -212,6 +217,7 @@ void LayoutDialog::showChoices()
             --index;
         select(box, index);
     }
+    m_ui->form->setRowVisible(m_ui->serviceSource, m_draft.service().segment < 0);
     samplePreview();
 }
 

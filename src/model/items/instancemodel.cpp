@@ -66,7 +66,7 @@ void InstanceModel::apply(const RowsUpdate &update)
 {
     m_titles = RegistryTitles(update.services);
     if (update.movesRows())
-        keepGone(update.newIndexes);
+        keepGone(update);
     removeIf([&](int i) { return i >= 0 && update.newIndexes[i] < 0; });
     for (int &i : m_order)
         i = i < 0 ? i : update.newIndexes[i];
@@ -118,16 +118,23 @@ void InstanceModel::setSteady(bool steady)
     });
 }
 
-void InstanceModel::keepGone(const std::vector<int> &newIndexes)
+void InstanceModel::keepGone(const RowsUpdate &update)
 {
+    // The instances of a registry that is hidden or listed again have not gone.
+    const auto hasGone = [&](const PackedInstance &instance) {
+        return m_titles.registries().contains(instance.registry)
+               || std::ranges::any_of(
+                   update.pasts.value(ServiceId::of(instance)).departures,
+                   [&](const Lifetime &each) { return isSameRow(*each.instance, instance); });
+    };
     for (size_t row = 0; row < m_order.size(); ++row) {
         int &i = m_order[row];
-        if (i < 0 || newIndexes[i] >= 0)
+        if (i < 0 || update.newIndexes[i] >= 0)
             continue;
         if (const Row &last = m_sorter.rows()[i]; last.state == InstanceState::Paused) {
             i = firstExpired - int(m_expired.size()); // showExpired() checks it
             m_expired.push_back(last);
-        } else if (m_steady && m_gone.size() < mostLeftBehind) {
+        } else if (m_steady && m_gone.size() < mostLeftBehind && hasGone(*last.instance)) {
             m_gone.push_back(last);
             i = -int(m_gone.size());
         } else {

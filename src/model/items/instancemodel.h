@@ -99,7 +99,7 @@ private:
     void arrange();
     void setOrder(int column, Qt::SortOrder order);
     void replaceFields(const QStringList &fields);
-    void keepGone(const std::vector<int> &newIndexes);
+    void keepGone(const RowsUpdate &update);
     void takeBack(const std::vector<int> &added);
     void dropGone();
     void showExpired(std::vector<int> &order);
