@@ -101,7 +101,6 @@ etcd_registry_library(gui
         keys/parts.cpp keys/parts.h
         keys/removaldialog.cpp keys/removaldialog.h
         keys/restoredialog.cpp keys/restoredialog.h
-        keys/valueview.cpp keys/valueview.h
         scenario/scenariodialog.cpp scenario/scenariodialog.h
         scenario/scenariofile.cpp scenario/scenariofile.h
         scenario/scenarios.cpp scenario/scenarios.h

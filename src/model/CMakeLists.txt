@@ -148,6 +148,7 @@ etcd_registry_library(model
         keys/keysearch.cpp keys/keysearch.h
         keys/keytext.cpp keys/keytext.h
         keys/keytreemodel.cpp keys/keytreemodel.h
+        keys/keyusers.cpp keys/keyusers.h
         keys/layoutdraft.cpp keys/layoutdraft.h keys/layoutfile.cpp
         keys/writeform.cpp keys/writeform.h
         keys/leasemodel.cpp keys/leasemodel.h

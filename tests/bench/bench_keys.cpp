@@ -148,14 +148,14 @@ private:
     {
         const auto *value = part<DocumentView>("value");
         step(
-            "1.5 MB of JSON", [&] { enter("keyPrefix", u"/large/json"_s); },
+            "1.5 MB of JSON", [&] { enter("keySearch", u"/large/json"_s); },
             [&] { return value->toPlainText().contains("1234567"_L1); });
         for (const char *mode : {"textMode", "hexMode"})
             step(
                 mode, [&] { part<QAbstractButton>(mode)->click(); },
                 [&] { return !value->toPlainText().isEmpty(); });
         step(
-            "1.5 MB at a binary key", [&] { enter("keyPrefix", uR"(/large/\x00\xff)"_s); },
+            "1.5 MB at a binary key", [&] { enter("keySearch", uR"(/large/\x00\xff)"_s); },
             [&] { return value->toPlainText().contains("00 fe 80"_L1); });
     }
 

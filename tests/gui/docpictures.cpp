@@ -73,8 +73,8 @@ int main(int argc, char *argv[])
     save(window, u"history"_s);
 
     trigger(u"showKeys"_s);
-    child(window, u"keyPrefix"_s)->setText(u"/microservices/checkout/"_s);
-    QTest::keyClick(child(window, u"keyPrefix"_s), Qt::Key_Return);
+    child(window, u"keySearch"_s)->setText(u"/microservices/checkout/"_s);
+    QTest::keyClick(child(window, u"keySearch"_s), Qt::Key_Return);
     QTest::qWait(2000);
     for (const Qt::Key key : {Qt::Key_Home, Qt::Key_Down})
         QTest::keyClick(window.findChild<KeyTree *>(), key);

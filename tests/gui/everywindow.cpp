@@ -196,7 +196,7 @@ void waitUntilVisible(const MainWindow &window, const QString &name)
 void showKeyTree(MainWindow &window)
 {
     child<QAction>(window, u"showKeysAction"_s)->trigger();
-    child(window, u"keyPrefix"_s)->clear();
+    child(window, u"keySearch"_s)->clear();
     auto *tree = window.findChild<KeyTree *>();
     if (!eventually([&] { return tree->model()->hasChildren(tree->model()->index(0, 0)); }))
         qFatal("no keys");

@@ -110,8 +110,8 @@ private Q_SLOTS:
         QCOMPARE(key->toolTip(), row.instance->key());
         key->click();
         QCOMPARE(browser().page(), Browser::Page::Keys);
-        const auto *facts = child<QTextEdit>(browser(), u"keyFacts"_s);
-        QTRY_VERIFY(facts->toPlainText().contains(u"shop / eu / ledger"_s));
+        const auto *facts = child<QPushButton>(browser(), u"showInstanceButton"_s);
+        QTRY_VERIFY(facts->text().contains(u"shop / eu / ledger"_s));
 
         showDetails(row);
         m_window->trigger("inspect");
@@ -126,7 +126,8 @@ private Q_SLOTS:
         const QAbstractItemModel *leases = child<TableView>(browser(), u"leases"_s)->model();
         QTRY_COMPARE(leases->rowCount(), 1);
         const QModelIndex owner = leases->index(0, LeaseModel::UsedBy);
-        QCOMPARE(owner.data(TableModel::ShownRole), u"etcd-registry (v3) / shop / eu / ledger"_s);
+        QCOMPARE(owner.data(TableModel::ShownRole), u"ledger"_s);
+        QCOMPARE(owner.data(TableModel::PlaceRole), u"etcd-registry (v3) / shop / eu"_s);
         QCOMPARE(owner.data(), u"shop/eu/ledger"_s); // for exports
     }
 

@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: MIT
+#include "crowdedcluster.h"
+#include "files.h"
 #include "fill.h"
 #include "gui/browser/browser.h"
 #include "gui/document/documentview.h"
@@ -6,14 +8,19 @@
 #include "gui/keys/keytree.h"
 #include "gui/keys/newkeydialog.h"
 #include "gui/keys/removaldialog.h"
+#include "gui/widgets/emptystate.h"
 #include "gui/widgets/tableview.h"
 #include "isolatedtest.h"
+#include "layout/nativelayout.h"
 #include "model/keys/keylistmodel.h"
+#include "model/keys/keytreemodel.h"
+#include "model/keys/leasemodel.h"
 #include "rawkeys.h"
 #include "referencecluster.h"
 #include "testmain.h"
 #include "testwindow.h"
 
+#include <QFileDialog>
 #include <QLabel>
 
 using namespace EtcdRegistry;
@@ -33,6 +40,11 @@ private Q_SLOTS:
     void readOnlyDisablesEveryWrite();
     void linksInstanceKeyAndLease();
     void tabsInReadingOrder();
+    void filtersShareOnePlace();
+    void oneFieldBrowsesAndSearches();
+    void opensOnTheLargerStore_data();
+    void opensOnTheLargerStore();
+    void namesWhoUsesEachPrefixAndLease();
 };
 
 template <typename T = QWidget>
@@ -59,6 +71,14 @@ static QString valueIn(const TestWindow &window)
     return part<DocumentView>(window, "value")->toPlainText();
 }
 
+/// The title of the visible empty state.
+static QString emptyText(const TestWindow &window)
+{
+    const auto all = window->findChildren<EmptyState *>();
+    const auto shown = std::ranges::find_if(all, &QWidget::isVisible);
+    return shown == all.end() ? QString() : (*shown)->findChild<QLabel *>()->text();
+}
+
 static void save(const TestWindow &window, const QString &value)
 {
     child<QPlainTextEdit>(*part<InspectDialog>(window), u"documentText"_s)->setPlainText(value);
@@ -83,7 +103,7 @@ void TestKeysView::createsEditsAndDeletesAKey()
     const QAbstractItemModel *tree = part<KeyTree>(window)->model();
     QTRY_COMPARE(tree->index(0, 0).data(), u"app/"_s);
 
-    enter(window, "keyPrefix", uR"(app/\xff)"_s);
+    enter(window, "keySearch", uR"(app/\xff)"_s);
     QTRY_COMPARE(valueIn(window), u"one"_s);
     window.trigger("editKey");
     QVERIFY(RawKeys::put(etcd, "app/\xff", "theirs"));
@@ -104,7 +124,7 @@ void TestKeysView::createsEditsAndDeletesAKey()
     click(window, "confirmButton");
     QTRY_VERIFY(!window->findChild<RemovalDialog *>());
     QVERIFY(!RawKeys::get(etcd, "app/\xff"));
-    QTRY_COMPARE(tree->index(0, 0, tree->index(0, 0)).data(), u"No keys"_s);
+    QTRY_COMPARE(emptyText(window), uR"(No key starts with app/\xff)"_s);
     QVERIFY(!part<QAction>(window, "deleteKeysAction")->isEnabled());
 }
 
@@ -126,7 +146,7 @@ void TestKeysView::appliesTheLayoutsRules()
     QVERIFY(says(u"weight=10001"_s, "consequences", "exhaust the memory"_L1));
     click(window, "saveValue");
     QTRY_VERIFY(!window->findChild<InspectDialog *>());
-    enter(window, "keyPrefix", key);
+    enter(window, "keySearch", key);
     QTRY_COMPARE(valueIn(window), u"weight=10001"_s);
     window.trigger("editKey");
     QVERIFY(says(u"weight=0"_s, "consequences", "selector crash"_L1));
@@ -158,7 +178,6 @@ void TestKeysView::loadsMoreAsItScrolls()
     enter(window, "keySearch", u"2599"_s);
     QTRY_COMPARE(part<TableView>(window, "keyMatches")->model()->index(0, 0).data(),
                  u"flat/2599"_s);
-    QCOMPARE(tree->rowCount(tree->index(0, 0)), 1001);
 }
 
 void TestKeysView::productionNeedsTheName()
@@ -181,7 +200,7 @@ void TestKeysView::productionNeedsTheName()
     QVERIFY(!part(window, "confirmButton")->isEnabled());
     part<QLineEdit>(window, "nameField")->setText(u"prod"_s);
     click(window, "confirmButton");
-    QTRY_COMPARE(view->model()->index(0, 0).data(), u"No keys"_s);
+    QTRY_COMPARE(emptyText(window), u"No keys"_s);
 }
 
 void TestKeysView::readOnlyDisablesEveryWrite()
@@ -198,7 +217,7 @@ void TestKeysView::readOnlyDisablesEveryWrite()
         }
     };
     window.trigger("showKeys");
-    enter(window, "keyPrefix", u"key"_s);
+    enter(window, "keySearch", u"key"_s);
     QTRY_COMPARE(valueIn(window), u"1"_s);
     checkDisabled({"newKeyAction", "editKeyAction", "deleteKeysAction"});
     click(window, "showLeaseButton");
@@ -260,9 +279,12 @@ void TestKeysView::tabsInReadingOrder()
         }
         return reached;
     };
-    for (const auto &[action, list, controls] :
-         {std::tuple("showKeys", "keyTree", u"keyPrefix keySearch keyTree documentText"_s),
-          {"showLeases", "leases", u"leaseSearch leases leaseKeys"_s}}) {
+    for (
+        const auto &[action, list, controls] :
+        {std::tuple(
+             "showKeys", "keyTree",
+             u"keySearch keyTree closeListDetails copyValueButton jsonMode documentText showLeaseButton"_s),
+         {"showLeases", "leases", u"leaseSearch leases leaseKeys"_s}}) {
         window.trigger(action);
         auto *view = part<QTreeView>(window, list);
         QCOMPARE(window->focusWidget(), view);
@@ -270,13 +292,143 @@ void TestKeysView::tabsInReadingOrder()
         const QString last = controls.section(u' ', -1);
         QVERIFY(eventually([&] {
             view->setCurrentIndex(view->model()->index(0, 0));
-            return part(window, last == "documentText"_L1 ? "value" : qPrintable(last))
-                ->isVisible();
+            return part(window, qPrintable(last))->isVisible();
         }));
         QCOMPARE(round(names, Qt::Key_Tab), names);
         std::reverse(names.begin() + 1, names.end());
         QCOMPARE(round(names, Qt::Key_Backtab), names);
     }
+}
+
+void TestKeysView::filtersShareOnePlace()
+{
+    EtcdCluster etcd;
+    QVERIFY(etcd.start());
+    const TestWindow window;
+    QVERIFY(window.open(etcd.connectionString()));
+    window->activateWindow();
+    QVERIFY(QTest::qWaitForWindowActive(window.operator->()));
+    for (const int width : {1024, 1920}) {
+        window->resize(width, 700);
+        for (const auto &[action, name] : {std::pair("showServices", "filter"),
+                                           {"showHistory", "historySearch"},
+                                           {"showKeys", "keySearch"},
+                                           {"showLeases", "leaseSearch"}}) {
+            window.trigger(action);
+            window.trigger("filter");
+            const QWidget *field = part(window, name);
+            QCOMPARE(window->focusWidget(), field);
+            QTRY_COMPARE(field->width(), width / 3);
+            QTRY_COMPARE(field->geometry(),
+                         part(window, "filter")
+                             ->geometry()
+                             .translated(field->parentWidget()->width() - 1
+                                             - part(window, "filter")->geometry().right(),
+                                         0));
+            QCOMPARE(field->parentWidget(), window.page().tools());
+        }
+    }
+}
+
+void TestKeysView::oneFieldBrowsesAndSearches()
+{
+    EtcdCluster etcd;
+    QVERIFY(etcd.start() && RawKeys::put(etcd, "app/db", "needle")
+            && RawKeys::put(etcd, "x/app/y", "1"));
+    const TestWindow window;
+    QVERIFY(window.open(etcd.connectionString(u"?api=v3"_s)));
+    window.trigger("searchKeys");
+    const QAbstractItemModel *tree = part<KeyTree>(window)->model();
+    const QAbstractItemModel *matches = part<TableView>(window, "keyMatches")->model();
+
+    enter(window, "keySearch", u"app/"_s);
+    QTRY_COMPARE(tree->index(0, 0, tree->index(0, 0)).data(), u"db"_s);
+    QCOMPARE(matches->rowCount(), 0);
+    click(window, "keysSearch");
+    QTRY_COMPARE(matches->rowCount(), 2);
+
+    enter(window, "keySearch", u"/db"_s); // a path is not searched for unasked
+    QTRY_COMPARE(emptyText(window), u"No key starts with /db"_s);
+    click(window, "noKeysButton");
+    QTRY_COMPARE(matches->rowCount(), 1);
+
+    enter(window, "keySearch", u"needle"_s);
+    QTRY_COMPARE(emptyText(window), u"No key contains needle"_s);
+    click(window, "noKeysButton");
+    QTRY_COMPARE(matches->index(0, 0).data(), u"app/db"_s);
+
+    QTest::keyClick(part(window, "keyMatches"), Qt::Key_Escape);
+    QTRY_COMPARE(tree->index(1, 0).data(), u"x/"_s);
+    QVERIFY(part<KeyTree>(window)->isVisible());
+}
+
+void TestKeysView::opensOnTheLargerStore_data()
+{
+    QTest::addColumn<Api>("larger");
+    QTest::newRow("v2") << Api::V2;
+    QTest::newRow("v3") << Api::V3;
+}
+
+void TestKeysView::opensOnTheLargerStore()
+{
+    QFETCH(const Api, larger);
+    EtcdCluster etcd;
+    const Layout::Record web =
+        *nativeLayout().encode({.name = u"web"_s, .hostname = u"h"_s, .port = 1});
+    QVERIFY(etcd.start()
+            && etcd.put(larger == Api::V2 ? Api::V3 : Api::V2, web.key, web.value, 600));
+    QVERIFY(etcd.put(larger, u"a"_s, "1") && etcd.put(larger, u"b"_s, "1"));
+    const TestWindow window;
+    QVERIFY(window.open(etcd.connectionString()));
+    QTRY_COMPARE(window->session()->rows().size(), 1);
+    window.trigger("showKeys");
+    QTRY_COMPARE(part<KeyTree>(window)->model()->index(0, 0).data(), u"a"_s);
+}
+
+void TestKeysView::namesWhoUsesEachPrefixAndLease()
+{
+    CrowdedCluster cluster;
+    QVERIFY2(cluster.start(), qPrintable(cluster.error()));
+    const TestWindow window;
+    QVERIFY(window.open(cluster.connectionString()));
+    QTRY_COMPARE(window->session()->rows().size(), cluster.instances().size());
+    window.trigger("showKeys");
+    const auto users = [tree = part<KeyTree>(window)->model()] {
+        QStringList all;
+        for (int row = 0; row < tree->rowCount(); ++row)
+            all += tree->index(row, KeyTreeModel::UsedBy).data().toString();
+        all.removeDuplicates();
+        return all.join(u'|');
+    };
+    QTRY_COMPARE(users(), u"/acme/discovery, read-only|Kratos|go-zero|etcd-registry"_s);
+    click(window, "v2Store");
+    QTRY_COMPARE(users(), u"etcd-registry"_s);
+
+    window.trigger("showLeases");
+    auto *table = part<TableView>(window, "leases");
+    const QAbstractItemModel *leases = table->model();
+    QTRY_VERIFY(leases->rowCount() > 100);
+    QSet<QString> texts;
+    for (int row = 0; row < leases->rowCount(); ++row) {
+        const QModelIndex name = leases->index(row, LeaseModel::UsedBy);
+        texts += QStringList{name.data(TableModel::ShownRole).toString(),
+                             name.data(TableModel::PlaceRole).toString(),
+                             name.siblingAtColumn(LeaseModel::Address).data().toString()}
+                     .join(u'|');
+    }
+    QCOMPARE(texts.size(), leases->rowCount());
+    QVERIFY(texts.contains(u"user.rpc|go-zero|10.4.9.9:8430"_s));
+
+    enter(window, "leaseSearch", u"10.4.9.9:8430"_s);
+    QCOMPARE(leases->rowCount(), 1);
+    const QTemporaryDir folder;
+    table->exportRows();
+    Q_EMIT part<QFileDialog>(window)->fileSelected(folder.filePath(u"leases.csv"_s));
+    const QByteArray exported =
+        bytesInFile(folder.filePath(u"leases.csv"_s)).simplified().replace('"', "");
+    QVERIFY2(exported.startsWith("Lease,Remaining,TTL,Keys,Used by ")
+                 && exported.endsWith(",go-zero/user.rpc"),
+             exported.constData());
 }
 
 QTEST_MAIN(TestKeysView)

@@ -87,8 +87,8 @@ class TestRollback : public IsolatedTest
     [[nodiscard]] bool openKey(const QByteArray &key, const QString &text) const
     {
         m_window->trigger("showKeys");
-        part<QLineEdit>("keyPrefix")->setText(QString::fromUtf8(key));
-        QTest::keyClick(part("keyPrefix"), Qt::Key_Return);
+        part<QLineEdit>("keySearch")->setText(QString::fromUtf8(key));
+        QTest::keyClick(part("keySearch"), Qt::Key_Return);
         return shows(text);
     }
     DocumentEdit &editor() const { return part<InspectDialog>()->details()->document().edit(); }
@@ -159,7 +159,7 @@ private Q_SLOTS:
         QVERIFY(RawKeys::put(m_etcd, key, sample.value("debug", "swordfish"), lease));
 
         QVERIFY(openKey(key, u"debug"_s));
-        QVERIFY(!part("restoreButton")->isVisible());
+        QCOMPARE(part<QPushButton>("restoreButton")->text(), u"Restore previous..."_s);
         m_window->trigger("editKey");
         QVERIFY(type(u"debug"_s, u"trace"_s) && save());
         const QByteArray edited = sample.value("trace", "swordfish");
@@ -183,7 +183,7 @@ private Q_SLOTS:
         QCOMPARE(stored(key), first);
         QCOMPARE(leaseOf(key), lease);
 
-        QTRY_VERIFY(!part("restoreButton")->isVisible());
+        QTRY_VERIFY(!part("laterButton")->isEnabled());
         QVERIFY(click("earlierButton") && shows(u"trace"_s));
         m_window->trigger("editKey");
         QVERIFY(type(u"trace"_s, u"warn"_s) && save());
@@ -251,7 +251,7 @@ private Q_SLOTS:
     {
         const QByteArray key = "/config/contested";
         QVERIFY(RawKeys::put(m_etcd, key, "one") && RawKeys::put(m_etcd, key, "two"));
-        QVERIFY(openKey(key, u"two"_s) && click("earlierButton") && click("restoreButton"));
+        QVERIFY(openKey(key, u"two"_s) && click("restoreButton"));
         QVERIFY(RawKeys::put(m_etcd, key, "theirs") && click("confirmButton"));
         QTRY_VERIFY(part<DocumentView>("restoreChanges")->toPlainText().contains("- theirs"_L1));
         QCOMPARE(stored(key), "theirs");
@@ -272,6 +272,8 @@ private Q_SLOTS:
         QTRY_VERIFY(changes->toPlainText().contains("- Level: info\n+ Level: debug"_L1));
         drainEvents();
         QVERIFY(changes->isVisible() && changes->edit().verticalScrollBar()->maximum() == 0);
+        QVERIFY(save() && shows(u"debug"_s) && click("changesMode"));
+        QVERIFY(shows(u"- Level: info\n+ Level: debug"_s));
     }
 
     void copiesABinaryValue()

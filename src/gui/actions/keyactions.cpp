@@ -24,7 +24,10 @@ void PageActions::setUpKeyActions()
     onKeys("newKey"_L1, &KeysView::create);
     onKeys("editKey"_L1, &KeysView::edit);
     onKeys("deleteKeys"_L1, &KeysView::remove);
-    onKeys("searchKeys"_L1, &KeysView::focusSearch);
+    connect(m_actions["searchKeys"_L1], &QAction::triggered, this, [this] {
+        m_page->browser()->setPage(Browser::Page::Keys);
+        m_page->focusFilter();
+    });
     connect(m_actions["showAsServices"_L1], &QAction::triggered, this,
             [this] { m_page->browser()->showAsServices(); });
     connect(m_actions["revokeLease"_L1], &QAction::triggered, this,

@@ -1,17 +1,14 @@
 // SPDX-License-Identifier: MIT
 #include "gui/keys/keydetails.h"
 
-#include "gui/keys/parts.h"
-#include "gui/keys/valueview.h"
+#include "gui/document/searchbar.h"
 #include "gui/style/measures.h"
-#include "gui/widgets/factsview.h"
+#include "gui/widgets/linkbutton.h"
+#include "gui/widgets/viewswitch.h"
 #include "gui/widgets/writeguards.h"
 #include "model/keys/keyhistory.h"
-#include "model/keys/keytext.h"
 #include "model/session/session.h"
-
-#include <QBoxLayout>
-#include <QPushButton>
+#include "ui_keydetails.h"
 
 namespace EtcdRegistry {
 
@@ -21,56 +18,123 @@ KeyDetails::KeyDetails(ClusterKeys &keys, KeyHistory &history, QWidget *parent)
     : QWidget(parent)
     , m_keys(keys)
     , m_history(history)
-    , m_facts(makeFittedFacts(tr("Key details")))
-    , m_showInstance(makeSmallButton(u"showInstanceButton"_s, tr("Show instance")))
-    , m_showLease(makeSmallButton(u"showLeaseButton"_s, tr("Show lease")))
-    , m_copy(makeSmallButton(u"copyValueButton"_s, tr("Copy whole value")))
-    , m_restore(makeSmallButton(u"restoreButton"_s, tr("Restore...")))
+    , m_ui(std::make_unique<Ui::KeyDetails>())
+    , m_modes(new ViewSwitch(Qt::Horizontal))
 {
-    m_facts->setObjectName(u"keyFacts"_s);
-    m_copy->setToolTip(tr("A binary value is copied as hexadecimal digits"));
-    QBoxLayout *facts = makeControlRow();
-    facts->addWidget(m_facts);
-    QBoxLayout *links = makeControlRow();
-    for (QPushButton *button : {m_showInstance, m_showLease, m_copy, m_restore})
-        links->addWidget(button);
-    links->addStretch();
-    auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, Measures::gap(), 0, 0);
-    layout->setSpacing(0);
-    layout->addLayout(facts);
-    layout->addLayout(links);
-    auto *value = new ValueView(history);
-    layout->addWidget(value, 1);
-    layout->addStretch();
-    setFocusProxy(m_facts);
+    m_ui->setupUi(this);
+    Measures::fit(*this);
+    m_modes->add(u"jsonMode"_s, tr("JSON"));
+    m_modes->add(u"textMode"_s, tr("Text"));
+    m_modes->add(u"hexMode"_s, tr("Hex"));
+    m_modes->add(u"changesMode"_s, tr("Changes"));
+    m_ui->modeLine->insertWidget(0, m_modes);
+    QWidget *previous = m_ui->editValueButton;
+    for (int mode = 0; mode <= changesMode; ++mode) {
+        m_modes->button(mode)->setFocusPolicy(Qt::TabFocus); // which setTabOrder() requires
+        setTabOrder(std::exchange(previous, m_modes->button(mode)), m_modes->button(mode));
+        previous->setFocusPolicy(mode == 0 ? Qt::TabFocus : Qt::NoFocus);
+    }
+    m_ui->value->fitToDocument();
+    m_ui->value->searchBar().listenTo(this);
+    m_instanceLink = m_ui->keyFacts->addLink(KeyHistory::tr("Service"));
+    m_instanceLink->setObjectName(u"showInstanceButton"_s);
+    m_leaseLink = m_ui->keyFacts->addLink(KeyHistory::tr("Lease"));
+    m_leaseLink->setObjectName(u"showLeaseButton"_s);
 
     connect(&history, &KeyHistory::changed, this, &KeyDetails::follow);
     connect(&keys.session(), &Session::guardsChanged, this, &KeyDetails::follow);
-    connect(m_restore, &QPushButton::clicked, this, &KeyDetails::restoreRequested);
-    connect(m_showInstance, &QPushButton::clicked, this,
-            [this] { Q_EMIT instanceRequested(m_instance); });
-    connect(m_showLease, &QPushButton::clicked, this,
-            [this] { Q_EMIT leaseRequested(m_history.current()->lease); });
-    connect(m_copy, &QPushButton::clicked, value, [this, value] { value->copyValue(*m_copy); });
+    connect(m_modes, &ViewSwitch::currentChanged, this, &KeyDetails::showValue);
+    connect(m_ui->part, &QSpinBox::valueChanged, this, &KeyDetails::showValue);
+    connect(m_ui->value, &DocumentView::rendered, this, &KeyDetails::showParts);
+    const auto on = [this](QPushButton *button, auto slot) {
+        connect(button, &QPushButton::clicked, this, slot);
+    };
+    on(m_ui->earlierButton, [this] { m_history.step(-1); });
+    on(m_ui->laterButton, [this] { m_history.step(1); });
+    on(m_ui->restoreButton, [this] { Q_EMIT restoreRequested(*m_history.restorable()); });
+    on(m_ui->findInValueButton, [this] { m_ui->value->searchBar().open(); });
+    on(m_ui->editValueButton, &KeyDetails::editRequested);
+    on(m_ui->copyValueButton, [this] {
+        const Entry &shown = *m_history.shown();
+        m_ui->value->copyValue(*m_ui->copyValueButton, shown.value,
+                               maskValue(shown.value, secretNameOf(shown.key)));
+    });
+    on(m_instanceLink, [this] { Q_EMIT instanceRequested(m_instance); });
+    on(m_leaseLink, [this] { Q_EMIT leaseRequested(m_history.current()->lease); });
+}
+
+KeyDetails::~KeyDetails()
+{
+    delete m_ui->content; // its document signals while it is destroyed
 }
 
 void KeyDetails::follow()
 {
-    const Entry *current = m_history.current();
-    QList<Fact> facts{{tr("Key"), keyLine(m_history.key())}};
-    m_facts->setFacts(
-        facts + (current ? m_history.facts() : QList<Fact>{{tr("Status"), m_history.status()}}));
-    const std::optional<Instance> instance =
-        current && m_history.owner().isInstance
-            ? m_keys.shownInstance(m_history.api(), current->key)
-            : std::nullopt;
+    const Entry *shown = m_history.shown(), *current = m_history.current();
+    m_ui->content->setVisible(shown != nullptr);
+    if (!shown) {
+        m_key.clear();
+        return m_ui->value->setDocument({});
+    }
+    const QString refusal = m_keys.refusal(m_history.owner());
+    m_ui->revisions->setVisible(m_history.api() == Api::V3);
+    showRefusal(m_ui->earlierButton, m_history.whyNoPrevious());
+    showRefusal(m_ui->laterButton, shown == current ? tr("This is the current value.") : QString());
+    showRefusal(m_ui->restoreButton, m_history.restorable() ? refusal : m_history.whyNoPrevious());
+    m_ui->restoreButton->setText(shown == current ? tr("Restore previous...") : tr("Restore..."));
+    showRefusal(m_ui->editValueButton, refusal);
+
+    const std::optional<Instance> instance = m_history.owner().isInstance
+                                                 ? m_keys.shownInstance(m_history.api(), shown->key)
+                                                 : std::nullopt;
     m_instance = instance ? instance->id() : InstanceId();
-    m_showInstance->setVisible(instance.has_value());
-    m_showLease->setVisible(current && current->lease != 0);
-    m_copy->setVisible(current != nullptr);
-    m_restore->setVisible(m_history.shown() != current);
-    showRefusal(m_restore, m_keys.refusal(m_history.owner()));
+    m_instanceLink->setEnabled(instance.has_value());
+    m_leaseLink->setEnabled(shown->lease == current->lease);
+    m_ui->keyFacts->setFacts(m_history.facts());
+    if (shown->key != m_key) {
+        showParts(1);
+        if (m_modes->current() != changesMode)
+            m_modes->setCurrent(int(bestFormat(shown->value)));
+    }
+    showValue();
+}
+
+void KeyDetails::showValue()
+{
+    const Entry *shown = m_history.shown();
+    if (!shown)
+        return;
+    const int mode = m_modes->current();
+    const Entry *previous = m_history.previous();
+    DocumentSource source{.value = shown->value, .name = secretNameOf(shown->key)};
+    if (mode != changesMode) {
+        source.format = DocumentSource::Format(mode);
+        source.hexPart = m_ui->part->value() - 1;
+    } else if (previous) {
+        source.before = previous->value;
+    } else {
+        source = {};
+    }
+    m_ui->value->setPlaceholder(mode == changesMode ? m_history.whyNoPrevious()
+                                                    : tr("The value is empty."));
+    const std::pair presentation(mode, m_ui->part->value());
+    const bool isOtherPresentation = std::exchange(m_presentation, presentation) != presentation;
+    if (std::exchange(m_key, shown->key) != shown->key)
+        m_ui->value->setDocument(source);
+    else if (isOtherPresentation || mode == changesMode)
+        m_ui->value->setPresentation(source);
+    else
+        m_ui->value->updateDocument(source);
+}
+
+void KeyDetails::showParts(int count)
+{
+    const QStringList around = tr("Part %1 of %L2").arg(u"\n"_s).arg(count).split(u'\n');
+    const QSignalBlocker blocker(m_ui->part);
+    m_ui->part->setPrefix(around.first());
+    m_ui->part->setSuffix(around.last());
+    m_ui->part->setRange(1, count);
+    m_ui->part->setVisible(count > 1);
 }
 
 } // namespace EtcdRegistry

@@ -10,9 +10,12 @@
 #include "model/session/settings.h"
 
 #include <QEvent>
+#include <QLineEdit>
 #include <QVBoxLayout>
 
 namespace EtcdRegistry {
+
+using namespace Qt::StringLiterals;
 
 static void fillKeyPage(QWidget &page, ListPage *view)
 {
@@ -28,9 +31,14 @@ static void fillKeyPage(QWidget &page, ListPage *view)
 KeyPages::KeyPages(Session &session, Settings &settings)
     : m_session(session)
     , m_settings(settings)
+    , m_keyField(makeSearchField(u"keySearch"_s, tr("Search keys"),
+                                 tr("Type a prefix or any text, then Enter")))
+    , m_leaseField(makeSearchField(u"leaseSearch"_s, tr("Filter the leases"),
+                                   tr("Filter by service, address, key or ID")))
     , m_keysPage(std::make_unique<QWidget>())
     , m_leasesPage(std::make_unique<QWidget>())
 {
+    m_keyField->setToolTip(tr("Write other bytes as \\xNN, and a backslash as \\\\"));
     m_keysPage->installEventFilter(this);
     m_leasesPage->installEventFilter(this);
 }
@@ -67,7 +75,7 @@ KeysView &KeyPages::keys()
     if (m_keys)
         return *m_keys;
     KeyCommands &keyCommands = commands();
-    m_keys = new KeysView(*m_clusterKeys, keyCommands, m_keysPage.get());
+    m_keys = new KeysView(*m_clusterKeys, keyCommands, *m_keyField, m_keysPage.get());
     connect(m_keys, &KeysView::selectionChanged, this, &KeyPages::selectionChanged);
     connect(m_keys, &KeysView::editRequested, this, &KeyPages::editRequested);
     connect(m_keys, &KeysView::instanceRequested, this, &KeyPages::instanceRequested);
@@ -83,7 +91,8 @@ LeasesView &KeyPages::leases()
         return *m_leases;
     KeyCommands &keyCommands = commands();
     const int budget = std::clamp(m_settings.leaseBudget.value(), 1, Settings::maxLeaseBudget);
-    m_leases = new LeasesView(*m_clusterKeys, keyCommands, budget, m_leasesPage.get());
+    m_leases =
+        new LeasesView(*m_clusterKeys, keyCommands, *m_leaseField, budget, m_leasesPage.get());
     connect(m_leases, &LeasesView::selectionChanged, this, &KeyPages::selectionChanged);
     connect(m_leases, &LeasesView::instanceRequested, this, &KeyPages::instanceRequested);
     connect(m_leases, &LeasesView::keyRequested, this,
@@ -155,15 +164,6 @@ void KeyPages::refresh()
         m_keys->refresh();
     if (m_leases)
         m_leases->refresh();
-}
-
-bool KeyPages::focusSearch()
-{
-    if (m_keysPage->isVisible())
-        keys().focusSearch();
-    else if (m_leasesPage->isVisible())
-        leases().focusSearch();
-    return m_keysPage->isVisible() || m_leasesPage->isVisible();
 }
 
 } // namespace EtcdRegistry

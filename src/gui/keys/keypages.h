@@ -9,6 +9,8 @@
 
 #include <memory>
 
+class QLineEdit;
+
 namespace EtcdRegistry {
 
 class ClusterKeys;
@@ -19,7 +21,8 @@ class Session;
 class Settings;
 
 /// The pages of the Keys and Leases views, and the links between them. A view is made when it is
-/// first needed. The pages are deleted with this object, whichever layout they were put in.
+/// first needed. The pages and their fields are deleted with this object, whichever layout they
+/// were put in.
 class KeyPages : public QObject
 {
     Q_OBJECT
@@ -31,12 +34,13 @@ public:
 
     QWidget *keysPage() const { return m_keysPage.get(); }
     QWidget *leasesPage() const { return m_leasesPage.get(); }
+    QLineEdit &keyField() const { return *m_keyField; } ///< for the toolbar, like the next
+    QLineEdit &leaseField() const { return *m_leaseField; }
     KeysView &keys();
     LeasesView &leases();
 
     Availability availability(Command command) const; ///< for the visible view
     void refresh();                                   ///< the visible view
-    bool focusSearch();                               ///< false: neither view is visible
     void showKey(Api api, const QString &key);
     void showLease(qint64 id);
     /// Opens the dialog on the selection in Keys, or else on a registry that is not built in
@@ -61,6 +65,8 @@ private:
     Settings &m_settings;
     std::unique_ptr<ClusterKeys> m_clusterKeys;
     std::unique_ptr<KeyCommands> m_commands;
+    std::unique_ptr<QLineEdit> m_keyField;
+    std::unique_ptr<QLineEdit> m_leaseField;
     std::unique_ptr<QWidget> m_keysPage; ///< also the parent of all dialogs
     std::unique_ptr<QWidget> m_leasesPage;
     KeysView *m_keys = nullptr;

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: MIT
 #include "gui/keys/keysview.h"
 
+#include "base/plaintext.h"
 #include "cluster/keysurvey.h"
 #include "gui/keys/keycommands.h"
 #include "gui/keys/keydetails.h"
 #include "gui/keys/keytree.h"
 #include "gui/problems/titleline.h"
 #include "gui/style/measures.h"
+#include "gui/widgets/emptystate.h"
 #include "gui/widgets/noticebar.h"
 #include "gui/widgets/pagelayout.h"
 #include "gui/widgets/tableview.h"
@@ -15,19 +17,18 @@
 #include "model/keys/keytext.h"
 #include "model/session/session.h"
 
-#include <QCheckBox>
+#include <QBoxLayout>
 #include <QClipboard>
 #include <QGuiApplication>
 #include <QKeyEvent>
 #include <QLineEdit>
-#include <QProgressBar>
 #include <QPushButton>
 
 namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
 
-KeysView::KeysView(ClusterKeys &keys, KeyCommands &commands, QWidget *parent)
+KeysView::KeysView(ClusterKeys &keys, KeyCommands &commands, QLineEdit &field, QWidget *parent)
     : ListPage(tr("Keys"), parent)
     , m_keys(keys)
     , m_commands(commands)
@@ -36,11 +37,10 @@ KeysView::KeysView(ClusterKeys &keys, KeyCommands &commands, QWidget *parent)
     , m_search(keys)
     , m_history(keys)
     , m_stores(new ViewSwitch(Qt::Horizontal))
-    , m_prefix(makeSearchField(u"keyPrefix"_s, tr("Key prefix"), tr("Go to a prefix")))
-    , m_query(makeSearchField(u"keySearch"_s, tr("Search keys"), tr("Search all keys (Enter)")))
-    , m_inValues(new QCheckBox(tr("Values too")))
-    , m_progress(new QProgressBar)
+    , m_modes(new ViewSwitch(Qt::Horizontal))
+    , m_field(field)
     , m_cancel(makeSmallButton(u"cancelSearchButton"_s, tr("Cancel")))
+    , m_nextStep(m_empty->addButton({}))
     , m_tree(new KeyTree(m_model))
     , m_matches(makeKeyTable(m_search.matches(), u"keyMatches"_s, tr("Search results")))
 {
@@ -49,31 +49,25 @@ KeysView::KeysView(ClusterKeys &keys, KeyCommands &commands, QWidget *parent)
                       api == Api::V2 ? u"v2"_s : u"v3"_s);
     setUpLayout();
     setUpContextMenu();
-    m_notice->setNextStep(tr("Try again"), [this] { isSearching() ? search() : refresh(); });
+    m_notice->setNextStep(tr("Try again"), [this] { isSearching() ? open(mode()) : refresh(); });
 
-    connect(m_stores, &ViewSwitch::currentChanged, this, [this] {
-        openTree();
-        search();
+    for (const ViewSwitch *each : {m_stores, m_modes})
+        connect(each, &ViewSwitch::currentChanged, this, [this] { open(mode()); });
+    connect(&field, &QLineEdit::returnPressed, this, &KeysView::enter);
+    connect(&field, &QLineEdit::textChanged, this, [this](const QString &text) {
+        if (text.isEmpty() && !m_text.isEmpty())
+            enter();
     });
-    connect(m_prefix, &QLineEdit::returnPressed, this, [this] {
-        m_query->clear();
-        openTree();
-    });
-    connect(m_query, &QLineEdit::returnPressed, this, &KeysView::search);
-    for (QLineEdit *field : {m_prefix, m_query}) {
-        connect(field, &QLineEdit::textChanged, this, [this, field](const QString &text) {
-            if (text.isEmpty())
-                field == m_prefix ? openTree() : search();
-        });
-    }
-    connect(m_inValues, &QCheckBox::toggled, this, &KeysView::search);
+    connect(m_nextStep, &QPushButton::clicked, this,
+            [this] { m_text.isEmpty() ? create() : open(Mode(m_modes->current() + 1)); });
     connect(m_cancel, &QPushButton::clicked, &m_search, &KeySearch::stop);
     for (const QTreeView *list : std::initializer_list<QTreeView *>{m_tree, m_matches})
         connect(list->selectionModel(), &QItemSelectionModel::selectionChanged, this,
                 &KeysView::followSelection);
 
-    connect(&m_model, &KeyTreeModel::loaded, this, &KeysView::selectWanted);
-    connect(&m_model, &KeyTreeModel::loaded, this, &KeysView::showState);
+    connect(&m_model, &KeyTreeModel::loaded, this, &KeysView::followTree);
+    connect(&keys.session().model(), &RegistryModel::treeChanged, m_tree->viewport(),
+            qOverload<>(&QWidget::update));
     connect(&m_model, &KeyTreeModel::failed, this,
             [this](const Error &error) { m_notice->setState(error.message()); });
     connect(&m_search, &KeySearch::progressed, this, [this] {
@@ -87,25 +81,34 @@ KeysView::KeysView(ClusterKeys &keys, KeyCommands &commands, QWidget *parent)
         if (isVisible())
             refresh();
     });
+    keys.largestStore() | then(this, [this](Api largest) {
+        if (!m_opened) // else the user has chosen
+            showKey(largest, {});
+    });
     showState();
 }
 
 void KeysView::setUpLayout()
 {
-    m_prefix->setToolTip(tr("Write other bytes as \\xNN, and a backslash as \\\\"));
-    m_inValues->setObjectName(u"searchValues"_s);
-    m_progress->setAccessibleName(tr("Search progress"));
-    m_progress->setTextVisible(false);
-    m_progress->setMaximumWidth(Measures::characters(14));
+    m_modes->add(u"prefixSearch"_s, tr("Starts with"));
+    m_modes->add(u"keysSearch"_s, tr("Contains"));
+    m_modes->add(u"valuesSearch"_s, tr("Values too"));
+    m_nextStep->setObjectName(u"noKeysButton"_s);
+    auto *bar = new QWidget;
+    QBoxLayout *row = makeControlRow();
+    bar->setLayout(row);
+    row->addWidget(m_modes);
+    row->addStretch();
+    row->addWidget(m_cancel);
 
     auto *details = new KeyDetails(m_keys, m_history);
     connect(details, &KeyDetails::instanceRequested, this, &KeysView::instanceRequested);
     connect(details, &KeyDetails::leaseRequested, this, &KeysView::leaseRequested);
-    connect(details, &KeyDetails::restoreRequested, this,
-            [this] { m_commands.restore(api(), *m_history.current(), *m_history.shown()); });
-    setParts({.controls = {m_stores, m_prefix, m_query, m_inValues, m_progress, m_cancel},
-              .lists = {m_tree, m_matches},
-              .details = details});
+    connect(details, &KeyDetails::editRequested, this, &KeysView::edit);
+    connect(details, &KeyDetails::restoreRequested, this, [this](const Entry &earlier) {
+        m_commands.restore(api(), *m_history.current(), earlier);
+    });
+    setParts({.corner = m_stores, .bar = bar, .lists = {m_tree, m_matches}, .details = details});
     m_stores->setVisible(m_apis.size() > 1);
 }
 
@@ -140,9 +143,9 @@ Api KeysView::api() const
     return m_apis.at(m_stores->current());
 }
 
-bool KeysView::isSearching() const
+KeysView::Mode KeysView::mode() const
 {
-    return m_lists->currentWidget() == m_matches;
+    return Mode(m_modes->current());
 }
 
 QString KeysView::selectedKey() const
@@ -158,7 +161,8 @@ QString KeysView::selectedKey() const
 QString KeysView::selectedPrefix() const
 {
     const QModelIndex index = m_tree->selectionModel()->selectedRows().value(0);
-    return !isSearching() && m_model.kind(index) == KeyTreeModel::Kind::Directory
+    return m_lists->currentWidget() == m_tree
+                   && m_model.kind(index) == KeyTreeModel::Kind::Directory
                ? m_model.key(index)
                : QString();
 }
@@ -168,61 +172,66 @@ QString KeysView::selectedDirectory() const
     return selectedPrefix() + directoryOf(selectedKey());
 }
 
-void KeysView::openTree()
+void KeysView::enter()
 {
-    QString prefix = keyFromText(m_prefix->text()).value_or(m_prefix->text());
-    if (api() == Api::V2 && prefix.startsWith(u'/'))
-        prefix.remove(0, 1);
-    m_isOpen = true;
-    m_wanted = prefix;
-    m_notice->setState({});
-    m_model.open(api(), prefix);
-    m_tree->setColumnHidden(KeyTreeModel::Count, api() == Api::V2);
-    if (!prefix.isEmpty()) {
-        m_model.fetchMore(m_model.index(0, 0));
-        m_tree->expand(m_model.index(0, 0));
-    }
-    m_history.open(api(), {});
-    followSelection();
+    m_text = m_field.text();
+    m_opened.reset();
+    open(mode() == Mode::Values && !m_text.isEmpty() ? Mode::Values : Mode::Prefix);
+    // A search reads every key, which a mistyped path is not worth.
+    m_searchesIfEmpty = !isSearching() && !m_text.isEmpty() && !m_text.startsWith(u'/');
 }
 
-void KeysView::selectWanted()
+void KeysView::open(Mode mode)
+{
+    const QSignalBlocker blocker(m_modes);
+    m_modes->setCurrent(int(mode));
+    m_searchesIfEmpty = false;
+    m_notice->setState({});
+    QString prefix = keyFromText(m_text).value_or(m_text);
+    if (api() == Api::V2 && prefix.startsWith(u'/'))
+        prefix.remove(0, 1);
+    if (const std::pair place(api(), prefix); std::exchange(m_opened, place) != place) {
+        m_wanted = prefix;
+        m_model.open(api(), prefix);
+        m_tree->setColumnHidden(KeyTreeModel::Count, api() == Api::V2);
+        if (!prefix.isEmpty()) {
+            m_model.fetchMore(m_model.index(0, 0));
+            m_tree->expand(m_model.index(0, 0));
+        }
+    }
+    isSearching() ? m_search.start(api(), m_text, mode == Mode::Values) : m_search.stop();
+    m_history.open(api(), selectedKey());
+}
+
+void KeysView::followTree()
 {
     const QModelIndex first = m_model.index(0, 0, m_model.index(0, 0));
-    if (m_wanted.isEmpty() || m_model.kind(first) == KeyTreeModel::Kind::Placeholder)
-        return;
-    if (m_model.key(first) == std::exchange(m_wanted, {}))
-        m_tree->setCurrentIndex(first);
+    if (m_model.isEmpty() && m_searchesIfEmpty)
+        return open(Mode::Keys);
+    if (!m_wanted.isEmpty() && m_model.kind(first) != KeyTreeModel::Kind::Placeholder) {
+        m_searchesIfEmpty = false;
+        if (m_model.key(first) == std::exchange(m_wanted, {}))
+            m_tree->setCurrentIndex(first);
+    }
+    showState();
 }
 
 void KeysView::showKey(Api api, const QString &key)
 {
-    m_query->clear();
-    m_prefix->setText(keyText(key));
+    m_text = keyText(key);
+    if (!key.isEmpty())
+        m_field.setText(m_text);
+    m_opened.reset();
+    const QSignalBlocker blocker(m_stores);
     m_stores->setCurrent(int(m_apis.indexOf(api)));
-    openTree();
-}
-
-void KeysView::search()
-{
-    const QString text = m_query->text();
-    m_notice->setState({});
-    m_lists->setCurrentWidget(text.isEmpty() ? static_cast<QWidget *>(m_tree) : m_matches);
-    text.isEmpty() ? m_search.stop() : m_search.start(api(), text, m_inValues->isChecked());
-    followSelection();
+    open(Mode::Prefix);
 }
 
 void KeysView::refresh()
 {
     m_notice->setState({});
-    m_isOpen ? m_model.refresh() : openTree();
+    m_model.refresh();
     m_history.refresh();
-}
-
-void KeysView::focusSearch()
-{
-    m_query->setFocus(Qt::ShortcutFocusReason);
-    m_query->selectAll();
 }
 
 void KeysView::followSelection()
@@ -232,14 +241,39 @@ void KeysView::followSelection()
     showState();
 }
 
+void KeysView::showEmptyState()
+{
+    const QString text = plainLine(m_text);
+    const auto show = [this](const QString &title, const QString &hint, const QString &step) {
+        m_empty->setText(title, hint);
+        m_nextStep->setText(step);
+        m_nextStep->setVisible(!step.isEmpty());
+        m_lists->setCurrentWidget(m_empty);
+    };
+    if (text.isEmpty())
+        show(tr("No keys"),
+             m_apis.size() > 1 ? tr("v2 and v3 have separate keyspaces.") : QString(),
+             canCreate().isEnabled() ? tr("New key...") : QString());
+    else if (mode() == Mode::Prefix)
+        show(tr("No key starts with %1").arg(text), {}, tr("Search all keys"));
+    else if (mode() == Mode::Keys)
+        show(tr("No key contains %1").arg(text), {}, tr("Search values too"));
+    else
+        show(tr("No key or value contains %1").arg(text), {}, {});
+}
+
 void KeysView::showState()
 {
-    m_title->setSummary(isSearching() ? m_search.summary() : m_model.summary());
-    m_progress->setVisible(m_search.isRunning());
+    m_title->setSummary(!m_opened       ? tr("Loading...")
+                        : isSearching() ? m_search.summary()
+                                        : m_model.summary());
+    m_modes->parentWidget()->setVisible(!m_text.isEmpty());
     m_cancel->setVisible(m_search.isRunning());
-    m_progress->setMaximum(m_search.total() > 0 ? 100 : 0);
-    m_progress->setValue(int(100 * m_search.searched() / std::max<qint64>(m_search.total(), 1)));
-    setDetailsVisible(!m_history.key().isEmpty());
+    if (isSearching() ? m_search.foundNothing() : m_model.isEmpty())
+        showEmptyState();
+    else
+        m_lists->setCurrentWidget(isSearching() ? static_cast<QWidget *>(m_matches) : m_tree);
+    setDetails(keyLine(m_history.key()), m_history.status());
     Q_EMIT selectionChanged();
 }
 
@@ -263,6 +297,8 @@ Availability KeysView::canDelete() const
 
 void KeysView::create()
 {
+    if (!m_opened) // the view must not move to another store behind the dialog
+        open(mode());
     m_commands.create(api(), selectedDirectory());
 }
 
@@ -298,10 +334,9 @@ void KeysView::showEvent(QShowEvent *event)
 
 void KeysView::keyPressEvent(QKeyEvent *event)
 {
-    QLineEdit *field = m_query->text().isEmpty() ? m_prefix : m_query;
-    if (event->key() != Qt::Key_Escape || field->text().isEmpty())
+    if (event->key() != Qt::Key_Escape || m_field.text().isEmpty())
         return ListPage::keyPressEvent(event);
-    m_search.isRunning() ? m_search.stop() : field->clear();
+    m_search.isRunning() ? m_search.stop() : m_field.clear();
 }
 
 } // namespace EtcdRegistry

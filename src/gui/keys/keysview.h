@@ -7,25 +7,22 @@
 #include "model/keys/keysearch.h"
 #include "model/keys/keytreemodel.h"
 
-class QCheckBox;
-class QProgressBar;
-
 namespace EtcdRegistry {
 
 class KeyCommands;
 class KeyTree;
 class ViewSwitch;
 
-/// The Keys view: the tree of a store or the results of a search, and the selected key.
+/// The Keys view: the tree of a store or the results of a search, and the selected key. Enter
+/// in its field goes to that prefix, or else searches the keys for the text.
 class KeysView : public ListPage
 {
     Q_OBJECT
 public:
-    KeysView(ClusterKeys &keys, KeyCommands &commands, QWidget *parent = nullptr);
+    KeysView(ClusterKeys &keys, KeyCommands &commands, QLineEdit &field, QWidget *parent = nullptr);
 
     void showKey(Api api, const QString &key); ///< as the prefix of the tree, and selected
     void refresh();
-    void focusSearch();
     Api api() const;
     QString selectedDirectory() const; ///< the selected prefix, or that of the selected key
 
@@ -48,15 +45,19 @@ protected:
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
+    enum class Mode : quint8 { Prefix, Keys, Values };
+
     void setUpLayout();
     void setUpContextMenu();
-    bool isSearching() const;
+    Mode mode() const;
+    bool isSearching() const { return mode() != Mode::Prefix; }
     QString selectedKey() const;
     QString selectedPrefix() const;
-    void openTree();
-    void search();
+    void open(Mode mode);
+    void enter();
     void followSelection();
-    void selectWanted();
+    void followTree();
+    void showEmptyState();
     void showState();
 
     ClusterKeys &m_keys;
@@ -66,15 +67,16 @@ private:
     KeySearch m_search;
     KeyHistory m_history;
     ViewSwitch *m_stores;
-    QLineEdit *m_prefix;
-    QLineEdit *m_query;
-    QCheckBox *m_inValues;
-    QProgressBar *m_progress;
+    ViewSwitch *m_modes;
+    QLineEdit &m_field;
     QPushButton *m_cancel;
+    QPushButton *m_nextStep;
     KeyTree *m_tree;
     TableView *m_matches;
+    QString m_text;                                  ///< of the field, when it was last entered
+    std::optional<std::pair<Api, QString>> m_opened; ///< the store and prefix of the tree
     QString m_wanted; ///< the key to select as soon as the tree has it
-    bool m_isOpen = false;
+    bool m_searchesIfEmpty = false;
 };
 
 } // namespace EtcdRegistry

@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include "gui/keys/keytree.h"
 
-#include "gui/style/colors.h"
 #include "gui/style/fonts.h"
 #include "gui/style/measures.h"
 #include "gui/widgets/rowdelegate.h"
 #include "model/keys/keytreemodel.h"
 
 #include <QHeaderView>
-#include <QPainter>
 
 namespace EtcdRegistry {
 
@@ -19,34 +17,31 @@ namespace {
 class KeyTreeDelegate : public RowDelegate
 {
 public:
-    KeyTreeDelegate(const KeyTreeModel &model, QObject *parent)
-        : RowDelegate(parent)
-        , m_model(model)
-    {}
+    using RowDelegate::RowDelegate;
 
 protected:
-    bool isCut(const QStyleOptionViewItem &option, const QModelIndex &index) const override
+    QFont fontOf(const QStyleOptionViewItem &option, const QModelIndex &index) const override
     {
-        QStyleOptionViewItem styled = option;
-        if (index.column() == KeyTreeModel::Key)
-            styled.font = Theme::documentFont();
-        return RowDelegate::isCut(styled, index);
+        return isName(index) ? Theme::documentFont() : option.font;
     }
 
     void paintCell(QPainter &painter, const QRect &rect, const QStyleOptionViewItem &option,
                    const QModelIndex &index) const override
     {
         if (index.column() == KeyTreeModel::Count)
-            return paintFigures(painter, rect, index);
-        const bool isName = index.column() == KeyTreeModel::Key
-                            && m_model.kind(index) != KeyTreeModel::Kind::Placeholder;
-        if (isName)
-            painter.setFont(Theme::documentFont());
-        paintText(painter, rect, option, index, isName ? Theme::Role::Text : Theme::Role::Dim);
+            paintFigures(painter, rect, index);
+        else
+            paintName(painter, rect, option, index,
+                      isName(index) ? Theme::Role::Text : Theme::Role::Dim);
     }
 
 private:
-    const KeyTreeModel &m_model;
+    static bool isName(const QModelIndex &index)
+    {
+        const auto *model = qobject_cast<const KeyTreeModel *>(index.model());
+        return index.column() == KeyTreeModel::Key
+               && model->kind(index) != KeyTreeModel::Kind::Placeholder;
+    }
 };
 
 } // namespace
@@ -58,7 +53,7 @@ KeyTree::KeyTree(KeyTreeModel &model, QWidget *parent)
     setObjectName(u"keyTree"_s);
     setAccessibleName(tr("Keys"));
     setModel(&model);
-    setItemDelegate(new KeyTreeDelegate(model, this));
+    setItemDelegate(new KeyTreeDelegate(this));
     setUniformRowHeights(true);
     setMouseTracking(true);
     setAllColumnsShowFocus(true);
@@ -66,13 +61,14 @@ KeyTree::KeyTree(KeyTreeModel &model, QWidget *parent)
     setIndentation(Measures::indentation());
     header()->setFont(Theme::smallFont(font()));
     header()->setFixedHeight(Measures::headerHeight());
-    header()->setStretchLastSection(false);
     header()->setSectionsMovable(false);
-    header()->setSectionResizeMode(KeyTreeModel::Key, QHeaderView::Stretch);
-    header()->resizeSection(KeyTreeModel::Count, Measures::characters(12));
-    header()->resizeSection(KeyTreeModel::UsedBy, Measures::characters(28));
+    header()->setSectionResizeMode(QHeaderView::Fixed);
+    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    header()->resizeSection(KeyTreeModel::UsedBy, 0); // it stretches
+    header()->setResizeContentsPrecision(0);          // the rows in sight
     m_loadTimer.setSingleShot(true);
     connect(&m_loadTimer, &QTimer::timeout, this, &KeyTree::loadVisible);
+    connect(&m_loadTimer, &QTimer::timeout, this, &KeyTree::fitColumns);
     connect(this, &QTreeView::collapsed, &model, &KeyTreeModel::release);
 }
 
@@ -80,6 +76,17 @@ void KeyTree::paintEvent(QPaintEvent *event)
 {
     QTreeView::paintEvent(event);
     m_loadTimer.start();
+}
+
+/// The last column gets the rest, so that counts stay near their keys in a wide window.
+void KeyTree::fitColumns()
+{
+    using enum KeyTreeModel::Column;
+    setColumnWidth(Count, std::max(sizeHintForColumn(Count), header()->sectionSizeHint(Count)));
+    const int users = std::max(sizeHintForColumn(UsedBy), header()->sectionSizeHint(UsedBy));
+    const int room = viewport()->width() - columnWidth(Count);
+    setColumnWidth(Key, std::min(std::max(sizeHintForColumn(Key), Measures::characters(60)),
+                                 std::max(room - users, room / 2)));
 }
 
 void KeyTree::loadVisible()

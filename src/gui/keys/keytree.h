@@ -21,6 +21,7 @@ protected:
     void rowsAboutToBeRemoved(const QModelIndex &parent, int start, int end) override;
 
 private:
+    void fitColumns();
     void loadVisible();
 
     KeyTreeModel &m_model;

@@ -3,10 +3,8 @@
 
 #include "gui/keys/keycommands.h"
 #include "gui/problems/titleline.h"
-#include "gui/style/fonts.h"
 #include "gui/style/measures.h"
 #include "gui/widgets/emptystate.h"
-#include "gui/widgets/factsview.h"
 #include "gui/widgets/noticebar.h"
 #include "gui/widgets/pagelayout.h"
 #include "gui/widgets/tableview.h"
@@ -14,41 +12,35 @@
 #include "model/base/timetext.h"
 #include "model/keys/keytext.h"
 #include "model/session/session.h"
+#include "ui_leasedetails.h"
 
-#include <QBoxLayout>
 #include <QClipboard>
 #include <QGuiApplication>
 #include <QKeyEvent>
 #include <QLineEdit>
-#include <QPushButton>
 #include <QScrollBar>
 
 namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
 
-LeasesView::LeasesView(ClusterKeys &keys, KeyCommands &commands, int queriesPerSecond,
-                       QWidget *parent)
+LeasesView::LeasesView(ClusterKeys &keys, KeyCommands &commands, QLineEdit &field,
+                       int queriesPerSecond, QWidget *parent)
     : ListPage(tr("Leases"), parent)
     , m_keys(keys)
     , m_commands(commands)
     , m_hasLeases(keys.apis().contains(Api::V3))
     , m_model(keys, queriesPerSecond)
-    , m_query(makeSearchField(u"leaseSearch"_s, tr("Search leases"),
-                              tr("Search by hexadecimal or decimal ID, key or service")))
+    , m_field(field)
     , m_table(new TableView)
-    , m_empty(new EmptyState)
-    , m_facts(makeFittedFacts(tr("Lease details")))
-    , m_showKey(makeSmallButton(u"showLeaseKeyButton"_s, tr("Show key")))
-    , m_showInstance(makeSmallButton(u"showLeaseInstanceButton"_s, tr("Show instance")))
     , m_keyTable(makeKeyTable(m_attached, u"leaseKeys"_s, tr("Attached keys")))
 {
     setUpTable();
-    setParts({.controls = {m_query}, .lists = {m_table, m_empty}, .details = createDetails()});
-    m_query->setEnabled(m_hasLeases);
+    setParts({.lists = {m_table}, .details = createDetails()});
+    m_field.setEnabled(m_hasLeases);
     m_notice->setNextStep(tr("Try again"), [this] { refresh(); });
 
-    connect(m_query, &QLineEdit::textChanged, &m_model, &LeaseModel::setFilter);
+    connect(&field, &QLineEdit::textChanged, &m_model, &LeaseModel::setFilter);
     connect(&m_model, &LeaseModel::updated, this, &LeasesView::showState);
     connect(&m_model, &LeaseModel::updated, this, &LeasesView::readVisible, Qt::QueuedConnection);
     connect(&keys.session(), &Session::guardsChanged, this, &LeasesView::showDetails);
@@ -58,6 +50,7 @@ LeasesView::LeasesView(ClusterKeys &keys, KeyCommands &commands, int queriesPerS
 void LeasesView::setUpTable()
 {
     m_table->setTable(m_model, u"leases"_s, tr("Leases"));
+    m_table->omitFromExports(LeaseModel::Address);
     m_table->copyAction()->setShortcut({});
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);
     QAction *copy = m_table->addAction(tr("Copy ID"), QKeySequence::Copy, this, [this] {
@@ -81,21 +74,14 @@ void LeasesView::setUpTable()
 
 QWidget *LeasesView::createDetails()
 {
-    m_facts->setObjectName(u"leaseFacts"_s);
-    QBoxLayout *facts = makeControlRow();
-    facts->addWidget(m_facts);
-    QBoxLayout *links = makeControlRow();
-    links->addWidget(m_showKey);
-    links->addWidget(m_showInstance);
-    links->addStretch();
     auto *details = new QWidget;
-    auto *layout = new QVBoxLayout(details);
-    layout->setContentsMargins(0, Measures::gap(), 0, 0);
-    layout->setSpacing(0);
-    layout->addLayout(facts);
-    layout->addLayout(links);
-    layout->addWidget(m_keyTable, 1);
-    details->setFocusProxy(m_facts);
+    Ui::LeaseDetailsForm ui;
+    ui.setupUi(details);
+    Measures::fit(*details);
+    ui.column->addWidget(m_keyTable, 1);
+    m_facts = ui.leaseFacts;
+    m_showKey = ui.showLeaseKeyButton;
+    m_showInstance = ui.showLeaseInstanceButton;
     connect(m_showKey, &QPushButton::clicked, this, [this] { Q_EMIT keyRequested(selectedKey()); });
     connect(m_showInstance, &QPushButton::clicked, this,
             [this] { Q_EMIT instanceRequested(m_instance); });
@@ -127,14 +113,8 @@ void LeasesView::readVisible()
 void LeasesView::showLease(qint64 id)
 {
     m_wanted = id;
-    m_query->setText(leaseIdText(id));
+    m_field.setText(leaseIdText(id));
     showState();
-}
-
-void LeasesView::focusSearch()
-{
-    m_query->setFocus(Qt::ShortcutFocusReason);
-    m_query->selectAll();
 }
 
 void LeasesView::showState()
@@ -147,7 +127,7 @@ void LeasesView::showState()
     } else if (!m_model.isListed()) {
         m_empty->setText(m_model.error() ? tr("The leases could not be listed") : tr("Loading..."),
                          {});
-    } else if (m_query->text().isEmpty()) {
+    } else if (m_field.text().isEmpty()) {
         m_empty->setText(tr("No leases"),
                          tr("A v3 client creates a lease to make its keys expire."));
     } else {
@@ -167,21 +147,22 @@ void LeasesView::showDetails()
 {
     const qint64 id = selectedLease();
     const LeaseDetails *lease = m_model.details(id);
-    QList<Fact> facts{{tr("Lease"), leaseIdText(id)}, {tr("Decimal"), QString::number(id)}};
+    QList<Fact> facts{{tr("Decimal"), QString::number(id)}};
+    QString state;
     if (lease) {
         const auto age = std::chrono::duration_cast<std::chrono::milliseconds>(
             BootClock::now() - lease->time.observed);
-        facts +=
-            {tr("Remaining"),
-             tr("%1 of %2, at %3")
-                 .arg(wholeDurationText(lease->time.left), wholeDurationText(lease->time.granted),
-                      clockText(QDateTime::currentDateTime().addMSecs(-age.count())))};
-        facts += {tr("Attached"), lease->keys ? keyCountText(lease->keys->size())
-                                              : tr("keys that this user may not read")};
+        state =
+            tr("TTL %1 / %2, read at %3.")
+                .arg(wholeDurationText(lease->time.left), wholeDurationText(lease->time.granted),
+                     recentTimeText(QDateTime::currentDateTime().addMSecs(-age.count())));
+        if (!lease->keys || lease->keys->size() != 1)
+            facts += {tr("Attached"), lease->keys ? keyCountText(lease->keys->size())
+                                                  : tr("keys that this user may not read")};
     }
     m_facts->setFacts(facts);
     m_attached.setItems(m_model.attachedKeys(id));
-    setDetailsVisible(id != 0);
+    setDetails(id == 0 ? QString() : leaseIdText(id), state);
     showLinks();
     Q_EMIT selectionChanged();
 }
@@ -221,8 +202,8 @@ void LeasesView::hideEvent(QHideEvent *event)
 
 void LeasesView::keyPressEvent(QKeyEvent *event)
 {
-    if (event->key() == Qt::Key_Escape && !m_query->text().isEmpty())
-        m_query->clear();
+    if (event->key() == Qt::Key_Escape && !m_field.text().isEmpty())
+        m_field.clear();
     else
         ListPage::keyPressEvent(event);
 }

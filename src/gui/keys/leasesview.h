@@ -7,7 +7,7 @@
 
 namespace EtcdRegistry {
 
-class EmptyState;
+class FactLines;
 class KeyCommands;
 
 /// The Leases view: all leases by remaining time, and the keys of the selected one. It reads them
@@ -16,12 +16,11 @@ class LeasesView : public ListPage
 {
     Q_OBJECT
 public:
-    LeasesView(ClusterKeys &keys, KeyCommands &commands, int queriesPerSecond,
+    LeasesView(ClusterKeys &keys, KeyCommands &commands, QLineEdit &field, int queriesPerSecond,
                QWidget *parent = nullptr);
 
     void showLease(qint64 id); ///< searches for it, and selects it
     void refresh() { m_model.refresh(); }
-    void focusSearch();
 
     Availability canRevoke() const;
     void revoke();
@@ -51,12 +50,11 @@ private:
     const bool m_hasLeases;
     LeaseModel m_model;
     KeyListModel m_attached;
-    QLineEdit *m_query;
+    QLineEdit &m_field;
     TableView *m_table;
-    EmptyState *m_empty;
-    FactsView *m_facts;
-    QPushButton *m_showKey;
-    QPushButton *m_showInstance;
+    FactLines *m_facts = nullptr;
+    QPushButton *m_showKey = nullptr;
+    QPushButton *m_showInstance = nullptr;
     TableView *m_keyTable;
     qint64 m_wanted = 0; ///< the lease to select as soon as it is listed
     InstanceId m_instance;

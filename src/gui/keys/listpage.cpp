@@ -1,37 +1,28 @@
 // SPDX-License-Identifier: MIT
 #include "gui/keys/listpage.h"
 
-#include "gui/keys/parts.h"
 #include "gui/problems/titleline.h"
+#include "gui/style/icons.h"
 #include "gui/style/measures.h"
+#include "gui/widgets/emptystate.h"
 #include "gui/widgets/noticebar.h"
 #include "gui/widgets/pagelayout.h"
+#include "gui/widgets/scrollview.h"
+#include "ui_listdetails.h"
 
-#include <QBoxLayout>
+#include <QAbstractItemView>
 #include <QFocusEvent>
-#include <QLineEdit>
-#include <QScrollArea>
 #include <QSplitter>
 
 namespace EtcdRegistry {
 
-/// The details scroll in a low window.
-static QWidget *makeDetailsArea(QWidget *details)
-{
-    details->setBackgroundRole(QPalette::Base);
-    details->setAutoFillBackground(true);
-    auto *area = new QScrollArea;
-    area->setFrameShape(QFrame::NoFrame);
-    area->setWidgetResizable(true);
-    area->setWidget(details);
-    area->setFocusProxy(details);
-    return area;
-}
+using namespace Qt::StringLiterals;
 
 ListPage::ListPage(const QString &title, QWidget *parent)
     : QWidget(parent)
     , m_title(new TitleLine(title))
     , m_lists(new PageLayout(new QWidget))
+    , m_empty(new EmptyState)
     , m_notice(new NoticeBar(nullptr))
 {
     setBackgroundRole(QPalette::Base);
@@ -40,28 +31,58 @@ ListPage::ListPage(const QString &title, QWidget *parent)
     setFocusPolicy(Qt::ClickFocus);
 }
 
+QWidget *ListPage::makeDetailsPane(QWidget *details)
+{
+    auto *content = new QWidget;
+    Ui::ListDetails ui;
+    ui.setupUi(content);
+    Measures::fit(*content);
+    ui.column->addWidget(details, 1);
+    m_headline = ui.listHeadline;
+    m_state = ui.listState;
+    m_state->setForegroundRole(QPalette::PlaceholderText);
+    ui.closeListDetails->setIcon(Theme::icon("close"_L1));
+    connect(ui.closeListDetails, &QToolButton::clicked, this, [this] {
+        setFocus();
+        if (auto *list = qobject_cast<QAbstractItemView *>(m_lists->currentWidget()))
+            list->clearSelection();
+    });
+    auto *pane = new ScrollView(content, 0);
+    pane->setFocusPolicy(Qt::NoFocus);
+    content->setBackgroundRole(QPalette::Base);
+    return pane;
+}
+
 void ListPage::setParts(const Parts &parts)
 {
-    QBoxLayout *controls = makeControlRow();
-    for (QWidget *control : parts.controls)
-        controls->addWidget(control, qobject_cast<QLineEdit *>(control) ? 1 : 0);
+    if (parts.corner)
+        m_title->layout()->addWidget(parts.corner);
     for (QWidget *list : parts.lists)
         m_lists->addWidget(list);
-
-    m_details = makeDetailsArea(parts.details);
+    m_lists->addWidget(m_empty);
     auto *splitter = new QSplitter;
+    auto *left = Measures::withoutGaps(new QVBoxLayout(new QWidget(splitter)));
+    left->addWidget(m_title);
+    if (parts.bar)
+        left->addWidget(parts.bar);
+    left->addLayout(alignedWithTitle(m_lists->parentWidget()), 1);
+    m_details = makeDetailsPane(parts.details);
+    splitter->addWidget(m_details);
     splitter->setHandleWidth(1);
     splitter->setChildrenCollapsible(false);
-    splitter->addWidget(m_lists->parentWidget());
-    splitter->addWidget(m_details);
-    splitter->setSizes({Measures::units(1000), Measures::units(1000)}); // as proportions
+    splitter->setSizes({Measures::units(3000), Measures::units(2000)}); // as proportions
     m_details->hide();
 
     auto *layout = Measures::withoutGaps(new QVBoxLayout(this));
-    layout->addWidget(m_title);
-    layout->addLayout(controls);
-    layout->addLayout(alignedWithTitle(splitter), 1);
+    layout->addWidget(splitter, 1);
     layout->addWidget(m_notice);
+}
+
+void ListPage::setDetails(const QString &headline, const QString &state)
+{
+    m_headline->setText(headline);
+    m_state->setText(state);
+    m_details->setVisible(!headline.isEmpty());
 }
 
 void ListPage::setTabOrderAfter(QWidget *previous)

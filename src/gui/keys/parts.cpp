@@ -1,18 +1,14 @@
 // SPDX-License-Identifier: MIT
 #include "gui/keys/parts.h"
 
-#include "gui/style/colors.h"
 #include "gui/style/fonts.h"
 #include "gui/style/measures.h"
-#include "gui/widgets/factsview.h"
 #include "gui/widgets/rowdelegate.h"
 #include "gui/widgets/tableview.h"
 #include "model/keys/keylistmodel.h"
 
-#include <QAbstractTextDocumentLayout>
 #include <QBoxLayout>
 #include <QLineEdit>
-#include <QPainter>
 #include <QPushButton>
 
 namespace EtcdRegistry {
@@ -67,17 +63,6 @@ TableView *makeKeyTable(KeyListModel &model, const QString &objectName, const QS
     table->setSelectionMode(QAbstractItemView::SingleSelection);
     table->setItemDelegate(new KeyListDelegate(table));
     return table;
-}
-
-FactsView *makeFittedFacts(const QString &name)
-{
-    auto *facts = new FactsView;
-    facts->setAccessibleName(name);
-    facts->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    QObject::connect(
-        facts->document()->documentLayout(), &QAbstractTextDocumentLayout::documentSizeChanged,
-        facts, [facts](const QSizeF &size) { facts->setFixedHeight(facts->heightFor(size)); });
-    return facts;
 }
 
 } // namespace EtcdRegistry

@@ -10,7 +10,6 @@ class QPushButton;
 /// What the Keys and Leases views have in common.
 namespace EtcdRegistry {
 
-class FactsView;
 class KeyListModel;
 class TableView;
 
@@ -27,6 +26,5 @@ QPushButton *makeSmallButton(const QString &objectName, const QString &text);
 QLineEdit *makeSearchField(const QString &objectName, const QString &name, const QString &hint);
 QBoxLayout *makeControlRow(); ///< with the margins of a view's title
 TableView *makeKeyTable(KeyListModel &model, const QString &objectName, const QString &name);
-FactsView *makeFittedFacts(const QString &name); ///< as high as its text
 
 } // namespace EtcdRegistry

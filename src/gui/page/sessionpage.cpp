@@ -42,6 +42,25 @@ namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+/// The row of the views' filter fields. Their width follows the window, because the room that the
+/// toolbar's actions leave differs from view to view.
+class FilterRow : public QWidget
+{
+public:
+    using QWidget::QWidget;
+
+protected:
+    void resizeEvent(QResizeEvent *) override
+    {
+        for (const auto fields = findChildren<QLineEdit *>(); QLineEdit * field : fields)
+            field->setMaximumWidth(std::max(window()->width() / 3, field->minimumWidth()));
+    }
+};
+
+} // namespace
+
 SessionPage::SessionPage(Settings &settings, QWidget *parent)
     : QWidget(parent)
     , m_settings(settings)
@@ -50,7 +69,7 @@ SessionPage::SessionPage(Settings &settings, QWidget *parent)
     , m_trouble(new NoticeBar(this))
     , m_paused(new NoticeBar(this, InstanceState::Paused))
     , m_guardNotice(new NoticeBar(this, InstanceState::Late))
-    , m_tools(new QWidget(this))
+    , m_tools(new FilterRow(this))
 {
     hide(); // else it would be shown as soon as its parent is
     Measures::withoutGaps(new QVBoxLayout(this))->addWidget(m_messages);
@@ -81,17 +100,11 @@ void SessionPage::setUpTools()
     m_tools->hide();
     auto *row = new QHBoxLayout(m_tools);
     row->setContentsMargins({});
-    row->addStretch(1);
-    m_filter->setMinimumWidth(Measures::characters(23));
-    row->addWidget(m_filter, 1);
+    row->addStretch();
+    addFilter(m_filter);
     m_historyFilter = makeSearchField(u"historySearch"_s, tr("Filter the history"),
                                       tr("Filter by service or host"));
-    m_historyFilter->setMinimumWidth(Measures::characters(30));
-    m_historyFilter->hide();
-    row->addWidget(m_historyFilter, 1);
-    connect(m_historyFilter, &QLineEdit::returnPressed, this, [this] { m_browser->focusPage(); });
-    m_historyFilter->addAction(QString(), Qt::Key_Escape, m_historyFilter, &QLineEdit::clear)
-        ->setShortcutContext(Qt::WidgetShortcut);
+    addFilter(m_historyFilter);
     connect(m_filter, &FilterField::resultsWanted, this,
             [this] { m_browser->instances()->enter(); });
     connect(m_filter, &FilterField::faultChanged, this, [this](const QString &fault) {
@@ -102,6 +115,33 @@ void SessionPage::setUpTools()
         if (m_browser)
             m_browser->setFilter(filter);
     });
+}
+
+void SessionPage::addFilter(QLineEdit *field)
+{
+    field->hide();
+    field->setMinimumWidth(Measures::characters(23));
+    field->setMaximumWidth(m_filter->maximumWidth());
+    qobject_cast<QBoxLayout *>(m_tools->layout())->addWidget(field, 1);
+    if (field == m_filter) // it handles these keys itself
+        return;
+    setTabOrder(m_filter, field);
+    const auto enter = [this] { m_browser->focusPage(); };
+    connect(field, &QLineEdit::returnPressed, this, enter);
+    field->addAction(QString(), Qt::Key_Down, this, enter)->setShortcutContext(Qt::WidgetShortcut);
+    field->addAction(QString(), Qt::Key_Escape, field, &QLineEdit::clear)
+        ->setShortcutContext(Qt::WidgetShortcut);
+}
+
+QLineEdit *SessionPage::currentFilter() const
+{
+    using enum Browser::Page;
+    const Browser::Page page = m_browser->page();
+    return page == Services  ? m_filter
+           : page == History ? m_historyFilter
+           : page == Keys    ? &m_browser->keyPages().keyField()
+           : page == Leases  ? &m_browser->keyPages().leaseField()
+                             : nullptr;
 }
 
 // ---- the connection
@@ -395,9 +435,11 @@ void SessionPage::makeBrowser()
     connect(&m_session->model(), &RegistryModel::updated, m_browser, updateOffers);
     connect(&m_session->model(), &RegistryModel::registrationsChanged, m_browser, updateOffers);
     connect(m_commands, &Commands::joined, m_browser, &Browser::chooseJoined);
-    const auto showTools = [this] { // it would seem to filter problems or nodes
-        m_filter->setVisible(m_browser->page() == Browser::Page::Services);
-        m_historyFilter->setVisible(m_browser->page() == Browser::Page::History);
+    addFilter(&m_browser->keyPages().keyField());
+    addFilter(&m_browser->keyPages().leaseField());
+    const auto showTools = [this] {
+        for (const auto fields = m_tools->findChildren<QLineEdit *>(); QLineEdit * field : fields)
+            field->setVisible(field == currentFilter());
     };
     m_historyFilter->clear();
     connect(m_historyFilter, &QLineEdit::textChanged, m_browser,
@@ -479,14 +521,10 @@ QString SessionPage::identity() const
 
 void SessionPage::focusFilter()
 {
-    if (m_browser->keyPages().focusSearch())
-        return;
-    const bool isHistory = m_browser->page() == Browser::Page::History;
-    if (!isHistory)
+    if (!currentFilter())
         m_browser->setPage(Browser::Page::Services);
-    QLineEdit *field = isHistory ? m_historyFilter : m_filter;
-    field->setFocus(Qt::ShortcutFocusReason);
-    field->selectAll();
+    currentFilter()->setFocus(Qt::ShortcutFocusReason);
+    currentFilter()->selectAll();
 }
 
 void SessionPage::showHeld()

@@ -147,7 +147,7 @@ public:
     Alerts *alerts() const { return m_alerts; }
     Recordings *recordings() const { return m_recordings; } ///< null unless it is a demo
 
-    /// The filter field, for the window's tool bar; deleted with the page.
+    /// The filter field of the current view, for the window's tool bar; deleted with the page.
     QWidget *tools() const { return m_tools; }
     void focusFilter();
     void showHeld(); ///< only that, in all services
@@ -189,6 +189,8 @@ private:
     void tellPaused();
     void deleteBrowser(); ///< and what else acts on the session
     void setUpTools();
+    void addFilter(QLineEdit *field);
+    QLineEdit *currentFilter() const; ///< null: the view has none
     void nameIt();
     void applySettings(); ///< of the journal, and the lease budget
     void saveView();

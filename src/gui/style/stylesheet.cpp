@@ -69,7 +69,7 @@ QFrame[card="true"] { background: $base; border: 1px solid $line; border-radius:
 #paletteCard { border-color: $dim; }
 QPlainTextEdit[card="true"] { background: $window; padding: 3u; }
 #documentText, #manual QTextEdit { selection-background-color: $marked; }
-#value #revealButton, #historyDocument #revealButton, #pastDocument #revealButton { margin: 4u 8u 0 8u; }
+#historyDocument #revealButton, #pastDocument #revealButton { margin: 4u 8u 0 8u; }
 #demoPanel { background: $window; border-bottom: 1px solid $line; }
 QToolButton { border: 1px solid transparent; border-radius: 6u; padding: 5u 8u; }
 QToolButton:hover, QToolButton:checked { background: $selection; }

@@ -101,6 +101,7 @@ void TableView::exportRows()
     const auto save = [this](const QString &path) {
         const auto line = path.endsWith(u".tsv", Qt::CaseInsensitive) ? &tsvLine : &csvLine;
         std::vector<int> columns = titledColumns();
+        std::erase_if(columns, [this](int column) { return m_unexported.contains(column); });
         if (!m_exportTitles.isEmpty())
             std::ranges::sort(columns);
         QByteArray text =

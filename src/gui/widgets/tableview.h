@@ -30,6 +30,7 @@ public:
     void excludeColumn(int column); ///< of setTable()'s model: it is exported, but never shown
     /// Exports all columns in the model's order under these titles, however they are shown.
     void setExportTitles(const QStringList &titles) { m_exportTitles = titles; }
+    void omitFromExports(int column) { m_unexported += column; }
     QAction *copyAction() const { return m_copy; } ///< null without setTable()
     void exportRows();                             ///< asks for a file
 
@@ -74,6 +75,7 @@ private:
     ColumnFitter *m_fitter = nullptr;
     QList<int> m_excluded;
     QStringList m_exportTitles;
+    QList<int> m_unexported;
     QAction *m_copy = nullptr;
     QItemSelection m_chosen; ///< while columns change: the selected cells of the first column
     QPersistentModelIndex m_current; ///< while columns change: the current cell

@@ -40,6 +40,29 @@ QList<Api> ClusterKeys::apis() const
                                                              : QList{Api::V3, Api::V2};
 }
 
+QFuture<Api> ClusterKeys::largestStore()
+{
+    const QList<Api> all = apis();
+    if (all.size() == 1)
+        return ready(all.constFirst());
+    KeyPager *pager = m_v2.list({}, KeyPager::Mode::Children).release();
+    pager->setParent(&m_v2);
+    return pager->next() | then(this, [this, pager, all](const Result<KeyPage> &top) {
+               pager->deleteLater();
+               const qint64 inV2 = std::max<qint64>(
+                   top ? top->items.size() : 0,
+                   std::ranges::count(m_session.rows(), Api::V2,
+                                      [](const Row &row) { return row.instance->api; }));
+               if (inV2 == 0 && all.constFirst() == Api::V3)
+                   return ready(Api::V3);
+               return m_v3.count({}) | then(this, [inV2, all](const Result<qint64> &inV3) {
+                          return !inV3 || *inV3 == inV2 ? all.constFirst()
+                                 : *inV3 > inV2         ? Api::V3
+                                                        : Api::V2;
+                      });
+           });
+}
+
 Keyspace &ClusterKeys::keyspace(Api api)
 {
     return api == Api::V2 ? static_cast<Keyspace &>(m_v2) : m_v3;

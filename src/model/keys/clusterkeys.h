@@ -23,6 +23,9 @@ public:
     Session &session() const { return m_session; }
     /// The stores that can be browsed, that of the main registry first.
     QList<Api> apis() const;
+    /// The one of them with the most keys. v2 could count only by sending all keys with their
+    /// values, so its instances or else its top level stand for it.
+    QFuture<Api> largestStore();
     Keyspace &keyspace(Api api);
     KeyspaceV2 &v2() { return m_v2; }
     KeyspaceV3 &v3() { return m_v3; }

@@ -105,8 +105,14 @@ void KeyHistory::readVersionAndLease()
 
 QString KeyHistory::status() const
 {
-    if (current() || m_key.isEmpty())
+    if (m_key.isEmpty())
         return {};
+    if (current()) {
+        const QString which =
+            m_shown == 0 ? tr("Current value, read at %1.").arg(recentTimeText(m_readAt))
+                         : tr("Earlier value, from revision %1.").arg(shown()->modRevision);
+        return QString(which + u' ' + m_owner.refusal()).trimmed();
+    }
     return m_isReading ? tr("Loading...")
            : m_error   ? m_error->message()
                        : tr("This key no longer exists. It has expired or was deleted.");
@@ -130,38 +136,30 @@ QList<Fact> KeyHistory::facts() const
     const Entry *entry = shown();
     if (!entry)
         return {};
-    const qsizetype size = entry->value.size();
-    QList<Fact> facts{{tr("Size"), size == 1 ? tr("1 byte") : tr("%L1 bytes").arg(size)}};
-    if (m_api == Api::V2) {
-        facts.append({tr("Index"),
-                      tr("%1, created at %2").arg(entry->modRevision).arg(entry->createRevision)});
-        facts.append({tr("TTL"), entry->timeLeft
-                                     ? tr("%1 left").arg(wholeDurationText(*entry->timeLeft))
-                                     : tr("none")});
-    } else {
-        QString revision =
-            tr("%1, created at %2").arg(entry->modRevision).arg(entry->createRevision);
-        if (m_version > 0)
-            revision =
-                tr("%1; version %2 of %3").arg(revision).arg(m_version - m_shown).arg(m_version);
-        facts.append({tr("Revision"), revision});
-        QString lease = entry->lease == 0 ? tr("none") : leaseIdText(entry->lease);
-        if (m_lease && entry->lease != 0 && entry->lease == current()->lease) {
-            lease = tr("%1, %2 of %3 left")
-                        .arg(lease, wholeDurationText(m_lease->left),
-                             wholeDurationText(m_lease->granted));
-        }
-        facts.append({tr("Lease"), lease});
-    }
+    QList<Fact> facts;
     if (const std::optional<Instance> instance = KeyOwners::instanceOf(*current(), m_owner))
         facts.append(
             {tr("Service"),
              RegistryTitles(m_keys.session().services()).placeAndName(ServiceId::of(*instance))});
     else if (!m_owner.title().isEmpty())
         facts.append({tr("Used by"), m_owner.label()});
-    if (!m_owner.refusal().isEmpty())
-        facts.append({tr("Access"), m_owner.refusal()});
-    facts.append({tr("Read at"), clockText(m_readAt)});
+    if (entry->lease != 0) {
+        QString lease = leaseIdText(entry->lease);
+        if (m_lease && entry->lease == current()->lease) {
+            lease = tr("%1, TTL %2 / %3")
+                        .arg(lease, wholeDurationText(m_lease->left),
+                             wholeDurationText(m_lease->granted));
+        }
+        facts.append({tr("Lease"), lease});
+    } else if (entry->timeLeft) {
+        facts.append({tr("TTL"), tr("%1 left").arg(wholeDurationText(*entry->timeLeft))});
+    }
+    const qsizetype size = entry->value.size();
+    facts.append({tr("Size"), size == 1 ? tr("1 byte") : tr("%L1 bytes").arg(size)});
+    QString revision = tr("%1, created at %2").arg(entry->modRevision).arg(entry->createRevision);
+    if (m_version > 0)
+        revision = tr("%1; version %2 of %3").arg(revision).arg(m_version - m_shown).arg(m_version);
+    facts.append({m_api == Api::V2 ? tr("Index") : tr("Revision"), revision});
     return facts;
 }
 

@@ -23,9 +23,11 @@ public:
     const Entry *current() const { return at(0); }
     const Entry *shown() const { return at(m_shown); }
     const Entry *previous() const { return at(m_shown + 1); } ///< the revision before shown()
+    /// The earlier revision that is shown, or else the one before the current; null: none.
+    const Entry *restorable() const { return at(std::max<qsizetype>(m_shown, 1)); }
     const KeyOwner &owner() const { return m_owner; }
 
-    QString status() const;        ///< why there is no current()
+    QString status() const;        ///< which value is shown, or why there is none
     QString whyNoPrevious() const; ///< a sentence
     QList<Fact> facts() const;     ///< of shown()
 

@@ -50,7 +50,7 @@ QString KeyListModel::spokenRow(int row) const
     const Item &item = at(row);
     return tr("Key, %1, %2")
         .arg(keyLine(item.key),
-             item.usedBy.isEmpty() ? tr("no known owner") : plainLine(item.shownOwner));
+             item.shownOwner.isEmpty() ? tr("no known owner") : plainLine(item.shownOwner));
 }
 
 } // namespace EtcdRegistry

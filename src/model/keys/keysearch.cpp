@@ -9,7 +9,7 @@ namespace EtcdRegistry {
 using namespace Qt::StringLiterals;
 
 static QList<KeyListModel::Item> matchesOn(const KeyPage &page, const QString &text, bool inValues,
-                                           const KeyOwners &owners)
+                                           const KeyOwners &owners, const KeyUsers &users)
 {
     const QByteArray bytes = GatewayJson::bytesOf(text);
     const bool isBinary = !QByteArrayView(bytes).isValidUtf8();
@@ -23,8 +23,8 @@ static QList<KeyListModel::Item> matchesOn(const KeyPage &page, const QString &t
     };
     QList<KeyListModel::Item> found;
     for (const KeyItem &item : page.items) {
-        if (has(item.entry))
-            found.append(ListedKey::of(item.entry.key, owners.ofPrefix(item.entry.key)));
+        if (const QString &key = item.entry.key; has(item.entry))
+            found.append({key, owners.ofPrefix(key).title(), users.ofKey(key)});
     }
     return found;
 }
@@ -36,6 +36,7 @@ KeySearch::KeySearch(ClusterKeys &keys)
 void KeySearch::start(Api api, const QString &text, bool inValues)
 {
     m_api = api;
+    m_users.emplace(m_keys, api);
     m_text = keyFromText(text).value_or(text);
     m_inValues = inValues;
     m_searched = m_total = m_matchCount = 0;
@@ -61,8 +62,9 @@ void KeySearch::readPage()
             m_error = page.error();
             return stop();
         }
-        m_workers.run([page, text = m_text, inValues = m_inValues, owners = m_keys.owners(m_api)] {
-            return matchesOn(*page, text, inValues, owners);
+        m_workers.run([page, text = m_text, inValues = m_inValues, owners = m_keys.owners(m_api),
+                       users = *m_users] {
+            return matchesOn(*page, text, inValues, owners, users);
         }) | then(m_pager.get(), [this, page](const auto &found) { take(*page, found); });
     });
 }

@@ -3,6 +3,7 @@
 
 #include "model/keys/clusterkeys.h"
 #include "model/keys/keylistmodel.h"
+#include "model/keys/keyusers.h"
 
 namespace EtcdRegistry {
 
@@ -22,6 +23,7 @@ public:
     KeyListModel &matches() { return m_matches; }
     const KeyListModel &matches() const { return m_matches; }
     bool isRunning() const { return m_pager != nullptr; }
+    bool foundNothing() const { return m_isComplete && m_matchCount == 0; }
     qint64 searched() const { return m_searched; }
     qint64 total() const { return m_total; } ///< 0 while it is unknown
     const std::optional<Error> &error() const { return m_error; }
@@ -37,6 +39,7 @@ private:
     ClusterKeys &m_keys;
     KeyListModel m_matches;
     std::unique_ptr<KeyPager> m_pager;
+    std::optional<KeyUsers> m_users;
     Api m_api = Api::V3;
     QString m_text;
     bool m_inValues = false;

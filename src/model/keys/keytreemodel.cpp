@@ -4,6 +4,7 @@
 #include "cluster/keysurvey.h"
 #include "model/base/timetext.h"
 #include "model/keys/keytext.h"
+#include "model/session/session.h"
 
 namespace EtcdRegistry {
 
@@ -41,6 +42,8 @@ KeyTreeModel::KeyTreeModel(ClusterKeys &keys)
     , m_root(std::make_unique<Node>())
 {
     m_root->level = std::make_unique<Level>();
+    connect(&keys.session().model(), &RegistryModel::treeChanged, this,
+            [this] { m_users.reset(); });
 }
 
 KeyTreeModel::~KeyTreeModel() = default;
@@ -49,6 +52,7 @@ void KeyTreeModel::open(Api api, const QString &prefix)
 {
     beginResetModel();
     m_api = api;
+    m_users.reset();
     m_root->level = std::make_unique<Level>();
     m_readAt = {};
     m_isRestricted = m_isStale = false;
@@ -266,11 +270,19 @@ bool KeyTreeModel::isLoading() const
     return false;
 }
 
+bool KeyTreeModel::isEmpty() const
+{
+    const Level *top = m_root->level.get();
+    if (!top->pager && !top->children.empty())
+        top = top->children.front()->level.get();
+    return top && top->isComplete && !top->error && top->children.empty();
+}
+
 QString KeyTreeModel::summary() const
 {
     QStringList parts;
     if (m_readAt.isValid())
-        parts += tr("Read at %1").arg(clockText(m_readAt));
+        parts += tr("Read at %1").arg(recentTimeText(m_readAt));
     if (m_isStale)
         parts += tr("no leader responded, so it may be out of date");
     if (m_isRestricted)
@@ -334,13 +346,12 @@ QString KeyTreeModel::text(const Node &node, int column) const
     }
     if (column == Count)
         return node.count < 0 ? QString() : QLocale().toString(node.count);
-    if (!node.isDirectory)
-        return {};
-    const KeyOwners owners = m_keys.owners(m_api);
-    const KeyOwner owner = owners.ofPrefix(node.key);
-    if (owner.title() == owners.ofPrefix(node.parent->key).title())
-        return {};
-    return owner.refusal().isEmpty() ? owner.label() : tr("%1, read-only").arg(owner.label());
+    if (!m_users)
+        m_users.emplace(m_keys, m_api);
+    if (node.isDirectory)
+        return m_users->ofPrefix(node.key);
+    const QString users = m_users->ofKey(node.key);
+    return users == m_users->ofPrefix(node.parent->key) ? QString() : users;
 }
 
 QVariant KeyTreeModel::data(const QModelIndex &index, int role) const

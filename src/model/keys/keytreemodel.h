@@ -2,6 +2,7 @@
 #pragma once
 
 #include "model/keys/clusterkeys.h"
+#include "model/keys/keyusers.h"
 
 #include <QAbstractItemModel>
 #include <QDateTime>
@@ -31,6 +32,7 @@ public:
     QString key(const QModelIndex &index) const;      ///< of a directory with its slash
     qint64 count(const QModelIndex &directory) const; ///< -1: unknown
     bool isLoading() const;
+    bool isEmpty() const;    ///< the store or the prefix was read, and has no key
     QString summary() const; ///< when it was read, and what is missing
 
     QModelIndex index(int row, int column, const QModelIndex &parent = {}) const override;
@@ -65,6 +67,7 @@ private:
     ClusterKeys &m_keys;
     Api m_api = Api::V3;
     std::unique_ptr<Node> m_root;
+    mutable std::optional<KeyUsers> m_users; ///< made when it is needed
     QDateTime m_readAt;
     bool m_isRestricted = false;
     bool m_isStale = false;

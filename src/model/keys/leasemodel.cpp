@@ -143,7 +143,7 @@ bool LeaseModel::matches(qint64 id, const Item &item) const
     const auto [first, end] = m_instances.equal_range(id);
     return std::any_of(first, end,
                        [&](const PackedInstancePtr &each) {
-                           return has(each->service)
+                           return has(each->service) || has(plainLine(each->host()))
                                   || (m_filter.contains(placeSeparator)
                                       && has(m_titles.placeAndName(ServiceId::of(*each))));
                        })
@@ -212,6 +212,46 @@ QString LeaseModel::usedBy(qint64 id, Spelling spelling) const
     return lease ? keyLine(lease->keys->value(0)) : QString();
 }
 
+std::optional<ServiceId> LeaseModel::onlyService(qint64 id) const
+{
+    const auto [first, end] = m_instances.equal_range(id);
+    if (first == end)
+        return {};
+    const ServiceId service = ServiceId::of(**first);
+    const auto isSame = [&](const PackedInstancePtr &each) {
+        return ServiceId::of(*each) == service;
+    };
+    return std::all_of(first, end, isSame) ? std::optional(service) : std::nullopt;
+}
+
+QString LeaseModel::shownName(qint64 id) const
+{
+    const std::optional<ServiceId> service = onlyService(id);
+    return service ? service->name : usedBy(id, Spelling::Window);
+}
+
+/// The first address of its instances, and the number of the others.
+QString LeaseModel::addressOf(qint64 id) const
+{
+    QSet<QString> hosts;
+    for (auto [each, end] = m_instances.equal_range(id); each != end; ++each)
+        hosts += (*each)->host();
+    hosts.remove({});
+    if (hosts.isEmpty())
+        return {};
+    const QString first = plainLine(*std::min_element(hosts.cbegin(), hosts.cend()));
+    return hosts.size() == 1
+               ? first
+               : tr("%1 and %2 more").arg(first, QLocale().toString(hosts.size() - 1));
+}
+
+LeaseModel::SortKey LeaseModel::sortKey(int item, int column) const
+{
+    const qint64 id = items().at(item);
+    return column == UsedBy ? SortKey{.text = shownName(id) + u' ' + usedBy(id, Spelling::Window)}
+                            : ColumnModel::sortKey(item, column);
+}
+
 QString LeaseModel::summary() const
 {
     if (!isListed())
@@ -227,7 +267,7 @@ QString LeaseModel::summary() const
     if (const auto unread =
             std::ranges::count_if(m_leases, [](auto &each) { return !each.details; }))
         parts += tr("%L1 not checked yet").arg(unread);
-    parts += tr("listed at %1").arg(clockText(m_listedAt));
+    parts += tr("listed at %1").arg(recentTimeText(m_listedAt));
     if (m_reader.isRestricted())
         parts += tr("only leases of keys that this user may read");
     return parts.join(u" · "_s);
@@ -247,7 +287,8 @@ QString LeaseModel::spokenRow(int row) const
 {
     const qint64 id = at(row);
     return tr("Lease %1, remaining: %2, %3")
-        .arg(leaseIdText(id), remainingText(id), usedBy(id, Spelling::Window));
+        .arg(leaseIdText(id), remainingText(id),
+             QString(usedBy(id, Spelling::Window) + u' ' + addressOf(id)).trimmed());
 }
 
 QList<LeaseModel::ColumnSpec> LeaseModel::columns(LeaseModel *model)
@@ -272,8 +313,16 @@ QList<LeaseModel::ColumnSpec> LeaseModel::columns(LeaseModel *model)
              ifRead([](Lease each) { return each.keys ? each.keys->size() : 0; })},
             {.title = tr("Used by"),
              .text = [model](qint64 id) { return model->usedBy(id, Spelling::Export); },
-             .format = ColumnFormat::name(14, 38),
-             .shown = [model](qint64 id) { return model->usedBy(id, Spelling::Window); }}};
+             .format = ColumnFormat::name(24, 30),
+             .shown = std::bind_front(&LeaseModel::shownName, model)},
+            {QString(),
+             [model](qint64 id) {
+                 const std::optional<ServiceId> service = model->onlyService(id);
+                 return service ? model->m_titles.place(*service) : QString();
+             },
+             registryFormat},
+            {tr("Address"), std::bind_front(&LeaseModel::addressOf, model),
+             ColumnFormat::name(20, 20)}};
 }
 
 } // namespace EtcdRegistry

@@ -17,13 +17,14 @@ class LeaseModel : public ColumnModel<qint64, qint64>
 {
     Q_OBJECT
 public:
-    enum Column { Id, Remaining, Ttl, Keys, UsedBy, ColumnCount };
+    enum Column { Id, Remaining, Ttl, Keys, UsedBy, Place, Address, ColumnCount };
 
     LeaseModel(ClusterKeys &keys, int queriesPerSecond);
 
     void setActive(bool active);
     void refresh();
-    /// Shows the leases that have the text in their hexadecimal or decimal ID, a key or a service.
+    /// Shows the leases that have the text in their hexadecimal or decimal ID, a key, a service or
+    /// an address.
     void setFilter(const QString &text);
     void setFrozen(bool frozen);        ///< rows keep their places meanwhile
     void readRows(int first, int last); ///< before the others, if they were not read yet
@@ -56,6 +57,10 @@ private:
     QList<qint64> wantedRows() const;
     bool matches(qint64 id, const Item &item) const;
     QString usedBy(qint64 id, Spelling spelling) const;
+    std::optional<ServiceId> onlyService(qint64 id) const;
+    QString shownName(qint64 id) const;
+    QString addressOf(qint64 id) const;
+    SortKey sortKey(int item, int column) const override;
     QString remainingText(qint64 id) const;
     QString spokenRow(int row) const override;
     static QList<ColumnSpec> columns(LeaseModel *model);
