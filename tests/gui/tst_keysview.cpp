@@ -357,7 +357,9 @@ void TestKeysView::oneFieldBrowsesAndSearches()
     click(window, "noKeysButton");
     QTRY_COMPARE(matches->index(0, 0).data(), u"app/db"_s);
 
-    QTest::keyClick(part(window, "keyMatches"), Qt::Key_Escape);
+    enter(window, "keySearch", u"nowhere"_s);
+    QTRY_COMPARE(emptyText(window), u"No key or value contains nowhere"_s);
+    QTest::keyClick(part(window, "noKeysButton"), Qt::Key_Escape);
     QTRY_COMPARE(tree->index(1, 0).data(), u"x/"_s);
     QVERIFY(part<KeyTree>(window)->isVisible());
 }

@@ -41,6 +41,7 @@ DifferenceTables::DifferenceTables(QWidget *parent)
     , m_lines(new TableView(this))
 {
     setChildrenCollapsible(false);
+    setHandleWidth(1);
     setFocusProxy(m_services);
     m_services->setTable(m_serviceModel, u"differingServices"_s, tr("Services that differ"));
     m_lines->setTable(m_lineModel, u"differences"_s, tr("Differences of the selected service"));

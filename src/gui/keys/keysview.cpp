@@ -7,12 +7,12 @@
 #include "gui/keys/keydetails.h"
 #include "gui/keys/keytree.h"
 #include "gui/problems/titleline.h"
-#include "gui/style/measures.h"
 #include "gui/widgets/emptystate.h"
 #include "gui/widgets/noticebar.h"
 #include "gui/widgets/pagelayout.h"
 #include "gui/widgets/tableview.h"
 #include "gui/widgets/viewswitch.h"
+#include "gui/widgets/writeguards.h"
 #include "layout/editrules.h"
 #include "model/keys/keytext.h"
 #include "model/session/session.h"
@@ -58,8 +58,11 @@ KeysView::KeysView(ClusterKeys &keys, KeyCommands &commands, QLineEdit &field, Q
         if (text.isEmpty() && !m_text.isEmpty())
             enter();
     });
-    connect(m_nextStep, &QPushButton::clicked, this,
-            [this] { m_text.isEmpty() ? create() : open(Mode(m_modes->current() + 1)); });
+    connect(m_nextStep, &QPushButton::clicked, this, [this] {
+        if (mode() == Mode::Values)
+            return m_field.clear();
+        m_text.isEmpty() ? create() : open(isSearching() ? Mode::Values : Mode::Keys);
+    });
     connect(m_cancel, &QPushButton::clicked, &m_search, &KeySearch::stop);
     for (const QTreeView *list : std::initializer_list<QTreeView *>{m_tree, m_matches})
         connect(list->selectionModel(), &QItemSelectionModel::selectionChanged, this,
@@ -244,22 +247,18 @@ void KeysView::followSelection()
 void KeysView::showEmptyState()
 {
     const QString text = plainLine(m_text);
-    const auto show = [this](const QString &title, const QString &hint, const QString &step) {
-        m_empty->setText(title, hint);
-        m_nextStep->setText(step);
-        m_nextStep->setVisible(!step.isEmpty());
-        m_lists->setCurrentWidget(m_empty);
-    };
-    if (text.isEmpty())
-        show(tr("No keys"),
-             m_apis.size() > 1 ? tr("v2 and v3 have separate keyspaces.") : QString(),
-             canCreate().isEnabled() ? tr("New key...") : QString());
-    else if (mode() == Mode::Prefix)
-        show(tr("No key starts with %1").arg(text), {}, tr("Search all keys"));
-    else if (mode() == Mode::Keys)
-        show(tr("No key contains %1").arg(text), {}, tr("Search values too"));
-    else
-        show(tr("No key or value contains %1").arg(text), {}, {});
+    const auto [title, step] =
+        text.isEmpty() ? std::pair(tr("No keys"), tr("New key..."))
+        : mode() == Mode::Prefix
+            ? std::pair(tr("No key starts with %1").arg(text), tr("Search all keys"))
+        : mode() == Mode::Keys
+            ? std::pair(tr("No key contains %1").arg(text), tr("Search values too"))
+            : std::pair(tr("No key or value contains %1").arg(text), tr("Clear search"));
+    m_empty->setText(title,
+                     m_apis.size() > 1 ? tr("v2 and v3 have separate keyspaces.") : QString());
+    m_nextStep->setText(step);
+    showRefusal(m_nextStep, text.isEmpty() ? canCreate().refusal : QString());
+    m_lists->setCurrentWidget(m_empty);
 }
 
 void KeysView::showState()

@@ -193,8 +193,8 @@ void LayoutDialog::offerNoise()
         item->setSizeHint({0, Measures::rowHeight()});
         item->setCheckState(m_draft.noise.contains(path) ? Qt::Checked : Qt::Unchecked);
     }
-    m_ui->noise->setFixedHeight(std::min(m_ui->noise->count(), 6) * Measures::rowHeight()
-                                + 2 * m_ui->noise->frameWidth());
+    m_ui->noise->setMaximumHeight(std::clamp(m_ui->noise->count(), 2, 6) * Measures::rowHeight()
+                                  + 2 * m_ui->noise->frameWidth());
     for (QWidget *widget :
          std::initializer_list<QWidget *>{m_ui->noiseLabel, m_ui->noise, m_ui->noiseHelp})
         widget->setVisible(m_ui->noise->count() > 0);

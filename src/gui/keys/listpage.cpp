@@ -70,7 +70,7 @@ void ListPage::setParts(const Parts &parts)
     splitter->addWidget(m_details);
     splitter->setHandleWidth(1);
     splitter->setChildrenCollapsible(false);
-    splitter->setSizes({Measures::units(3000), Measures::units(2000)}); // as proportions
+    splitter->setSizes({Measures::units(2000), Measures::units(1000)}); // as proportions
     m_details->hide();
 
     auto *layout = Measures::withoutGaps(new QVBoxLayout(this));
