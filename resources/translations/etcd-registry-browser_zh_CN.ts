@@ -275,6 +275,22 @@
         <source>comes and goes</source>
         <translation>时有时无</translation>
     </message>
+    <message>
+        <source>wall</source>
+        <translation>大屏</translation>
+    </message>
+    <message>
+        <source>full screen</source>
+        <translation>全屏</translation>
+    </message>
+    <message>
+        <source>dashboard</source>
+        <translation>仪表板</translation>
+    </message>
+    <message>
+        <source>maintenance</source>
+        <translation>维护</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::AddressChange</name>
@@ -481,6 +497,14 @@
     <message>
         <source>My registrati&amp;ons (%1)</source>
         <translation>我的注册（%1）(&amp;O)</translation>
+    </message>
+    <message>
+        <source>1 problem</source>
+        <translation>1 个问题</translation>
+    </message>
+    <message>
+        <source>%L1 problems</source>
+        <translation>%L1 个问题</translation>
     </message>
 </context>
 <context>
@@ -3013,10 +3037,6 @@ JSON 字段：watch 的各字段，以及 revision。etcd 不存储时间，因�
         <translation>有一侧无法读取。原因显示在其来源下方。</translation>
     </message>
     <message>
-        <source>%1 Compared at %2.</source>
-        <translation>%1 比较时间：%2。</translation>
-    </message>
-    <message>
         <source>No differences</source>
         <translation>没有差异</translation>
     </message>
@@ -3037,8 +3057,8 @@ JSON 字段：watch 的各字段，以及 revision。etcd 不存储时间，因�
         <translation>已导出到 %1。</translation>
     </message>
     <message>
-        <source>Services that differ in presence, version or fields: %1 of %2. Only in count or instances: %3.</source>
-        <translation>仅一侧存在或版本、字段不同的服务：%1 个，共 %2 个。仅数量或实例不同：%3 个。</translation>
+        <source>Compared at %1.</source>
+        <translation>比较时间：%1。</translation>
     </message>
 </context>
 <context>
@@ -3203,6 +3223,38 @@ JSON 字段：watch 的各字段，以及 revision。etcd 不存储时间，因�
         <source>The file has nothing of these registries: %1. Select one registry, or use a file that has all of them.</source>
         <translation>文件中没有这些注册中心的内容：%1。请选择一个注册中心，或使用包含全部注册中心的文件。</translation>
     </message>
+    <message>
+        <source>The comparison is incomplete.</source>
+        <translation>比较不完整。</translation>
+    </message>
+    <message>
+        <source>Both sides are empty.</source>
+        <translation>两侧均为空。</translation>
+    </message>
+    <message>
+        <source>The only service is the same on both sides.</source>
+        <translation>唯一的服务在两侧相同。</translation>
+    </message>
+    <message>
+        <source>The only service differs.</source>
+        <translation>唯一的服务存在差异。</translation>
+    </message>
+    <message>
+        <source>All %L1 services are the same on both sides.</source>
+        <translation>两侧的 %L1 个服务完全相同。</translation>
+    </message>
+    <message>
+        <source>1 of %L1 services differs.</source>
+        <translation>%L1 个服务中有 1 个存在差异。</translation>
+    </message>
+    <message>
+        <source>%L1 of %L2 services differ.</source>
+        <translation>%L2 个服务中有 %L1 个存在差异。</translation>
+    </message>
+    <message>
+        <source>%1 is an exported table, which has no documents to compare. Choose a JSON Lines export from the command line, or the cluster at an earlier time.</source>
+        <translation>%1 是导出的表格，其中没有可比较的文档。请选择从命令行导出的 JSON Lines 文件，或集群过去某一时刻的状态。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::ComparisonView</name>
@@ -3282,10 +3334,6 @@ JSON 字段：watch 的各字段，以及 revision。etcd 不存储时间，因�
         <translation>服务</translation>
     </message>
     <message>
-        <source>Instances</source>
-        <translation>实例</translation>
-    </message>
-    <message>
         <source>In traffic</source>
         <translation>接收流量</translation>
     </message>
@@ -3327,10 +3375,6 @@ JSON 字段：watch 的各字段，以及 revision。etcd 不存储时间，因�
     <message>
         <source>none</source>
         <translation>无</translation>
-    </message>
-    <message>
-        <source>%1, without a password</source>
-        <translation>%1，无密码</translation>
     </message>
     <message>
         <source>%1, with a password</source>
@@ -3379,6 +3423,65 @@ JSON 字段：watch 的各字段，以及 revision。etcd 不存储时间，因�
     <message>
         <source>Kubernetes</source>
         <translation>Kubernetes 集群</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::ConnectionForm</name>
+    <message>
+        <source>, </source>
+        <translation>，</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>%1, password will be saved in the keychain</source>
+        <translation>%1，密码将保存到钥匙串</translation>
+    </message>
+    <message>
+        <source>%1, password will not be saved</source>
+        <translation>%1，密码不会保存</translation>
+    </message>
+    <message>
+        <source>%1, password in the keychain</source>
+        <translation>%1，密码在钥匙串中</translation>
+    </message>
+    <message>
+        <source>%1, no saved password</source>
+        <translation>%1，未保存密码</translation>
+    </message>
+    <message>
+        <source>No certificates</source>
+        <translation>无证书</translation>
+    </message>
+    <message>
+        <source>Off</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>The system&apos;s CAs</source>
+        <translation>系统 CA</translation>
+    </message>
+    <message>
+        <source>Pinned certificate</source>
+        <translation>固定证书</translation>
+    </message>
+    <message>
+        <source>Proxy %1</source>
+        <translation>代理 %1</translation>
+    </message>
+    <message>
+        <source>SSH tunnel %1</source>
+        <translation>SSH 隧道 %1</translation>
+    </message>
+    <message>
+        <source>Kubernetes %1</source>
+        <translation>Kubernetes %1</translation>
+    </message>
+    <message>
+        <source>Direct</source>
+        <translation>直连</translation>
     </message>
 </context>
 <context>
@@ -3825,6 +3928,18 @@ JSON 字段：watch 的各字段，以及 revision。etcd 不存储时间，因�
     <message>
         <source>not needed with kubectl</source>
         <translation>使用 kubectl 时无需解析</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>，</translation>
+    </message>
+    <message>
+        <source>etcd %1</source>
+        <translation>etcd %1</translation>
+    </message>
+    <message>
+        <source>%1 of %2 nodes available</source>
+        <translation>%2 个节点中有 %1 个可用</translation>
     </message>
 </context>
 <context>
@@ -4923,6 +5038,32 @@ JSON 字段：watch 的各字段，以及 revision。etcd 不存储时间，因�
     <message>
         <source>The document has *** in place of a secret. Put in the real value before you run this.</source>
         <translation>文档中的机密已被 *** 代替。请先填入真实的值，再运行此命令。</translation>
+    </message>
+    <message>
+        <source>The framework has no drain. Lower the weight instead.</source>
+        <translation>该框架不支持摘流。请改为降低权重。</translation>
+    </message>
+    <message>
+        <source>The framework has no drain.</source>
+        <translation>该框架不支持摘流。</translation>
+    </message>
+    <message>
+        <source>The registry is read-only.</source>
+        <translation>该注册中心是只读的。</translation>
+    </message>
+    <message>
+        <source>The framework has no weights.</source>
+        <translation>该框架不支持权重。</translation>
+    </message>
+    <message>
+        <source>%1 in %2</source>
+        <comment>8 in a registry</comment>
+        <translation>%2 中的 %1 个</translation>
+    </message>
+    <message>
+        <source>%1 of the %2</source>
+        <comment>6 of the 22 instances on a host</comment>
+        <translation>%2中的 %1 个</translation>
     </message>
 </context>
 <context>
@@ -6632,10 +6773,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>永不</translation>
     </message>
     <message>
-        <source>today %1</source>
-        <translation>今天 %1</translation>
-    </message>
-    <message>
         <source>none (no TTL)</source>
         <translation>无（没有 TTL）</translation>
     </message>
@@ -8254,36 +8391,72 @@ field:/regex/   对某个字段使用正则表达式</translation>
 <context>
     <name>EtcdRegistry::KeyDetails</name>
     <message>
-        <source>Key details</source>
-        <translation>键详情</translation>
-    </message>
-    <message>
-        <source>Show instance</source>
-        <translation>显示实例</translation>
-    </message>
-    <message>
-        <source>Show lease</source>
-        <translation>显示租约</translation>
-    </message>
-    <message>
-        <source>A binary value is copied as hexadecimal digits</source>
-        <translation>二进制值将以十六进制数字复制</translation>
-    </message>
-    <message>
-        <source>Key</source>
-        <translation>键</translation>
-    </message>
-    <message>
-        <source>Status</source>
-        <translation>状态</translation>
-    </message>
-    <message>
-        <source>Copy whole value</source>
-        <translation>复制整个值</translation>
-    </message>
-    <message>
         <source>Restore...</source>
         <translation>恢复...</translation>
+    </message>
+    <message>
+        <source>Earlier</source>
+        <translation>更早</translation>
+    </message>
+    <message>
+        <source>Later</source>
+        <translation>更晚</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>值</translation>
+    </message>
+    <message>
+        <source>Find</source>
+        <translation>查找</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>复制</translation>
+    </message>
+    <message>
+        <source>Copy the whole value. A binary value is copied as hexadecimal digits.</source>
+        <translation>复制整个值。二进制值会复制为十六进制数字。</translation>
+    </message>
+    <message>
+        <source>Edit</source>
+        <translation>编辑</translation>
+    </message>
+    <message>
+        <source>Part of the value</source>
+        <translation>值的分段</translation>
+    </message>
+    <message>
+        <source>JSON</source>
+        <translation>JSON</translation>
+    </message>
+    <message>
+        <source>Text</source>
+        <translation>文本</translation>
+    </message>
+    <message>
+        <source>Hex</source>
+        <translation>十六进制</translation>
+    </message>
+    <message>
+        <source>Changes</source>
+        <translation>更改</translation>
+    </message>
+    <message>
+        <source>This is the current value.</source>
+        <translation>这是当前值。</translation>
+    </message>
+    <message>
+        <source>Restore previous...</source>
+        <translation>恢复上一个值...</translation>
+    </message>
+    <message>
+        <source>The value is empty.</source>
+        <translation>值为空。</translation>
+    </message>
+    <message>
+        <source>Part %1 of %L2</source>
+        <translation>第 %1 段，共 %L2 段</translation>
     </message>
 </context>
 <context>
@@ -8337,20 +8510,12 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>剩余 %1</translation>
     </message>
     <message>
-        <source>none</source>
-        <translation>无</translation>
-    </message>
-    <message>
         <source>%1; version %2 of %3</source>
         <translation>%1；第 %2 个版本，共 %3 个</translation>
     </message>
     <message>
         <source>Revision</source>
         <translation>修订版本</translation>
-    </message>
-    <message>
-        <source>%1, %2 of %3 left</source>
-        <translation>%1，剩余 %2 / %3</translation>
     </message>
     <message>
         <source>Lease</source>
@@ -8365,12 +8530,16 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>使用方</translation>
     </message>
     <message>
-        <source>Access</source>
-        <translation>访问权限</translation>
+        <source>Current value, read at %1.</source>
+        <translation>当前值，读取于 %1。</translation>
     </message>
     <message>
-        <source>Read at</source>
-        <translation>读取于</translation>
+        <source>Earlier value, from revision %1.</source>
+        <translation>较早的值，来自修订版本 %1。</translation>
+    </message>
+    <message>
+        <source>%1, TTL %2 / %3</source>
+        <translation>%1，TTL %2 / %3</translation>
     </message>
 </context>
 <context>
@@ -8404,6 +8573,26 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Saved the layout as %1.</source>
         <translation>布局已保存为 %1。</translation>
+    </message>
+    <message>
+        <source>Search keys</source>
+        <translation>搜索键</translation>
+    </message>
+    <message>
+        <source>Type a prefix or any text, then Enter</source>
+        <translation>输入前缀或任意文本，然后按 Enter</translation>
+    </message>
+    <message>
+        <source>Filter the leases</source>
+        <translation>筛选租约</translation>
+    </message>
+    <message>
+        <source>Filter by service, address, key or ID</source>
+        <translation>按服务、地址、键或 ID 筛选</translation>
+    </message>
+    <message>
+        <source>Write other bytes as \xNN, and a backslash as \\</source>
+        <translation>其他字节请写成 \xNN，反斜杠请写成 \\</translation>
     </message>
 </context>
 <context>
@@ -8504,10 +8693,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>仅限此用户有权读取的键</translation>
     </message>
     <message>
-        <source>%1, read-only</source>
-        <translation>%1，只读</translation>
-    </message>
-    <message>
         <source>Key, %1</source>
         <translation>键，%1</translation>
     </message>
@@ -8542,6 +8727,21 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Used by</source>
         <translation>使用方</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::KeyUsers</name>
+    <message>
+        <source>%1, read-only</source>
+        <translation>%1，只读</translation>
+    </message>
+    <message>
+        <source>%L1 more</source>
+        <translation>另有 %L1 个</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>，</translation>
     </message>
 </context>
 <context>
@@ -8586,22 +8786,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>删除...</translation>
     </message>
     <message>
-        <source>Key prefix</source>
-        <translation>键前缀</translation>
-    </message>
-    <message>
-        <source>Go to a prefix</source>
-        <translation>转到前缀</translation>
-    </message>
-    <message>
-        <source>Search keys</source>
-        <translation>搜索键</translation>
-    </message>
-    <message>
-        <source>Search all keys (Enter)</source>
-        <translation>搜索所有键（Enter）</translation>
-    </message>
-    <message>
         <source>Values too</source>
         <translation>包括值</translation>
     </message>
@@ -8618,20 +8802,56 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>重试</translation>
     </message>
     <message>
-        <source>Write other bytes as \xNN, and a backslash as \\</source>
-        <translation>其他字节请写成 \xNN，反斜杠请写成 \\</translation>
-    </message>
-    <message>
-        <source>Search progress</source>
-        <translation>搜索进度</translation>
-    </message>
-    <message>
         <source>Copy key</source>
         <translation>复制键</translation>
     </message>
     <message>
         <source>Show as services...</source>
         <translation>显示为服务...</translation>
+    </message>
+    <message>
+        <source>Starts with</source>
+        <translation>前缀</translation>
+    </message>
+    <message>
+        <source>Contains</source>
+        <translation>包含</translation>
+    </message>
+    <message>
+        <source>No keys</source>
+        <translation>没有键</translation>
+    </message>
+    <message>
+        <source>No key starts with %1</source>
+        <translation>没有键以 %1 开头</translation>
+    </message>
+    <message>
+        <source>Search all keys</source>
+        <translation>搜索所有键</translation>
+    </message>
+    <message>
+        <source>No key contains %1</source>
+        <translation>没有键包含 %1</translation>
+    </message>
+    <message>
+        <source>Search values too</source>
+        <translation>同时搜索值</translation>
+    </message>
+    <message>
+        <source>No key or value contains %1</source>
+        <translation>没有键或值包含 %1</translation>
+    </message>
+    <message>
+        <source>Clear search</source>
+        <translation>清除搜索</translation>
+    </message>
+    <message>
+        <source>v2 and v3 have separate keyspaces.</source>
+        <translation>v2 和 v3 的键空间相互独立。</translation>
+    </message>
+    <message>
+        <source>Loading...</source>
+        <translation>正在加载...</translation>
     </message>
 </context>
 <context>
@@ -9090,10 +9310,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>用于进一步拆分段的字符，如 _ 或 |</translation>
     </message>
     <message>
-        <source>Ser&amp;vice</source>
-        <translation>服务(&amp;V)</translation>
-    </message>
-    <message>
         <source>&amp;Host</source>
         <translation>主机(&amp;H)</translation>
     </message>
@@ -9120,6 +9336,14 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Noise</source>
         <translation>噪声字段</translation>
+    </message>
+    <message>
+        <source>Ser&amp;vice field</source>
+        <translation>服务字段(&amp;V)</translation>
+    </message>
+    <message>
+        <source>If no segment is the service, you can choose a field of the value.</source>
+        <translation>如果没有任何一段是服务，可以选择值中的一个字段。</translation>
     </message>
 </context>
 <context>
@@ -9170,6 +9394,21 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Unknown layout %1. Available layouts: %2.</source>
         <translation>未知布局 %1。可用的布局：%2。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::LeaseDetailsForm</name>
+    <message>
+        <source>Attached keys</source>
+        <translation>绑定的键</translation>
+    </message>
+    <message>
+        <source>Show key</source>
+        <translation>显示键</translation>
+    </message>
+    <message>
+        <source>Show instance</source>
+        <translation>显示实例</translation>
     </message>
 </context>
 <context>
@@ -9254,6 +9493,14 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>expired %1 ago</source>
         <translation>已于 %1 前过期</translation>
     </message>
+    <message>
+        <source>%1 and %2 more</source>
+        <translation>%1 及另外 %2 个</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>地址</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::LeasesView</name>
@@ -9262,28 +9509,8 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>租约</translation>
     </message>
     <message>
-        <source>Search leases</source>
-        <translation>搜索租约</translation>
-    </message>
-    <message>
-        <source>Search by hexadecimal or decimal ID, key or service</source>
-        <translation>按十六进制或十进制 ID、键或服务搜索</translation>
-    </message>
-    <message>
         <source>Revoke...</source>
         <translation>撤销租约...</translation>
-    </message>
-    <message>
-        <source>Lease details</source>
-        <translation>租约详情</translation>
-    </message>
-    <message>
-        <source>Show key</source>
-        <translation>显示键</translation>
-    </message>
-    <message>
-        <source>Show instance</source>
-        <translation>显示实例</translation>
     </message>
     <message>
         <source>Attached keys</source>
@@ -9330,20 +9557,8 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>已过期的租约不再列出。</translation>
     </message>
     <message>
-        <source>Lease</source>
-        <translation>租约</translation>
-    </message>
-    <message>
         <source>Decimal</source>
         <translation>十进制</translation>
-    </message>
-    <message>
-        <source>Remaining</source>
-        <translation>剩余</translation>
-    </message>
-    <message>
-        <source>%1 of %2, at %3</source>
-        <translation>%1 / %2（%3 时）</translation>
     </message>
     <message>
         <source>Attached</source>
@@ -9352,6 +9567,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>keys that this user may not read</source>
         <translation>此用户无权读取的键</translation>
+    </message>
+    <message>
+        <source>TTL %1 / %2, read at %3.</source>
+        <translation>TTL %1 / %2，读取于 %3。</translation>
     </message>
 </context>
 <context>
@@ -9396,6 +9615,14 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>, </source>
         <translation>、</translation>
     </message>
+    <message>
+        <source>1 instance stays registered.</source>
+        <translation>1 个实例仍保持注册。</translation>
+    </message>
+    <message>
+        <source>%L1 instances stay registered.</source>
+        <translation>%L1 个实例仍保持注册。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::LineDiff</name>
@@ -9424,6 +9651,13 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>(the Windows line ends are removed)</source>
         <translation>（移除了 Windows 换行符）</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::ListDetails</name>
+    <message>
+        <source>Close the details</source>
+        <translation>关闭详情</translation>
     </message>
 </context>
 <context>
@@ -9601,16 +9835,16 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Cannot open a window: %1. The etcd-registry command works without a display.</source>
         <translation>无法打开窗口：%1。etcd-registry 命令无需显示器即可使用。</translation>
     </message>
+    <message>
+        <source>Cannot open a window: Qt&apos;s Wayland plug-in is missing. Install the package qt6-wayland (qt6-qtwayland on Fedora).</source>
+        <translation>无法打开窗口：缺少 Qt 的 Wayland 插件。请安装 qt6-wayland 软件包（Fedora 上为 qt6-qtwayland）。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::MainWindow</name>
     <message>
         <source>&amp;Connection</source>
         <translation>连接(&amp;C)</translation>
-    </message>
-    <message>
-        <source>&amp;Scenario</source>
-        <translation>场景(&amp;S)</translation>
     </message>
     <message>
         <source>Copy &amp;as</source>
@@ -9631,10 +9865,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Colour &amp;scheme</source>
         <translation>配色方案(&amp;S)</translation>
-    </message>
-    <message>
-        <source>&amp;Key</source>
-        <translation>键(&amp;K)</translation>
     </message>
     <message>
         <source>&amp;Go</source>
@@ -10209,10 +10439,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>模拟(&amp;M)</translation>
     </message>
     <message>
-        <source>Show its &amp;key</source>
-        <translation>显示其键(&amp;K)</translation>
-    </message>
-    <message>
         <source>Delete the keys of the selected instances</source>
         <translation>删除所选实例的键</translation>
     </message>
@@ -10279,6 +10505,26 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Comes an&amp;d goes...</source>
         <translation>时有时无(&amp;D)...</translation>
+    </message>
+    <message>
+        <source>Sc&amp;enario</source>
+        <translation>场景(&amp;E)</translation>
+    </message>
+    <message>
+        <source>&amp;Keys and leases</source>
+        <translation>键和租约(&amp;K)</translation>
+    </message>
+    <message>
+        <source>Show its k&amp;ey</source>
+        <translation>显示其键(&amp;E)</translation>
+    </message>
+    <message>
+        <source>Test connection...</source>
+        <translation>测试连接...</translation>
+    </message>
+    <message>
+        <source>Instance &amp;columns...</source>
+        <translation>实例列(&amp;C)...</translation>
     </message>
 </context>
 <context>
@@ -10625,6 +10871,49 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>the node status requires the root role</source>
         <translation>查询节点状态需要 root 角色</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::NodeChangeModel</name>
+    <message>
+        <source>%1 became unreachable</source>
+        <translation>%1 变为不可达</translation>
+    </message>
+    <message>
+        <source>%1 became reachable again</source>
+        <translation>%1 恢复可达</translation>
+    </message>
+    <message>
+        <source>%1 became the leader</source>
+        <translation>%1 成为 Leader</translation>
+    </message>
+    <message>
+        <source>This app switched to %1</source>
+        <translation>本应用已切换到 %1</translation>
+    </message>
+    <message>
+        <source>This app switched from %1 to %2</source>
+        <translation>本应用已从 %1 切换到 %2</translation>
+    </message>
+    <message>
+        <source>This app lost its connection</source>
+        <translation>本应用的连接已断开</translation>
+    </message>
+    <message>
+        <source>This app reconnected to %1</source>
+        <translation>本应用已重新连接到 %1</translation>
+    </message>
+    <message>
+        <source>The cluster lost quorum</source>
+        <translation>集群失去法定人数</translation>
+    </message>
+    <message>
+        <source>The cluster regained quorum</source>
+        <translation>集群恢复法定人数</translation>
+    </message>
+    <message>
+        <source>The cluster was rebuilt</source>
+        <translation>集群已重建</translation>
     </message>
 </context>
 <context>
@@ -10985,14 +11274,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>v3 数据库的大小。超出配额后 etcd 会拒绝写入。若节点未报告配额，则假定为 etcd 的默认值。</translation>
     </message>
     <message>
-        <source>Committed raft entries that the node has not applied yet (a lower bound).</source>
-        <translation>已提交但节点尚未应用的 raft 日志条目数（下限）。</translation>
-    </message>
-    <message>
-        <source>Expiry date of the server certificate.</source>
-        <translation>服务器证书的到期日期。</translation>
-    </message>
-    <message>
         <source>Endpoint</source>
         <translation>端点</translation>
     </message>
@@ -11048,52 +11329,94 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Writes go through the leader. A learner replicates them but does not vote. This app uses a spare only while no host of the connection works.</source>
         <translation>写入都经过 Leader。Learner 复制写入，但不参与投票。仅当连接中的主机都不可用时，本应用才使用备用成员。</translation>
     </message>
+    <message>
+        <source>Storage quota exceeded (NOSPACE alarm)</source>
+        <translation>已超出存储配额（NOSPACE 告警）</translation>
+    </message>
+    <message>
+        <source>Alarm: %1</source>
+        <translation>告警：%1</translation>
+    </message>
+    <message>
+        <source>Raft lag: %L1</source>
+        <translation>Raft 滞后：%L1</translation>
+    </message>
+    <message>
+        <source>Certificate valid until %1</source>
+        <translation>证书有效期至 %1</translation>
+    </message>
+    <message>
+        <source>Client certificate valid until %1</source>
+        <translation>客户端证书有效期至 %1</translation>
+    </message>
+    <message>
+        <source>This connection goes through a forwarded port or a load balancer, so the member&apos;s advertised address is not reachable from here.</source>
+        <translation>此连接经过端口转发或负载均衡器，因此从这里无法访问该成员通告的地址。</translation>
+    </message>
+    <message>
+        <source>No alarms</source>
+        <translation>无告警</translation>
+    </message>
+    <message>
+        <source>Last error at %1: %2</source>
+        <translation>最近的错误（%1）：%2</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <comment>310 MiB of 2.0 GiB</comment>
+        <translation>%1 / %2</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Database</source>
+        <translation>数据库</translation>
+    </message>
+    <message>
+        <source>State unknown: not reachable from here</source>
+        <translation>状态未知：从这里不可达</translation>
+    </message>
+    <message>
+        <source>at least %1</source>
+        <comment>at least 4 min</comment>
+        <translation>至少 %1</translation>
+    </message>
+    <message>
+        <source>Unreachable for %1</source>
+        <translation>不可达，已持续 %1</translation>
+    </message>
+    <message>
+        <source>Unreachable for %1: %2</source>
+        <translation>不可达，已持续 %1：%2</translation>
+    </message>
+    <message>
+        <source>No leader for %1</source>
+        <translation>无 Leader，已持续 %1</translation>
+    </message>
+    <message>
+        <source>Alarms unknown: %1</source>
+        <translation>告警状态未知：%1</translation>
+    </message>
+    <message>
+        <source>spare in use</source>
+        <translation>备用，使用中</translation>
+    </message>
+    <message>
+        <source>in use</source>
+        <translation>使用中</translation>
+    </message>
+    <message>
+        <source>spare</source>
+        <translation>备用</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::NodesPanel</name>
     <message>
-        <source>no node is reachable</source>
-        <translation>没有可达的节点</translation>
-    </message>
-    <message>
-        <source>None</source>
-        <translation>无</translation>
-    </message>
-    <message>
-        <source>Unknown: %1</source>
-        <translation>未知：%1</translation>
-    </message>
-    <message>
-        <source>Alarms</source>
-        <translation>告警</translation>
-    </message>
-    <message>
-        <source>Client certificate</source>
-        <translation>客户端证书</translation>
-    </message>
-    <message>
-        <source>Valid until %1</source>
-        <translation>有效期至 %1</translation>
-    </message>
-    <message>
-        <source>Last error</source>
-        <translation>最近的错误</translation>
-    </message>
-    <message>
-        <source>%1  %2</source>
-        <translation>%1  %2</translation>
-    </message>
-    <message>
         <source>Nodes</source>
         <translation>节点</translation>
-    </message>
-    <message>
-        <source>Recent failovers</source>
-        <translation>最近的故障转移</translation>
-    </message>
-    <message>
-        <source>Alarms, client certificate and errors</source>
-        <translation>告警、客户端证书和错误</translation>
     </message>
     <message>
         <source>Copy &amp;endpoint</source>
@@ -11102,10 +11425,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>None seen by this app</source>
         <translation>本应用未观察到</translation>
-    </message>
-    <message>
-        <source>Leader elections and endpoint switches seen by this app</source>
-        <translation>本应用观察到的 Leader 选举和端点切换</translation>
     </message>
     <message>
         <source>Checking...</source>
@@ -11120,12 +11439,8 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>%1 / %2 从本机可达</translation>
     </message>
     <message>
-        <source>Other members</source>
-        <translation>其他成员</translation>
-    </message>
-    <message>
-        <source>State unknown. This connection goes through a forwarded port or a load balancer, and their advertised addresses are not reachable from here.</source>
-        <translation>状态未知。此连接经由端口转发或负载均衡器，从本机无法访问它们公布的地址。</translation>
+        <source>Recent changes</source>
+        <translation>最近的变化</translation>
     </message>
 </context>
 <context>
@@ -11145,6 +11460,13 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Join agai&amp;n</source>
         <translation>重新注册(&amp;N)</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::NotificationClicks</name>
+    <message>
+        <source>Show</source>
+        <translation>显示</translation>
     </message>
 </context>
 <context>
@@ -11248,10 +11570,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>全局搜索</translation>
     </message>
     <message>
-        <source>An action, service, namespace, connection or setting</source>
-        <translation>操作、服务、命名空间、连接或设置</translation>
-    </message>
-    <message>
         <source>Name</source>
         <translation>名称</translation>
     </message>
@@ -11260,39 +11578,47 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>搜索结果</translation>
     </message>
     <message>
-        <source>open tab</source>
+        <source>A service, host, action, connection or setting</source>
+        <translation>服务、主机、操作、连接或设置</translation>
+    </message>
+    <message>
+        <source>Nothing found. Try fewer words.</source>
+        <translation>未找到任何内容。请减少关键词。</translation>
+    </message>
+    <message>
+        <source>Enter runs it.</source>
+        <translation>按回车键执行。</translation>
+    </message>
+    <message>
+        <source>Enter opens it.</source>
+        <translation>按回车键打开。</translation>
+    </message>
+    <message>
+        <source>Open tab</source>
         <translation>已打开的标签页</translation>
     </message>
     <message>
-        <source>registry</source>
-        <translation>注册中心</translation>
+        <source>Host</source>
+        <translation>主机</translation>
     </message>
     <message>
-        <source>namespace</source>
+        <source>Namespace</source>
         <translation>命名空间</translation>
     </message>
     <message>
-        <source>service</source>
-        <translation>服务</translation>
+        <source>Registry</source>
+        <translation>注册中心</translation>
     </message>
     <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>%1 / %2</source>
-        <translation>%1 / %2</translation>
-    </message>
-    <message>
-        <source>saved connection</source>
+        <source>Saved connection</source>
         <translation>已保存的连接</translation>
     </message>
     <message>
-        <source>connection</source>
+        <source>Connection</source>
         <translation>连接</translation>
     </message>
     <message>
-        <source>setting</source>
+        <source>Setting</source>
         <translation>设置</translation>
     </message>
 </context>
@@ -11373,6 +11699,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>%1 in %2?</source>
         <comment>an action in a cluster</comment>
         <translation>要在 %2 中%1吗？</translation>
+    </message>
+    <message>
+        <source>These instances are not changed.</source>
+        <translation>这些实例不会被更改。</translation>
     </message>
 </context>
 <context>
@@ -11712,14 +12042,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
 <context>
     <name>EtcdRegistry::ProfileDialog</name>
     <message>
-        <source>Saved connection</source>
-        <translation>已保存的连接</translation>
-    </message>
-    <message>
-        <source>&amp;Test connection</source>
-        <translation>测试连接(&amp;T)</translation>
-    </message>
-    <message>
         <source>&amp;Cancel</source>
         <translation>取消(&amp;C)</translation>
     </message>
@@ -11732,14 +12054,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>名称(&amp;M)</translation>
     </message>
     <message>
-        <source>e.g. prod-eu</source>
-        <translation>如 prod-eu</translation>
-    </message>
-    <message>
-        <source>none</source>
-        <translation>无</translation>
-    </message>
-    <message>
         <source>Folder</source>
         <translation>文件夹</translation>
     </message>
@@ -11748,28 +12062,12 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>文件夹(&amp;F)</translation>
     </message>
     <message>
-        <source>&amp;Environment</source>
-        <translation>环境(&amp;E)</translation>
-    </message>
-    <message>
         <source>Automatic</source>
         <translation>自动</translation>
     </message>
     <message>
-        <source>C&amp;olour</source>
-        <translation>颜色(&amp;O)</translation>
-    </message>
-    <message>
-        <source>Co&amp;nnection</source>
-        <translation>连接(&amp;N)</translation>
-    </message>
-    <message>
         <source>e.g. %1</source>
         <translation>如 %1</translation>
-    </message>
-    <message>
-        <source>&amp;Read-only: block all changes from this app</source>
-        <translation>只读：禁止本应用做任何更改(&amp;R)</translation>
     </message>
     <message>
         <source>Browse...</source>
@@ -11788,10 +12086,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>留空则使用钥匙串或提示输入</translation>
     </message>
     <message>
-        <source>Prompted for in each session</source>
-        <translation>每次会话时提示输入</translation>
-    </message>
-    <message>
         <source>&amp;User</source>
         <translation>用户(&amp;U)</translation>
     </message>
@@ -11800,24 +12094,12 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>密码(&amp;W)</translation>
     </message>
     <message>
-        <source>C&amp;A certificate</source>
-        <translation>CA 证书(&amp;A)</translation>
-    </message>
-    <message>
-        <source>Client cert&amp;ificate</source>
-        <translation>客户端证书(&amp;I)</translation>
-    </message>
-    <message>
         <source>Client &amp;key</source>
         <translation>客户端私钥(&amp;K)</translation>
     </message>
     <message>
         <source>Key &amp;passphrase</source>
         <translation>私钥口令(&amp;P)</translation>
-    </message>
-    <message>
-        <source>TLS ser&amp;ver name</source>
-        <translation>TLS 服务器名称(&amp;V)</translation>
     </message>
     <message>
         <source>defaults to host</source>
@@ -11836,32 +12118,8 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>如 ops@bastion</translation>
     </message>
     <message>
-        <source>Enter a name for the connection.</source>
-        <translation>请输入连接的名称。</translation>
-    </message>
-    <message>
-        <source>Expected services fi&amp;le</source>
-        <translation>预期服务文件(&amp;L)</translation>
-    </message>
-    <message>
-        <source>Kubernetes</source>
-        <translation>Kubernetes 集群</translation>
-    </message>
-    <message>
-        <source>Runs kubectl port-forward. Needs one host above.</source>
-        <translation>将运行 kubectl port-forward。请在上方填写一个主机。</translation>
-    </message>
-    <message>
-        <source>Ku&amp;beconfig context</source>
-        <translation>Kubeconfig 上下文(&amp;B)</translation>
-    </message>
-    <message>
         <source>Namespace</source>
         <translation>命名空间</translation>
-    </message>
-    <message>
-        <source>Service or po&amp;d</source>
-        <translation>Service 或 Pod(&amp;D)</translation>
     </message>
     <message>
         <source>e.g. svc/etcd or pod/etcd-0</source>
@@ -11872,20 +12130,152 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>例如 default</translation>
     </message>
     <message>
-        <source>Authentication</source>
-        <translation>身份认证</translation>
-    </message>
-    <message>
-        <source>TLS certificates</source>
-        <translation>TLS 证书</translation>
-    </message>
-    <message>
-        <source>Proxy or tunnel</source>
-        <translation>代理或隧道</translation>
-    </message>
-    <message>
         <source>&amp;Quiet: raise no alarms for stops and restarts</source>
         <translation>静默：停止和重启不触发告警(&amp;Q)</translation>
+    </message>
+    <message>
+        <source>&amp;Address</source>
+        <translation>地址(&amp;A)</translation>
+    </message>
+    <message>
+        <source>One node is enough. You can also paste etcdctl&apos;s flags.</source>
+        <translation>填写一个节点即可。也可以粘贴 etcdctl 的参数。</translation>
+    </message>
+    <message>
+        <source>En&amp;vironment</source>
+        <translation>环境(&amp;V)</translation>
+    </message>
+    <message>
+        <source>Development</source>
+        <translation>开发环境</translation>
+    </message>
+    <message>
+        <source>Optional. Press it again to unset it.</source>
+        <translation>可选。再按一次可取消。</translation>
+    </message>
+    <message>
+        <source>Staging</source>
+        <translation>预发布环境</translation>
+    </message>
+    <message>
+        <source>Production</source>
+        <translation>生产环境</translation>
+    </message>
+    <message>
+        <source>&amp;Read-only</source>
+        <translation>只读(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Block all changes from this app</source>
+        <translation>禁止本应用做任何更改</translation>
+    </message>
+    <message>
+        <source>Si&amp;gn-in</source>
+        <translation>登录(&amp;G)</translation>
+    </message>
+    <message>
+        <source>T&amp;LS</source>
+        <translation>TLS(&amp;L)</translation>
+    </message>
+    <message>
+        <source>CA cert&amp;ificate</source>
+        <translation>CA 证书(&amp;I)</translation>
+    </message>
+    <message>
+        <source>Client certi&amp;ficate</source>
+        <translation>客户端证书(&amp;F)</translation>
+    </message>
+    <message>
+        <source>Server name</source>
+        <translation>服务器名称</translation>
+    </message>
+    <message>
+        <source>R&amp;oute</source>
+        <translation>连接方式(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Ku&amp;bernetes context</source>
+        <translation>Kubernetes 上下文(&amp;B)</translation>
+    </message>
+    <message>
+        <source>Service or &amp;pod</source>
+        <translation>Service 或 Pod(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Kubernetes runs kubectl port-forward, and needs one host above.</source>
+        <translation>Kubernetes 方式将运行 kubectl port-forward，请在上方填写一个主机。</translation>
+    </message>
+    <message>
+        <source>Mor&amp;e</source>
+        <translation>更多(&amp;E)</translation>
+    </message>
+    <message>
+        <source>Colo&amp;ur</source>
+        <translation>颜色(&amp;U)</translation>
+    </message>
+    <message>
+        <source>E&amp;xpected services</source>
+        <translation>预期服务(&amp;X)</translation>
+    </message>
+    <message>
+        <source>&amp;Details...</source>
+        <translation>详情(&amp;D)...</translation>
+    </message>
+    <message>
+        <source>&amp;Test</source>
+        <translation>测试(&amp;T)</translation>
+    </message>
+    <message>
+        <source>The test changes nothing on the cluster.</source>
+        <translation>测试不会更改集群中的任何内容。</translation>
+    </message>
+    <message>
+        <source>Co&amp;nnect</source>
+        <translation>连接(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Save the connection, and open it</source>
+        <translation>保存并打开连接</translation>
+    </message>
+    <message>
+        <source>New connection</source>
+        <translation>新建连接</translation>
+    </message>
+    <message>
+        <source>Edit connection</source>
+        <translation>编辑连接</translation>
+    </message>
+    <message>
+        <source>This build has no keychain support.</source>
+        <translation>此构建不支持钥匙串。</translation>
+    </message>
+    <message>
+        <source>optional</source>
+        <translation>可选</translation>
+    </message>
+    <message>
+        <source>Can&apos;t be saved. %1</source>
+        <translation>无法保存。%1</translation>
+    </message>
+    <message>
+        <source>Will be saved in the system keychain.</source>
+        <translation>将保存到系统钥匙串。</translation>
+    </message>
+    <message>
+        <source>Quiet</source>
+        <translation>静默</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>，</translation>
+    </message>
+    <message>
+        <source>Enter the user that this password belongs to.</source>
+        <translation>请输入此密码所属的用户。</translation>
+    </message>
+    <message>
+        <source>Testing...</source>
+        <translation>正在测试...</translation>
     </message>
 </context>
 <context>
@@ -13020,10 +13410,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
 <context>
     <name>EtcdRegistry::SavedConnections</name>
     <message>
-        <source>Save&amp;d connections</source>
-        <translation>已保存的连接(&amp;D)</translation>
-    </message>
-    <message>
         <source>M&amp;ore</source>
         <translation>更多(&amp;O)</translation>
     </message>
@@ -13032,16 +13418,8 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>搜索</translation>
     </message>
     <message>
-        <source>Search saved connections</source>
-        <translation>搜索已保存的连接</translation>
-    </message>
-    <message>
         <source>Ne&amp;w...</source>
         <translation>新建(&amp;W)...</translation>
-    </message>
-    <message>
-        <source>Saved connections</source>
-        <translation>已保存的连接</translation>
     </message>
     <message>
         <source>&amp;Duplicate</source>
@@ -13092,12 +13470,24 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>导出连接</translation>
     </message>
     <message>
-        <source>The secret was not saved, so you will be prompted for it. %1</source>
-        <translation>密码未保存，连接时会提示输入。%1</translation>
-    </message>
-    <message>
         <source>Ed&amp;it...</source>
         <translation>编辑(&amp;I)...</translation>
+    </message>
+    <message>
+        <source>Save&amp;d and recent connections</source>
+        <translation>已保存和最近的连接(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Search connections</source>
+        <translation>搜索连接</translation>
+    </message>
+    <message>
+        <source>Saved and recent connections</source>
+        <translation>已保存和最近的连接</translation>
+    </message>
+    <message>
+        <source>not saved</source>
+        <translation>未保存</translation>
     </message>
 </context>
 <context>
@@ -13260,6 +13650,18 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>&amp;Cancel</source>
         <translation>取消(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Add an entry for each service, such as:</source>
+        <translation>为每个服务添加一项，例如：</translation>
+    </message>
+    <message>
+        <source>Add a registration first.</source>
+        <translation>请先添加一个注册。</translation>
+    </message>
+    <message>
+        <source>A scenario registers test instances, which can crash, flap or change on a schedule. Add a registration, or open a file.</source>
+        <translation>场景会注册测试实例，它们可按计划崩溃、抖动或变更。请添加一个注册，或打开文件。</translation>
     </message>
 </context>
 <context>
@@ -14035,6 +14437,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Filter by service or host</source>
         <translation>按服务或主机筛选</translation>
     </message>
+    <message>
+        <source>Select instances of one service to compare them.</source>
+        <translation>请选择同一服务的实例进行比较。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::SessionSecrets</name>
@@ -14050,16 +14456,8 @@ field:/regex/   对某个字段使用正则表达式</translation>
 <context>
     <name>EtcdRegistry::SettingsDialog</name>
     <message>
-        <source>No matching settings.</source>
-        <translation>没有匹配的设置。</translation>
-    </message>
-    <message>
         <source>Settings</source>
         <translation>设置</translation>
-    </message>
-    <message>
-        <source>Find a setting</source>
-        <translation>查找设置</translation>
     </message>
     <message>
         <source>&amp;Close</source>
@@ -14106,34 +14504,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>关闭</translation>
     </message>
     <message>
-        <source>Instance table</source>
-        <translation>实例表格</translation>
-    </message>
-    <message>
-        <source>Colum&amp;ns</source>
-        <translation>列(&amp;N)</translation>
-    </message>
-    <message>
-        <source>e.g. %1</source>
-        <translation>如 %1</translation>
-    </message>
-    <message>
-        <source>Col&amp;umns from the document</source>
-        <translation>来自文档的列(&amp;U)</translation>
-    </message>
-    <message>
-        <source>Each connection keeps its own columns.</source>
-        <translation>每个连接保留各自的列。</translation>
-    </message>
-    <message>
-        <source>Default for new connections. Each connection then keeps its own columns.</source>
-        <translation>用作新连接的默认值。之后每个连接保留各自的列。</translation>
-    </message>
-    <message>
-        <source>Times</source>
-        <translation>时间</translation>
-    </message>
-    <message>
         <source>&amp;Show times in</source>
         <translation>时间显示为(&amp;S)</translation>
     </message>
@@ -14156,10 +14526,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Leases beyond this budget are shown as not checked.</source>
         <translation>超出此预算的租约显示为未检查。</translation>
-    </message>
-    <message>
-        <source>Journal folder</source>
-        <translation>事件日志文件夹</translation>
     </message>
     <message>
         <source>C&amp;hange...</source>
@@ -14214,10 +14580,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
 Production clusters always require confirmation.</source>
         <translation>若关闭此项，将不经询问直接注销你的注册。
 生产集群始终需要确认。</translation>
-    </message>
-    <message>
-        <source>Keyboard</source>
-        <translation>键盘</translation>
     </message>
     <message>
         <source>Keyboard sho&amp;rtcuts...</source>
@@ -14607,14 +14969,6 @@ This can&apos;t be undone.</source>
         <translation>取消(&amp;A)</translation>
     </message>
     <message>
-        <source>Tr&amp;y again</source>
-        <translation>重试(&amp;Y)</translation>
-    </message>
-    <message>
-        <source>&amp;Recent connections</source>
-        <translation>最近的连接(&amp;R)</translation>
-    </message>
-    <message>
         <source>No cluster yet?</source>
         <translation>还没有集群？</translation>
     </message>
@@ -14641,14 +14995,6 @@ This can&apos;t be undone.</source>
     <message>
         <source>Parsed connection</source>
         <translation>解析后的连接</translation>
-    </message>
-    <message>
-        <source>Recent connections</source>
-        <translation>最近的连接</translation>
-    </message>
-    <message>
-        <source>Remove from this list (Delete)</source>
-        <translation>从此列表中移除（Delete）</translation>
     </message>
     <message>
         <source>Connecting...</source>
@@ -15714,6 +16060,21 @@ This can&apos;t be undone.</source>
     </message>
 </context>
 <context>
+    <name>EtcdRegistry::TypedSecrets</name>
+    <message>
+        <source>The secret was not saved, so you will be prompted for it in later sessions. %1</source>
+        <translation>密码未保存，以后的会话中会提示输入。%1</translation>
+    </message>
+    <message>
+        <source>The password of %1 was saved in the system keychain.</source>
+        <translation>%1 的密码已保存到系统钥匙串。</translation>
+    </message>
+    <message>
+        <source>The key passphrase of %1 was saved in the system keychain.</source>
+        <translation>%1 的私钥口令已保存到系统钥匙串。</translation>
+    </message>
+</context>
+<context>
     <name>EtcdRegistry::UndoStack</name>
     <message>
         <source>Cancelled. Nothing was changed.</source>
@@ -15860,57 +16221,6 @@ This can&apos;t be undone.</source>
     </message>
 </context>
 <context>
-    <name>EtcdRegistry::ValueView</name>
-    <message>
-        <source>Earlier</source>
-        <translation>更早</translation>
-    </message>
-    <message>
-        <source>Later</source>
-        <translation>更晚</translation>
-    </message>
-    <message>
-        <source>JSON</source>
-        <translation>JSON</translation>
-    </message>
-    <message>
-        <source>Text</source>
-        <translation>文本</translation>
-    </message>
-    <message>
-        <source>Hex</source>
-        <translation>十六进制</translation>
-    </message>
-    <message>
-        <source>Changes</source>
-        <translation>更改</translation>
-    </message>
-    <message>
-        <source>Show the next revision</source>
-        <translation>显示下一个修订版本</translation>
-    </message>
-    <message>
-        <source>Value</source>
-        <translation>值</translation>
-    </message>
-    <message>
-        <source>Part of the value</source>
-        <translation>值的分段</translation>
-    </message>
-    <message>
-        <source>Show the previous revision</source>
-        <translation>显示上一个修订版本</translation>
-    </message>
-    <message>
-        <source>The value is empty.</source>
-        <translation>值为空。</translation>
-    </message>
-    <message>
-        <source>Part %1 of %L2</source>
-        <translation>第 %1 段，共 %L2 段</translation>
-    </message>
-</context>
-<context>
     <name>EtcdRegistry::Wall</name>
     <message>
         <source>&amp;Mask addresses</source>
@@ -15927,16 +16237,6 @@ This can&apos;t be undone.</source>
     <message>
         <source>cluster</source>
         <translation>集群</translation>
-    </message>
-    <message>
-        <source>last: %1 just now</source>
-        <comment>last: late just now</comment>
-        <translation>最近：刚刚%1</translation>
-    </message>
-    <message>
-        <source>last: %1 %2 ago</source>
-        <comment>last: joined 3 min ago</comment>
-        <translation>最近：%2前%1</translation>
     </message>
     <message numerus="yes">
         <source>and %Ln more, all healthy</source>
@@ -15972,24 +16272,12 @@ This can&apos;t be undone.</source>
         <translation>%1：%2</translation>
     </message>
     <message>
-        <source>%1 down</source>
-        <translation>%1 个不可用</translation>
-    </message>
-    <message>
-        <source>%1 degraded</source>
-        <translation>%1 个降级</translation>
-    </message>
-    <message>
         <source>%1 unknown</source>
         <translation>%1 个未知</translation>
     </message>
     <message>
         <source>%1 healthy</source>
         <translation>%1 个健康</translation>
-    </message>
-    <message>
-        <source>Services: %1 · %2</source>
-        <translation>服务：%1 · %2</translation>
     </message>
     <message>
         <source>, </source>
@@ -16002,12 +16290,38 @@ This can&apos;t be undone.</source>
         </translation>
     </message>
     <message>
-        <source>%1 gone</source>
-        <translation>%1 个已消失</translation>
+        <source>1 service</source>
+        <translation>1 个服务</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln services</source>
+        <translation>
+            <numerusform>%Ln 个服务</numerusform>
+        </translation>
     </message>
     <message>
-        <source>%1 smaller</source>
-        <translation>%1 个实例减少</translation>
+        <source>1 node</source>
+        <translation>1 个节点</translation>
+    </message>
+    <message>
+        <source>%1 of %2 nodes</source>
+        <translation>%1 / %2 个节点</translation>
+    </message>
+    <message>
+        <source>Showing services in full screen</source>
+        <translation>正在全屏显示服务</translation>
+    </message>
+    <message>
+        <source>Not all services have been checked</source>
+        <translation>尚未检查所有服务</translation>
+    </message>
+    <message>
+        <source>All services are healthy</source>
+        <translation>所有服务均健康</translation>
+    </message>
+    <message>
+        <source>%1 finished</source>
+        <translation>%1 个已结束</translation>
     </message>
 </context>
 <context>
