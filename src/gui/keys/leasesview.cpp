@@ -12,7 +12,7 @@
 #include "model/base/timetext.h"
 #include "model/keys/keytext.h"
 #include "model/session/session.h"
-#include "ui_leasedetails.h"
+#include "ui_leasesview.h"
 
 #include <QClipboard>
 #include <QGuiApplication>

@@ -8,7 +8,7 @@
 #include "gui/widgets/noticebar.h"
 #include "gui/widgets/pagelayout.h"
 #include "gui/widgets/scrollview.h"
-#include "ui_listdetails.h"
+#include "ui_listpage.h"
 
 #include <QAbstractItemView>
 #include <QFocusEvent>
