@@ -10876,10 +10876,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
 <context>
     <name>EtcdRegistry::NodeChangeModel</name>
     <message>
-        <source>%1 became unreachable</source>
-        <translation>%1 变为不可达</translation>
-    </message>
-    <message>
         <source>%1 became reachable again</source>
         <translation>%1 恢复可达</translation>
     </message>
@@ -10914,6 +10910,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>The cluster was rebuilt</source>
         <translation>集群已重建</translation>
+    </message>
+    <message>
+        <source>%1 was found unreachable</source>
+        <translation>发现 %1 无法访问</translation>
     </message>
 </context>
 <context>
@@ -12254,10 +12254,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>可选</translation>
     </message>
     <message>
-        <source>Can&apos;t be saved. %1</source>
-        <translation>无法保存。%1</translation>
-    </message>
-    <message>
         <source>Will be saved in the system keychain.</source>
         <translation>将保存到系统钥匙串。</translation>
     </message>
@@ -12276,6 +12272,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Testing...</source>
         <translation>正在测试...</translation>
+    </message>
+    <message>
+        <source>This secret can&apos;t be saved. %1</source>
+        <translation>无法保存此敏感信息。%1</translation>
     </message>
 </context>
 <context>
@@ -13342,10 +13342,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>它将替换修订版本 %1。</translation>
     </message>
     <message>
-        <source>Secrets keep their exact values.</source>
-        <translation>敏感信息保持其原值。</translation>
-    </message>
-    <message>
         <source>The key stays on its lease.</source>
         <translation>该键仍绑定原租约。</translation>
     </message>
@@ -13368,6 +13364,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Nothing was restored, because the key has expired or was deleted. It is not created again.</source>
         <translation>未恢复，因为该键已过期或已被删除。不会重新创建它。</translation>
+    </message>
+    <message>
+        <source>Masked secrets are restored exactly.</source>
+        <translation>被遮盖的敏感信息将按原值恢复。</translation>
     </message>
 </context>
 <context>

@@ -540,7 +540,11 @@ QList<Step> troubleSteps(CrowdedCluster &cluster)
              child<QAbstractButton>(window, u"historyInstancesPage"_s)->click();
              waitUntilVisible(window, u"pastBanner"_s);
          }},
-        {"no-quorum", [killNode](MainWindow &window) { killNode(window, 1); }},
+        {"no-quorum",
+         [killNode](MainWindow &window) {
+             killNode(window, 1);
+             waitUntilVisible(window, u"cause"_s);
+         }},
     };
 }
 

@@ -5,6 +5,7 @@
 #include "gui/edit/editcommands.h"
 #include "gui/edit/instancelist.h"
 #include "isolatedtest.h"
+#include "layout/layouts.h"
 #include "model/rows/registrytitles.h"
 #include "testmain.h"
 #include "testwindow.h"
@@ -78,8 +79,9 @@ private Q_SLOTS:
 
     void rowsDifferAtAnyWidth()
     {
-        const QList<Instance> instances =
+        QList<Instance> instances =
             instancesNamed(u"^(vat-|customer|cart|orders|ledger|inventory)"_s);
+        instances.removeIf([](const Instance &each) { return isInferred(each.registry); });
         commands().leave(instances);
         auto *dialog = child<ConfirmDialog>(m_window->page(), {});
         child<QAbstractButton>(*dialog, u"details"_s)->click();
@@ -87,7 +89,7 @@ private Q_SLOTS:
             dialog->resize(width, dialog->height());
             drainEvents();
             QStringList services = shownColumn(*child<DialogTable>(*dialog, u"traffic"_s), 0);
-            QCOMPARE(services.size(), 13);
+            QCOMPARE(services.size(), 11);
             QVERIFY2(services.removeDuplicates() == 0, qPrintable(services.join(u'\n')));
 
             auto *list = child<InstanceList>(*dialog, {});

@@ -137,6 +137,14 @@ private Q_SLOTS:
                      u"3 in /acme/discovery"_s, u"The registry is read-only."_s}));
         QCOMPARE(button->text().remove(u'&'), u"Drain 2 instances"_s);
 
+        const int folded = dialog->height();
+        auto *fold = child<QAbstractButton>(*dialog, u"details"_s);
+        fold->click();
+        QTRY_VERIFY(dialog->height() > folded);
+        QCOMPARE_LE(dialog->geometry().bottom(), dialog->screen()->availableGeometry().bottom());
+        fold->click();
+        QTRY_COMPARE(dialog->height(), folded);
+
         button->click();
         QTRY_COMPARE(labelsIn(m_window->page()).filter(u"Drained "_s),
                      QStringList{u"Drained 2 of 14 instances. 12 instances stay in traffic."_s});

@@ -148,7 +148,7 @@ void TestMeasures::dialogsGrow()
 
     const auto editor = [] { return ScenarioDialog().size(); };
     const QSize room = QGuiApplication::primaryScreen()->availableGeometry().size();
-    QCOMPARE(with(4, editor), room);
+    QCOMPARE(with(4, editor), room - QSize(0, Measures::titleBarHeight));
 }
 
 QTEST_MAIN(TestMeasures)

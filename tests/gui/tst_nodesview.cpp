@@ -74,7 +74,7 @@ private Q_SLOTS:
         QVERIFY(etcd.kill(0));
         TRY_MATCHES(paintedRow(table, 0),
                     uR"(^node1 \S+ Unreachable for \d+ s: Connection refused)"_s);
-        TRY_MATCHES(changesIn(window), u"node1 became unreachable"_s);
+        TRY_MATCHES(changesIn(window), u"node1 was found unreachable"_s);
         TRY_MATCHES(changesIn(window), u"node[23] became the leader"_s);
         TRY_MATCHES(changesIn(window), u"This app (switched from node1|reconnected) to node[23]"_s);
         TRY_MATCHES(QString(paintedRow(table, 1) + paintedRow(table, 2)), u"spare in use"_s);

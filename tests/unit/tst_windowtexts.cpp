@@ -103,9 +103,9 @@ void TestWindowTexts::tellsHowFreshItIs_data()
     row("catching up after a failure", Freshness::CatchingUp, Means::Watch, true, shown,
         InstanceState::Expiring, u"Catching up: %1"_s);
     row("stale", Freshness::Stale, Means::Watch, true, shown, InstanceState::Late,
-        u"Stale since 12:00:00: %1"_s);
+        u"Stale since 2026-01-02 12:00:00: %1"_s);
     row("stale while paused", Freshness::Stale, Means::Watch, true, true, InstanceState::Late,
-        u"Stale since 12:00:00: %1"_s);
+        u"Stale since 2026-01-02 12:00:00: %1"_s);
 }
 
 void TestWindowTexts::tellsHowFreshItIs()
@@ -135,14 +135,16 @@ void TestWindowTexts::tellsSilence()
     status.heard = start;
     status.heardAt = noon;
     QCOMPARE(statusText(status, false, start + 500ms).text, u"Connected, updated just now"_s);
-    QCOMPARE(statusText(status, false, start + 5s).text, u"No response since 12:00:00"_s);
+    QCOMPARE(statusText(status, false, start + 5s).text,
+             u"No response since 2026-01-02 12:00:00"_s);
     status.freshness = LiveStatus::Freshness::CatchingUp;
     status.error = Error{.code = Error::Code::Timeout};
     QVERIFY(statusText(status, false, start + 1s).text.startsWith("Catching up: "_L1));
-    QVERIFY(statusText(status, false, start + 5s).text.startsWith("Stale since 12:00:00: "_L1));
+    QVERIFY(statusText(status, false, start + 5s)
+                .text.startsWith("Stale since 2026-01-02 12:00:00: "_L1));
     QCOMPARE(clusterText(status, 3, start + 5s), u"Last response from a:2379 · 3 nodes"_s);
     QCOMPARE(farText(status, {}, false, 0, start + 5s).text,
-             u"Connection lost: showing data from 12:00:00"_s);
+             u"Connection lost: showing data from 2026-01-02 12:00:00"_s);
 }
 
 void TestWindowTexts::tellsWhoAnswers()
@@ -193,7 +195,7 @@ void TestWindowTexts::tellsWhoIsAway()
     QVERIFY(isNoneThere(allAway));
     QCOMPARE(
         troubleText(status, allAway),
-        u"No node is reachable. Can't connect to a:2379, b:2379 (refused). Check the address and port, and that etcd is running. Timed out waiting for c:2379. Check the node and the network. If they are slow, raise timeout= and deadline= in the connection string. Showing data from 12:00:00."_s);
+        u"No node is reachable. Can't connect to a:2379, b:2379 (refused). Check the address and port, and that etcd is running. Timed out waiting for c:2379. Check the node and the network. If they are slow, raise timeout= and deadline= in the connection string. Showing data from 2026-01-02 12:00:00."_s);
     QVERIFY(!isNoneThere({node(u"a"_s, false), node(u"b"_s, true)}));
     Node stranger = node(u"b"_s, true);
     stranger.lastError->code = Error::Code::OtherCluster;
@@ -202,20 +204,21 @@ void TestWindowTexts::tellsWhoIsAway()
 
 void TestWindowTexts::tellsTimes()
 {
+    const QDateTime now = QDateTime::currentDateTime();
+    QCOMPARE(withoutToday(u"%1 to %2"_s.arg(dateTimeText(noon), dateTimeText(now))),
+             u"2026-01-02 12:00:00 to "_s + recentTimeText(now));
     Row row = rowOf({});
     SeenTimes times = seenTimes(row, start, noon);
-    QCOMPARE(times.first, u"today 11:59:00"_s);
+    QCOMPARE(times.first, u"2026-01-02 11:59:00"_s);
     QCOMPARE(times.changed, u"not since it joined"_s);
     row.older = true;
     times = seenTimes(row, start, noon);
-    QCOMPARE(times.first, u"today 11:59:00, when this app connected"_s);
+    QCOMPARE(times.first, u"2026-01-02 11:59:00, when this app connected"_s);
     QCOMPARE(times.changed, u"not since this app connected"_s);
     row.changed = start - 10s;
-    QCOMPARE(seenTimes(row, start, noon).changed, u"today 11:59:50"_s);
+    QCOMPARE(seenTimes(row, start, noon).changed, u"2026-01-02 11:59:50"_s);
     row.firstSeen = start - 13h; // it was yesterday
-    const QDateTime yesterday = noon.addSecs(-13 * 3600);
-    QVERIFY(seenTimes(row, start, noon)
-                .first.startsWith(QLocale().toString(yesterday, QLocale::ShortFormat)));
+    QVERIFY(seenTimes(row, start, noon).first.startsWith("2026-01-01 23:00:00"_L1));
 }
 
 void TestWindowTexts::readsRowsOut()
@@ -232,8 +235,9 @@ void TestWindowTexts::readsRowsOut()
              u"orders, 10.0.0.5:8080, Late, registered by this app, expires in 2 min"_s);
     QCOMPARE(
         spokenRow(row, start, noon),
-        u"orders, 10.0.0.5:8080, unknown since 12:00:00, last seen: Late, registered by this app"_s);
-    QCOMPARE(stateSentence(row, start, noon), u"Unknown since 12:00:00. Last seen: Late."_s);
+        u"orders, 10.0.0.5:8080, unknown since 2026-01-02 12:00:00, last seen: Late, registered by this app"_s);
+    QCOMPARE(stateSentence(row, start, noon),
+             u"Unknown since 2026-01-02 12:00:00. Last seen: Late."_s);
 }
 
 void TestWindowTexts::tellsBeats_data()

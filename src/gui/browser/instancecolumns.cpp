@@ -97,6 +97,7 @@ void InstanceColumns::restoreHeader(const ViewSettings &view)
     constexpr std::array oldWidths{5, 18, 19, 9, 34, 14, 23, 13, 8, 17}; // the last: any field
     constexpr int oldCount = oldWidths.size() - 1;
     QHeaderView stored(Qt::Horizontal);
+    stored.doItemsLayout(); // now, or it would later drop the sections that no model has
     if (!stored.restoreState(view.instanceColumns.value()))
         return;
     const bool hasOldWidths = view.instanceColumns.isSet() ? !view.columnWidths.isSet()

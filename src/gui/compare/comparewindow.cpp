@@ -216,11 +216,8 @@ void CompareWindow::showComparison(const Comparison &comparison)
     m_remarks->say(comparison.isComplete() ? FieldMessage::Kind::Help : FieldMessage::Kind::Warning,
                    plainLines(remarks.join(u'\n'), longestTip));
     Comparison shown = comparison; // exports keep the date of a moment that is today
-    const QDateTime now = QDateTime::currentDateTime();
-    for (const size_t side : {0U, 1U}) {
-        if (m_pickers[side]->choice().kind == SourcePicker::Kind::Past)
-            shown.titles[side].remove(dateTimeText(now).chopped(clockText(now).size()));
-    }
+    for (QString &title : shown.titles)
+        title = withoutToday(title);
     m_tables->setComparison(shown);
     if (comparison.isEqual())
         m_empty->setText(tr("No differences"), addressRuleText(comparison));

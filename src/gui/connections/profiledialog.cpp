@@ -44,6 +44,8 @@ ProfileDialog::ProfileDialog(const Profile &profile, const Profiles &saved,
     ui.proxy->setPlaceholderText(tr("e.g. %1").arg("socks5://127.0.0.1:1080"_L1));
     ui.connectButton->setProperty("primary", true);
     ui.connectButton->setDefault(true);
+    ui.connectButton->setToolTip(tr("Save the connection, and open it"));
+    ui.testButton->setFocusPolicy(Qt::TabFocus); // after a click, Enter still connects
     using C = ConnectionString;
     m_options = {{ui.user, &C::user},
                  {ui.ca, &C::caFile},
@@ -206,13 +208,11 @@ void ProfileDialog::fit()
     m_ui->column->itemAt(1)->widget()->updateGeometry();
     layout()->activate(); // or the inner layouts keep their old heights
     const int wide = std::max(width(), layout()->totalMinimumSize().width());
-    const int high = std::min(layout()->totalHeightForWidth(wide),
-                              room.height() - Measures::units(32)); // the title bar
+    const int high =
+        std::min(layout()->totalHeightForWidth(wide), room.height() - Measures::titleBarHeight);
     // Without a minimum, Wayland restores the first height whenever the focus leaves the dialog.
     setMinimumHeight(std::min(high, parentWidget() ? parentWidget()->height() : high));
-    resize(wide, high);
-    if (const int excess = frameGeometry().bottom() - room.bottom(); isVisible() && excess > 0)
-        move(x(), y() - excess);
+    Measures::resizeOnScreen(*this, {wide, high});
 }
 
 ConnectionForm ProfileDialog::form() const
@@ -306,7 +306,8 @@ void ProfileDialog::refresh()
         if (line->text().isEmpty())
             message->clear();
         else if (m_keychain && !*m_keychain)
-            message->say(Kind::Warning, tr("Can't be saved. %1").arg(m_keychain->error().detail));
+            message->say(Kind::Warning,
+                         tr("This secret can't be saved. %1").arg(m_keychain->error().detail));
         else
             message->say(Kind::Help, tr("Will be saved in the system keychain."));
     }

@@ -204,7 +204,9 @@ void SavedConnections::showRows(const std::optional<Profile> &chosen)
         if (!matches(profile, m_filter->text()))
             continue;
         const bool isRecent = profile.name.isEmpty();
-        const QString address = plainLine(profile.connection);
+        // A name tells saved ones apart, so their options need no room.
+        const QString address =
+            plainLine(isRecent ? profile.connection : profile.connection.section(u'?', 0, 0));
         auto *item =
             new QTreeWidgetItem(m_list, isRecent ? QStringList{address}
                                                  : QStringList{plainLine(fullName(profile)),

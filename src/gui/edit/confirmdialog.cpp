@@ -44,10 +44,12 @@ ConfirmDialog::ConfirmDialog(const QString &title, const WriteGuard &guard, QWid
     m_ui->traffic->setHeaderLabels({tr("Service"), QString(), tr("In traffic"), QString()});
     m_ui->traffic->hideColumn(TrafficCount);
     m_ui->spared->setSign(InstanceState::Late);
-    connect(m_ui->traffic->header(), &QHeaderView::sectionResized, this, [this] {
-        m_ui->obstacles->setColumnMinimumWidth( // they continue the table
-            0, std::min(m_ui->traffic->columnWidth(TrafficService), width() / 2));
-    });
+    // The obstacles continue the table. Not through m_ui: this also runs during destruction.
+    connect(m_ui->traffic->header(), &QHeaderView::sectionResized, m_ui->obstacles,
+            [table = m_ui->traffic, grid = m_ui->obstacles](int column, int, int width) {
+                if (column == TrafficService)
+                    grid->setColumnMinimumWidth(0, std::min(width, table->width() / 2));
+            });
     m_ui->prompt->setTextInteractionFlags(Qt::NoTextInteraction);
     m_ui->details->hide();
     m_confirm->setObjectName(u"confirmButton"_s);
@@ -118,7 +120,12 @@ QAbstractButton *ConfirmDialog::addDetails(QWidget *part, const QString &title)
     part->hide();
     m_ui->details->setText(title);
     m_ui->details->show();
-    connect(m_ui->details, &QToolButton::toggled, part, &QWidget::setVisible);
+    connect(m_ui->details, &QToolButton::toggled, part, [this, part](bool isOpen) {
+        part->setVisible(isOpen);
+        m_ui->column->activate();
+        if (!isOpen)
+            Measures::resizeOnScreen(*this, {width(), m_ui->column->totalHeightForWidth(width())});
+    });
     if (!m_firstPart)
         m_firstPart = m_ui->details;
     return m_ui->details;
@@ -198,7 +205,8 @@ void ConfirmDialog::setContent(const Content &content)
         for (const QString &text : notes) {
             auto *note = new FieldMessage;
             note->setObjectName(u"note"_s);
-            m_notes->widget()->layout()->addWidget(note);
+            m_ui->notesLayout->insertWidget(
+                plan.warnings.contains(text) ? m_ui->notesLayout->indexOf(m_ui->spared) : -1, note);
             note->say(plan.warnings.contains(text) ? FieldMessage::Kind::Warning
                                                    : FieldMessage::Kind::Help,
                       text);

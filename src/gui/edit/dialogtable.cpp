@@ -75,10 +75,10 @@ void DialogTable::resizeColumns()
             std::max(m_neededWidths.at(column),
                      column == remarks && hasTitle ? Measures::characters(minRemarkLength) : 0);
         const int share = column == 0 ? viewport()->width() * 2 / 5 : 0;
-        demands.push_back(
-            {.needed = needed,
-             .preferred = std::max(share, needed + (needed > 0 ? 3 * Measures::wideGap() : 0)),
-             .canFill = column == remarks});
+        const int roomy = std::max(share, needed + (needed > 0 ? 3 * Measures::wideGap() : 0));
+        demands.push_back({.needed = needed,
+                           .preferred = headerItem()->text(remarks).isEmpty() ? roomy : needed,
+                           .canFill = column == remarks});
     }
     const std::vector<int> widths = shareWidth(demands, viewport()->width());
     for (size_t column = 0; column < widths.size(); ++column)

@@ -276,9 +276,10 @@ QString StoryPanel::periodText() const
 {
     const HistoryQuery span = query();
     const auto [first, last] = m_timeline->selection();
-    return first > 0 && first < last
-               ? tr("From %1 to %2").arg(span.from.toString(), span.to.toString())
-               : (first < last ? tr("Up to %1") : tr("At %1")).arg(span.to.toString());
+    return withoutToday(
+        first > 0 && first < last
+            ? tr("From %1 to %2").arg(span.from.toString(), span.to.toString())
+            : (first < last ? tr("Up to %1") : tr("At %1")).arg(span.to.toString()));
 }
 
 void StoryPanel::showHeading()
@@ -369,7 +370,7 @@ void StoryPanel::loadInstances()
     const QString text = at.isNull()       ? tr("the end of the history")
                          : !lost.isEmpty() ? tr("the moment before they were lost")
                          : isBefore        ? tr("the moment before this began")
-                                           : at.toString();
+                                           : withoutToday(at.toString());
     const auto showState = [this, text, lost, wanted = query()](const Result<PastState> &read) {
         PastState state = read ? *read : PastState{.unknown = {read.error().message()}};
         const auto isWanted = [&](const Instance &each) {

@@ -54,7 +54,7 @@ void RestoreDialog::showState(const QString &error)
     const QString name = secretNameOf(m_earlier.key);
     QStringList summary{tr("It replaces revision %1.").arg(m_current->modRevision)};
     if (maskValue(m_earlier.value, name) != m_earlier.value)
-        summary += tr("Secrets keep their exact values.");
+        summary += tr("Masked secrets are restored exactly.");
     if (m_current->lease != 0)
         summary += tr("The key stays on its lease.");
     m_summary->setHelp(summary.join(u' '));

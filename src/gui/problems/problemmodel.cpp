@@ -2,6 +2,7 @@
 #include "gui/problems/problemmodel.h"
 
 #include "base/plaintext.h"
+#include "model/base/timetext.h"
 
 #include <QLocale>
 
@@ -21,7 +22,10 @@ ProblemModel::ProblemModel(QObject *parent)
           .text = &Problem::registry,
           .format = registryFormat,
           .shown = &Problem::place},
-         {tr("Problem"), problemText, ColumnFormat{60, 50}}},
+         {.title = tr("Problem"),
+          .text = problemText,
+          .format = {60, 50},
+          .shown = [](const Problem &line) { return withoutToday(problemText(line)); }}},
         [](const Problem &line) -> QString {
             return QString::number(line.group()) + u' ' + line.identity;
         },

@@ -12,6 +12,7 @@
 #include "gui/widgets/rowdelegate.h"
 #include "gui/widgets/tableview.h"
 #include "gui/widgets/writeguards.h"
+#include "model/base/timetext.h"
 #include "model/rows/registrytitles.h"
 #include "model/session/session.h"
 
@@ -227,7 +228,7 @@ void ProblemsView::showDetails()
     if (current.isValid() && !m_model->problem(current.row()).isHeading()) {
         const Problem &problem = m_model->problem(current.row());
         const Finding &finding = problem.finding;
-        facts = {{tr("Problem"), finding.what}};
+        facts = {{tr("Problem"), withoutToday(finding.what)}};
         if (!problem.evidence.isEmpty())
             facts.append({tr("Evidence"), problem.evidence});
         if (!finding.advice.isEmpty())

@@ -284,8 +284,12 @@ void fitDialog(QLayout &layout)
 
 void resizeOnScreen(QWidget &window, const QSize &size)
 {
-    const QSize titleBar(0, window.inherits("QDialog") ? units(40) : 0);
-    window.resize(size.boundedTo(window.screen()->availableGeometry().size() - titleBar));
+    const QRect room = window.screen()->availableGeometry();
+    const QSize titleBar(0, window.inherits("QDialog") ? titleBarHeight : 0);
+    window.resize(size.boundedTo(room.size() - titleBar));
+    const int excess = window.geometry().bottom() - room.bottom();
+    if (window.isVisible() && excess > 0)
+        window.move(window.x(), window.y() - excess);
 }
 
 void resizeOnScreen(QWidget &window, int charactersWide)

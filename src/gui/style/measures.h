@@ -21,10 +21,11 @@ double scaleOf(const QFont &font); ///< how much larger it is than the applicati
 int characters(int count);         ///< the width of that many average characters
 
 // Heights
-void setCompact(bool compact); ///< whether rows are lower than usual
-int rowHeight();               ///< of tables, lists and trees
-int headerHeight();            ///< of the titles of a table's columns
-int headingHeight();           ///< of the title above a table, with its place
+void setCompact(bool compact);     ///< whether rows are lower than usual
+constexpr int titleBarHeight = 32; ///< an estimate; the desktop draws it, in its own font
+int rowHeight();                   ///< of tables, lists and trees
+int headerHeight();                ///< of the titles of a table's columns
+int headingHeight();               ///< of the title above a table, with its place
 int statusHeight();
 int chipHeight();
 int lifeBarHeight(); ///< of the bar that shows the time an instance has left
@@ -57,7 +58,7 @@ void refit(QWidget &widget, double before);
 /// Sets the margins and the spacing of a dialog's outermost layout.
 void fitDialog(QLayout &layout);
 QBoxLayout *withoutGaps(QBoxLayout *layout); ///< removes its margins and spacing, and returns it
-/// Gives the window this size, as far as the screen has room.
+/// Gives the window this size, as far as the screen has room, and keeps its bottom in sight.
 void resizeOnScreen(QWidget &window, const QSize &size);
 /// Makes the window as wide as that many characters, as far as the screen has room, and as high as
 /// its layout needs at that width.

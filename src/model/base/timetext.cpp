@@ -3,6 +3,7 @@
 
 #include <QCoreApplication>
 #include <QLocale>
+#include <QRegularExpression>
 
 #include <algorithm>
 #include <array>
@@ -38,6 +39,13 @@ QString recentTimeText(const QDateTime &time)
 {
     const bool isToday = shownTime(time).date() == shownTime(QDateTime::currentDateTime()).date();
     return isToday ? clockText(time) : dateTimeText(time);
+}
+
+QString withoutToday(QString text)
+{
+    const QString today = shownTime(QDateTime::currentDateTime()).date().toString(Qt::ISODate);
+    return text.contains(today) ? text.remove(QRegularExpression(today + uR"( (?=\d\d:\d\d:))"_s))
+                                : text;
 }
 
 QString TimeBounds::text(QString (*format)(const QDateTime &)) const

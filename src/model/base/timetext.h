@@ -16,6 +16,8 @@ QDateTime shownTime(const QDateTime &time);
 QString clockText(const QDateTime &time);      ///< "13:20:41"
 QString dateTimeText(const QDateTime &time);   ///< "2026-01-31 13:20:41"
 QString recentTimeText(const QDateTime &time); ///< the same, without the date if it is today
+/// For the window: a text with dateTimeText() in it, as if that were recentTimeText().
+QString withoutToday(QString text);
 
 /// Labelled ticks for a time axis: round times that divide it into at most `maxSteps` steps.
 QList<std::pair<QDateTime, QString>> roundTimes(const QDateTime &from, const QDateTime &to,

@@ -83,7 +83,8 @@ QStringList stalenessOf(const Session &session)
     if (const auto &error = session.status().error)
         gaps += SessionSourceText::tr("The data may be out of date. %1").arg(error->message());
     else if (const auto since = session.silentSince())
-        gaps += SessionSourceText::tr("No node has responded since %1.").arg(clockText(*since));
+        gaps +=
+            SessionSourceText::tr("No node has responded since %1.").arg(recentTimeText(*since));
     if (session.isPaused())
         gaps += SessionSourceText::tr("The view is paused. Resume it to compare current data.");
     return gaps;

@@ -120,7 +120,10 @@ QStringList compareTraffic(EditPlan &plan, const EditRequest &request,
             warning +=
                 u' '
                 + LayoutDescription::translated(isEmpty ? about->ifEmpty : about->weight.ifAllZero);
-        warnings += warning.trimmed();
+        const bool namesNothing = warning.startsWith(u' ') && !warning.trimmed().isEmpty();
+        warnings += namesNothing && request.titles.registries().size() > 1
+                        ? aboutServices({request.titles.label(service.registry)}, warning.trimmed())
+                        : warning.trimmed();
         plan.harm = Harm::EmptiesService;
     }
     warnings.removeAll(QString());

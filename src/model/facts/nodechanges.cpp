@@ -87,8 +87,8 @@ QString NodeChangeModel::sentenceOf(const JournalEntry &entry, const QString &fo
         return {};
     const QString node = m_names.value(entry.instance, entry.instance);
     switch (entry.what) {
-    case What::NoAnswer:
-        return tr("%1 became unreachable").arg(node);
+    case What::NoAnswer: // perhaps long after it failed, if this app has just connected
+        return tr("%1 was found unreachable").arg(node);
     case What::Answers:
         return tr("%1 became reachable again").arg(node);
     case What::Leads:

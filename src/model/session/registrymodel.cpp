@@ -141,8 +141,8 @@ void RegistryModel::updateTree()
     showServices(m_isOrderHeld, m_isHovered && !isAtOnce);
 }
 
-/// Whether a registry was added or hidden or is being listed, or a service in trouble has no row
-/// yet.
+/// Whether a registry was added or hidden or is being listed, or a service in trouble has no
+/// row yet.
 bool RegistryModel::isUrgent(const QList<ServiceCounts> &services) const
 {
     const RegistryTitles before(m_treeServices);
@@ -156,7 +156,8 @@ bool RegistryModel::isUrgent(const QList<ServiceCounts> &services) const
                && (!findService(m_treeServices, each.id())
                    || (waiting() > 0 && !find(Scope::of(each.id())).isValid()));
     };
-    return after.registries().size() > before.registries().size() || !m_registries.isComplete()
+    const bool isListing = !m_registries.isComplete() && !m_registries.shown().isEmpty();
+    return after.registries().size() > before.registries().size() || isListing
            || std::ranges::any_of(before.registries(), wasHidden)
            || std::ranges::any_of(services, isUnseenTrouble);
 }
