@@ -9007,10 +9007,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>go-zero 无法摘流：从 1.9 起，运行中的实例会立即恢复被删除的键。</translation>
     </message>
     <message>
-        <source>Clients ignore an empty list and keep calling the last instances.</source>
-        <translation>客户端会忽略空列表，继续调用最后的实例。</translation>
-    </message>
-    <message>
         <source>GoFrame has no weight per instance: all instances of a version share the metadata of the first key.</source>
         <translation>GoFrame 没有实例级的权重：同一版本的所有实例共用第一个键的元数据。</translation>
     </message>
@@ -9201,6 +9197,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>An inferred registry is read-only. To allow writes, save its layout with Show as services in the Keys view.</source>
         <translation>推断出的注册中心是只读的。要允许写入，请在“键”视图中通过“显示为服务”保存其布局。</translation>
+    </message>
+    <message>
+        <source>The calls do not stop. Clients ignore an empty list and keep calling the last instances.</source>
+        <translation>调用不会停止。客户端会忽略空列表，继续调用最后的实例。</translation>
     </message>
 </context>
 <context>
@@ -10307,10 +10307,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>在所有服务中只显示由本应用注册的实例</translation>
     </message>
     <message>
-        <source>&amp;Clear the filter</source>
-        <translation>清除筛选(&amp;C)</translation>
-    </message>
-    <message>
         <source>Sort the tree &amp;worst first</source>
         <translation>服务树按严重程度排序(&amp;W)</translation>
     </message>
@@ -10525,6 +10521,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Instance &amp;columns...</source>
         <translation>实例列(&amp;C)...</translation>
+    </message>
+    <message>
+        <source>Clear the filter</source>
+        <translation>清除筛选</translation>
     </message>
 </context>
 <context>
@@ -16322,6 +16322,10 @@ This can&apos;t be undone.</source>
     <message>
         <source>%1 finished</source>
         <translation>%1 个已结束</translation>
+    </message>
+    <message>
+        <source>%1 nodes reachable</source>
+        <translation>%1 个节点可访问</translation>
     </message>
 </context>
 <context>

@@ -148,6 +148,7 @@ QString withoutData(QString text)
     static const QRegularExpression formats(
         u"<[a-z/][^>]*>|&nbsp;|&|"                             // markup and mnemonics
         "\\w+://[^\\s<]+|[\\d.,:]+/[^\\s<]+|services(/\\S+)?|" // addresses and keys
+        "^[0-9a-f]{8}-[0-9a-f-]{27}$|"                         // the last segment of a key
         "https?$|^version=\\S+\\nweight=\\d+$|" // examples of what can be typed into a
                                                 // field
         "version, |, version|node\\d|held:yes|(service|namespace):|state, store, key, port|"

@@ -86,6 +86,31 @@ private Q_SLOTS:
         QVERIFY2(!tip.contains(u"No alarms"), qPrintable(tip));
     }
 
+    void listsAMemberThatWasDownBefore_data()
+    {
+        QTest::addColumn<bool>("isNamed");
+        QTest::newRow("one address") << false;
+        QTest::newRow("all addresses") << true;
+    }
+    void listsAMemberThatWasDownBefore()
+    {
+        QFETCH(bool, isNamed);
+        EtcdCluster etcd({.members = 3, .v2 = false});
+        QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+        QVERIFY(etcd.leaderIndex() == 0 || etcd.moveLeader(etcd.leaderIndex(), 0));
+        QVERIFY(etcd.kill(2));
+        const TestWindow window;
+        QVERIFY(window.open(isNamed ? etcd.connectionString()
+                                    : etcd.endpoints().constFirst().authority()));
+        window.trigger("showNodes");
+        TableView &table = *child<TableView>(window.page(), u"nodes"_s);
+        TRY_MATCHES(paintedRow(table, 2), uR"(^node3 \S+ Unreachable for at least)"_s);
+        QCOMPARE(table.model()->rowCount(), 3);
+
+        QVERIFY(etcd.restart(2));
+        TRY_MATCHES(paintedRow(table, 2), uR"(^node3 \S+ (spare )?Follower)"_s);
+    }
+
     void onlyWhatNeedsAttentionIsShown()
     {
         const QDateTime now = QDateTime::currentDateTimeUtc();

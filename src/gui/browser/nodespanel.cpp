@@ -181,21 +181,30 @@ void NodesPanel::showEvent(QShowEvent *event)
 
 void NodesPanel::showNodes()
 {
-    const QList<Node> &polled = m_session.nodes();
-    QList<Node> nodes = polled;
-    for (const Node &member : std::as_const(m_outOfReach)) {
-        if (std::ranges::count(polled, member.id, &Node::id) == 0)
-            nodes.append(member);
+    QList<Node> nodes = m_session.nodes();
+    m_hasUnpolled = false;
+    for (const Node &member : std::as_const(m_members)) {
+        const auto polled = std::ranges::find_if(nodes, [&member](const Node &node) {
+            return (!member.id.isEmpty() && node.id == member.id)
+                   || (!member.isOutOfReach && node.endpoint == member.endpoint);
+        });
+        if (polled == nodes.end()) { // such as one that was down before it could become a spare
+            nodes.emplaceBack(member).asked &= !member.reachable || !m_session.isSilent();
+            m_hasUnpolled |= !member.isOutOfReach;
+        } else if (polled->name.isEmpty()) {
+            polled->name = member.name;
+        }
     }
     m_model.setNodes(nodes, QUrl(m_session.status().endpoint));
     m_changes.setNodes(nodes);
     if (!isVisible())
         return;
-    m_title->setSummary(std::ranges::none_of(polled, &Node::asked)
+    m_title->setSummary(std::ranges::none_of(nodes, &Node::asked)
                             ? tr("Checking...")
-                            : (nodes.size() > polled.size() ? tr("%1 of %2 reachable from here")
-                                                            : tr("%1 of %2 reachable"))
-                                  .arg(std::ranges::count(polled, true, &Node::reachable))
+                            : (std::ranges::any_of(nodes, &Node::isOutOfReach)
+                                   ? tr("%1 of %2 reachable from here")
+                                   : tr("%1 of %2 reachable"))
+                                  .arg(std::ranges::count(nodes, true, &Node::reachable))
                                   .arg(nodes.size()));
     m_table->setMaximumHeight(Measures::headerHeight() + m_model.rowCount() * Measures::rowHeight()
                               + Measures::units(24));
@@ -203,8 +212,8 @@ void NodesPanel::showNodes()
         m_clock.start(std::chrono::seconds(1));
 }
 
-/// A survey queries every advertised address, so it is repeated only when another member responds
-/// or leads, and only if some are out of reach.
+/// A survey queries every advertised address, so it is repeated only for members that are not
+/// polled: for those out of reach when another member responds or leads, and else every 10 s.
 void NodesPanel::surveyMembers()
 {
     static const auto isIdentified = [](const Node &node) {
@@ -215,8 +224,10 @@ void NodesPanel::surveyMembers()
         if (isIdentified(node))
             polled += node.id + u' ' + node.leaderId;
     }
-    if (!isVisible() || m_isSurveying || polled.isEmpty() || polled == m_surveyedAt
-        || (!m_surveyedAt.isEmpty() && m_outOfReach.isEmpty()))
+    const bool isDue =
+        m_surveyedAt.isEmpty() || (m_hasUnpolled && m_nextSurvey.hasExpired())
+        || (polled != m_surveyedAt && std::ranges::any_of(m_members, &Node::isOutOfReach));
+    if (!isVisible() || m_isSurveying || polled.isEmpty() || !isDue)
         return;
     m_isSurveying = true;
     m_session.registry().members() | then(this, [this, polled](const Result<QList<Node>> &members) {
@@ -224,10 +235,8 @@ void NodesPanel::surveyMembers()
         if (members ? std::ranges::none_of(*members, isIdentified) : members.error().retryable())
             return; // the next poll tries again
         m_surveyedAt = polled;
-        if (members) {
-            m_outOfReach = *members;
-            m_outOfReach.removeIf([](const Node &node) { return !node.isOutOfReach; });
-        }
+        m_nextSurvey.setRemainingTime(std::chrono::seconds(10));
+        m_members = members ? *members : QList<Node>();
         showNodes();
     });
 }

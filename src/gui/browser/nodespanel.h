@@ -4,6 +4,7 @@
 #include "model/facts/nodechanges.h"
 #include "model/items/nodemodel.h"
 
+#include <QDeadlineTimer>
 #include <QTimer>
 #include <QWidget>
 
@@ -30,8 +31,10 @@ private:
     void surveyMembers();
 
     Session &m_session;
-    QList<Node> m_outOfReach; ///< members behind a forwarded port, which the session does not poll
+    QList<Node> m_members;    ///< of the last survey; the session may poll only some of them
     QStringList m_surveyedAt; ///< the polled members and their leaders at the last survey
+    QDeadlineTimer m_nextSurvey;
+    bool m_hasUnpolled = false;
     bool m_isSurveying = false;
     NodeModel m_model;
     NodeChangeModel m_changes;

@@ -80,6 +80,7 @@ void InstanceList::setRemark(qsizetype row, const QString &text, std::optional<I
 {
     QTreeWidgetItem *item = topLevelItem(int(row));
     item->setText(2, plainLine(text));
+    item->setData(2, TableModel::NameRole, text.contains(u'→')); // the new value is at its end
     item->setToolTip(2, plainTip(text));
     item->setData(2, TableModel::SignRole, sign ? QVariant(int(*sign)) : QVariant());
 }

@@ -146,10 +146,11 @@ void Wall::showCluster()
     const int services = int(m_session.services().size());
     QStringList totals{services == 1 ? tr("1 service") : tr("%Ln services", nullptr, services),
                        instancesText(m_session.counts().total())};
+    // A member that was down before this app connected is not among the nodes.
     if (reachable < nodes.size() || !m_session.isSilent())
-        totals += nodes.size() == 1 && reachable == 1
-                      ? tr("1 node")
-                      : tr("%1 of %2 nodes").arg(reachable).arg(nodes.size());
+        totals += reachable < nodes.size() ? tr("%1 of %2 nodes").arg(reachable).arg(nodes.size())
+                  : reachable == 1         ? tr("1 node")
+                                           : tr("%1 nodes reachable").arg(reachable);
     if (told.sign == InstanceState::Alive && !m_session.knowsPast())
         totals = {pastLoadingText()};
     else if (told.sign == InstanceState::Expiring)

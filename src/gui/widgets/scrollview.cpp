@@ -23,7 +23,9 @@ QSize ScrollView::sizeHint() const
 {
     const int width = std::max(m_width, minimumSizeHint().width());
     const QLayout *layout = widget()->layout();
-    return {width, layout->hasHeightForWidth() ? layout->totalHeightForWidth(width)
+    // Once shown, a scroll bar would wrap more text, and so stay.
+    const int inner = width - verticalScrollBar()->sizeHint().width();
+    return {width, layout->hasHeightForWidth() ? layout->totalHeightForWidth(inner)
                                                : layout->totalSizeHint().height()};
 }
 
