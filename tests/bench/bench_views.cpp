@@ -127,9 +127,10 @@ void expand(Window &window, const QString &name, Bench &bench)
 void findAnything()
 {
     QList<PaletteEntry> entries;
-    PaletteEntry entry{.text = {}, .kind = u"service"_s, .target = PageScope()};
+    PaletteEntry entry{.name = {}, .place = {}, .target = PageScope()};
     for (int i = 0; i < instances; ++i) {
-        entry.text = u"region-%1 / service %2"_s.arg(i % 100).arg(i);
+        entry.name = u"service %1"_s.arg(i);
+        entry.place = u"region-%1"_s.arg(i % 100);
         entries.append(entry);
     }
     QPointer<Palette> palette = new Palette(entries, nullptr);
@@ -137,7 +138,7 @@ void findAnything()
     QCoreApplication::processEvents();
     auto *field = palette->findChild<QLineEdit *>();
     double longest = 0;
-    for (const QString &text : {u"service 4217"_s, u"rgn7srv"_s, u"zzz"_s, u"region-99 / 5"_s}) {
+    for (const QString &text : {u"service 4217"_s, u"srv7"_s, u"zzz"_s, u"region-99 / 5"_s}) {
         field->clear();
         for (const QChar c : text) {
             QCoreApplication::processEvents();

@@ -18,7 +18,7 @@ using namespace Qt::StringLiterals;
 
 namespace EtcdRegistry {
 
-QString nameOf(const QWidget &widget)
+QString widgetName(const QWidget &widget)
 {
     return QLatin1StringView(widget.metaObject()->className()) + u' ' + widget.objectName();
 }
@@ -98,7 +98,7 @@ QStringList cutWidgetsIn(QWidget &window)
     window.grab(); // a widget that shortens its text sets its tool tip when it is painted
     for (const QWidgetList widgets = widgetsIn(window); QWidget * each : widgets) {
         if (const QString cut = each->isVisible() ? cutIn(*each) : QString(); !cut.isEmpty())
-            found += u"%1: %2"_s.arg(nameOf(*each), cut);
+            found += u"%1: %2"_s.arg(widgetName(*each), cut);
     }
     return found;
 }
@@ -181,14 +181,14 @@ private:
                 const bool isShortened =
                     text.contains(u'…') && !cell.data().toString().contains(u'…');
                 if (text.contains("<cut>"_L1) || (isShortened && hasRoom && !isSpanned))
-                    m_faults += u"%1: cut without need: %2"_s.arg(nameOf(m_view), text);
+                    m_faults += u"%1: cut without need: %2"_s.arg(widgetName(m_view), text);
                 cells += text;
             }
             const QString line = cells.join(u' ').simplified();
             const QModelIndex first = row.siblingAtColumn(0);
             const auto other = m_lines.constFind({first.parent(), line});
             if (other != m_lines.cend() && other->isValid() && *other != first)
-                m_faults += u"%1: two rows read \"%2\""_s.arg(nameOf(m_view), line);
+                m_faults += u"%1: two rows read \"%2\""_s.arg(widgetName(m_view), line);
             m_lines.insert({first.parent(), line}, first);
         }
     }

@@ -7,7 +7,7 @@
 /// Finds what a user could not read in a window. Each result names a widget and its fault.
 namespace EtcdRegistry {
 
-QString nameOf(const QWidget &widget);
+QString widgetName(const QWidget &widget);
 QWidgetList widgetsIn(QWidget &window); ///< without those of its dialogs
 
 /// Labels, buttons, tabs and headers whose text has no room, unless a tool tip has it.

@@ -74,7 +74,7 @@ QList<Text> textsIn(QWidget &window)
             texts.append({u"action "_s + action->objectName(), text});
     }
     for (QWidget *each : widgetsIn(window)) {
-        const QString where = nameOf(*each);
+        const QString where = widgetName(*each);
         for (const QString &text :
              {each->toolTip(), each->accessibleName(), each->accessibleDescription()})
             texts.append({where, text});
@@ -297,7 +297,7 @@ static void addRestless(QStringList &found, const QString &name, QWidget &window
         bool eventFilter(QObject *watched, QEvent *event) override
         {
             if (event->type() == QEvent::Paint)
-                ++paints[nameOf(*qobject_cast<QWidget *>(watched))][watched];
+                ++paints[widgetName(*qobject_cast<QWidget *>(watched))][watched];
             return false;
         }
     };
@@ -340,7 +340,7 @@ void addNameless(QStringList &found, const QString &name, QAccessibleInterface &
         return;
     if (!composed.contains(face.role()) && face.text(QAccessible::Name).isEmpty())
         found.append(
-            u"%1: %2 (%3)"_s.arg(name, widget ? nameOf(*widget) : QString()).arg(face.role()));
+            u"%1: %2 (%3)"_s.arg(name, widget ? widgetName(*widget) : QString()).arg(face.role()));
     const bool hasCells = face.tableInterface();
     for (int i = 0; i < (hasCells ? 0 : face.childCount()); ++i) {
         if (QAccessibleInterface *child = face.child(i))
@@ -356,8 +356,10 @@ static void addUnheard(QStringList &found, const QString &name, QWidget &window)
     addNameless(found, name, *QAccessible::queryAccessibleInterface(&window));
     for (const TableView *table : window.findChildren<TableView *>()) {
         const QModelIndex first = table->model()->index(0, 0);
+        const QString spoken = first.data(Qt::AccessibleDescriptionRole).toString();
+        const bool isSentence = table->isFirstColumnSpanned(0, {}); // such as "No incidents"
         if (table->isVisible() && first.isValid()
-            && first.data(Qt::AccessibleDescriptionRole).toString().count(u',') < 2)
+            && (isSentence ? spoken.isEmpty() : spoken.count(u',') < 2))
             found.append(u"%1: a row of %2"_s.arg(name, table->accessibleName()));
     }
 }
@@ -389,7 +391,7 @@ static void addUnreached(QStringList &found, const QString &name, QWidget &windo
                                      || qobject_cast<const QLineEdit *>(each->parentWidget());
         if (isControl && !isPartOfControl && !isReachedByArrows && each->isVisible()
             && each->isEnabled() && !reached.contains(each))
-            found.append(u"%1: %2"_s.arg(name, nameOf(*each)));
+            found.append(u"%1: %2"_s.arg(name, widgetName(*each)));
     }
 }
 
@@ -421,7 +423,7 @@ static void addMisleading(QStringList &found, const QString &name, QWidget &wind
             const bool isMain = button->property("primary").toBool();
             if (isFilled != button->isDefault()
                 || (isOnButton ? isFilled && button != focused : isMain && !isFilled))
-                found.append(u"%1: %2, from %3"_s.arg(name, button->text(), nameOf(*focused)));
+                found.append(u"%1: %2, from %3"_s.arg(name, button->text(), widgetName(*focused)));
         }
     }
 }

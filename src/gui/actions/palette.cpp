@@ -31,6 +31,10 @@ Palette::Palette(const QList<PaletteEntry> &entries, QWidget *parent)
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Find anything"));
+    for (const PaletteEntry &entry : entries)
+        m_searched.emplaceBack(entry.name.toLower(),
+                               entry.place.toLower() + u' ' + entry.synonyms.join(u' '));
+
     m_field->setPlaceholderText(tr("A service, host, action, connection or setting"));
     m_field->setAccessibleName(tr("Name"));
     m_list->setAccessibleName(tr("Search results"));
@@ -85,8 +89,7 @@ void Palette::search(const QString &text)
     std::vector<std::pair<int, int>> found; // the negative score, so that the best come first
     for (int i = 0; i < int(m_entries.size()); ++i) {
         const PaletteEntry &entry = m_entries.at(i);
-        const QString context = entry.place.toLower() + u' ' + entry.synonyms.join(u' ');
-        int score = wordsScore(words, entry.name.toLower(), context);
+        int score = wordsScore(words, m_searched.at(i).first, m_searched.at(i).second);
         for (const QString &synonym : entry.synonyms) {
             if (synonym.startsWith(words.join(u' ')))
                 score = std::max(score, wordsScore(words, synonym, {}));

@@ -71,6 +71,7 @@ private:
     void choose();
 
     QList<PaletteEntry> m_entries;
+    QList<std::pair<QString, QString>> m_searched; ///< each name and its context, in lower case
     QLineEdit *m_field;
     QTreeWidget *m_list;
     QLabel *m_hint;

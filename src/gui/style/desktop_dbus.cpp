@@ -33,8 +33,10 @@ public:
             u"org.freedesktop.portal.Desktop"_s, u"/org/freedesktop/portal/desktop"_s,
             u"org.freedesktop.portal.Settings"_s, u"ReadAll"_s);
         call << QStringList(m_group);
+        // clang-format off
         bus.connect(call.service(), call.path(), call.interface(), u"SettingChanged"_s, this,
-                    SLOT(applySetting(QString, QString, QDBusVariant)));
+                    SLOT(applySetting(QString,QString,QDBusVariant)));
+        // clang-format on
         // A running portal replies at once, so that a dark window does not open light. One that
         // has yet to start is not waited for.
         call.setAutoStartService(false);

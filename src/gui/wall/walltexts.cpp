@@ -56,7 +56,7 @@ StatusText headlineText(RowsUpdate update, bool isComplete, bool isMasked)
 QStringList tileTexts(const ServiceCounts &service)
 {
     if (service.isFinished)
-        return noteTexts(service).first(1);
+        return noteTexts(service).mid(0, 1);
     const QStringList shortage = shortageTexts(service);
     const QStringList parts = shortage.mid(0, 1) + stateCountTexts(service);
     if (parts.isEmpty())
