@@ -184,7 +184,7 @@ void TestConfirmations::enterKeepsAnInvalidWeightOpen()
     type(u"x"_s);
     press(Qt::Key_Enter);
     QVERIFY(shows(u"Nothing can be changed"_s)
-            && confirmButton()->text().endsWith(u"0 of 2 instances"_s));
+            && confirmButton()->text().endsWith(u" 0 instances"_s));
 }
 
 void TestConfirmations::undoesTheWholeAction_data()
@@ -206,13 +206,10 @@ void TestConfirmations::undoesTheWholeAction()
     const QList<Instance> before = instancesOf(session().rows());
     QCOMPARE(before.size(), 4);
     ask(action);
-    QCOMPARE(confirmButton()->text().endsWith(u"3 of 4 instances"_s), action == "drain");
+    QCOMPARE(confirmButton()->text().remove(u'&') == u"Drain 3 instances", action == "drain");
     press(Qt::Key_Return);
     QTRY_VERIFY(!m_dialog);
-    QCOMPARE(
-        shows(
-            u"Drained 3 of 4 instances. 1 instance stays in traffic.\ngo-zero / user.rpc: go-zero can't"_s),
-        action == "drain");
+    QCOMPARE(shows(u"Drained 3 of 4 instances. 1 instance stays in traffic."_s), action == "drain");
     QTRY_COMPARE(entries(OwnChange::Drained) + entries(OwnChange::Deregistered), changed);
 
     ask("undo");

@@ -304,14 +304,15 @@ void TestTabs::searchesAllTabs()
     QVERIFY(window.open(at(m_first), {.name = u"eu"_s}) && window.open(at(m_second)));
     window.trigger("find");
     const Palette &palette = *window->findChild<Palette *>();
-    const auto best = [&](const QString &text, int column = 0) {
+    const auto best = [&](const QString &text, int role = Qt::DisplayRole) {
         child(palette, {})->setText(text);
-        return child<QTreeWidget>(palette, {})->model()->index(0, column).data().toString();
+        return child<QTreeWidget>(palette, {})->model()->index(0, 0).data(role).toString();
     };
-    QCOMPARE(best(u"register"_s), u"Edit: Join / register"_s);
-    QCOMPARE(best(u"deregister"_s), u"Edit: Leave / deregister"_s);
-    QCOMPARE(best(u"delete"_s, 1), u"Select an instance, service or host first."_s);
-    QCOMPARE(best(u"billing"_s, 1), u"eu"_s);
+    QCOMPARE(best(u"register"_s), u"Join"_s);
+    QCOMPARE(best(u"deregister"_s), u"Leave"_s);
+    QCOMPARE(child<QLabel>(palette, u"paletteHint"_s)->text(),
+             u"Select an instance, service or host first."_s);
+    QCOMPARE(best(u"billing"_s, TableModel::PlaceRole), u"eu"_s);
     QTest::keyClick(child(palette, {}), Qt::Key_Return);
     QCOMPARE(window.page().name(), u"eu"_s);
     QCOMPARE(window.page().browser()->instances()->model().scope().service, u"billing"_s);
