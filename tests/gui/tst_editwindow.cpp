@@ -200,8 +200,8 @@ void TestEditWindow::drainsAHostInProduction()
         QTRY_VERIFY(selectHost());
         m_window->trigger(action);
         if (action == "drain"_ba) {
-            QTRY_VERIFY(shows(u"go-zero can't be drained"_s));
-            QVERIFY(shows(u"Drain 2 instances on 127.0.0.2"_s));
+            QTRY_VERIFY(shows(u"1 in go-zero"_s) && shows(u"The framework has no drain."_s));
+            QVERIFY(shows(u"Drain 1 of the 2 instances on 127.0.0.2"_s));
             QVERIFY(shows(u"1 instance stays in traffic."_s));
         } else {
             QVERIFY(shows(u"Undrain Kratos / orders at 127.0.0.2:1"_s));

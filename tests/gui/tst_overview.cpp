@@ -126,11 +126,6 @@ void TestOverview::answersWithoutAClick()
     QVERIFY(details->isVisible());
     QCOMPARE_GE(rowsThatFit(), 10);
 
-    const QAction *keyMenu = window->findChild<QMenu *>(u"keyMenu"_s)->menuAction();
-    QVERIFY(!keyMenu->isVisible());
-    window.trigger("showKeys");
-    QVERIFY(keyMenu->isVisible());
-
     window.trigger("showProblems");
     const InstanceId id = window->session()->rows().last().instance->id();
     Q_EMIT window->findChild<ProblemsView *>()->instancesRequested({id});

@@ -201,7 +201,7 @@ class TestSelection : public IsolatedTest
 
     static void choose(QMenu &menu, QAction *action)
     {
-        if (!action->isEnabled())
+        if (!action->isEnabled() || !menu.actions().contains(action))
             return menu.hide();
         menu.setActiveAction(action);
         QTest::keyClick(&menu, Qt::Key_Return);
@@ -295,8 +295,14 @@ private Q_SLOTS:
             });
             const bool canDrain = std::ranges::any_of(
                 rows, [](const Row &row) { return row.instance->nameSpace.isEmpty(); });
+            const bool isGroup = treeRow.isValid() && tree().model()->hasChildren(treeRow);
+            // The menu of a host or a namespace omits what is meant for one instance or service.
+            const bool isOmitted = menu && (id == "edit"_L1 || id == "inspect"_L1)
+                                   && (treeRow.isValid() ? isGroup : &table == panel().hosts());
             Ports expected;
-            if ((id != "edit"_L1 || rows.size() == 1) && (id != "drain"_L1 || canDrain)) {
+            if ((id != "edit"_L1 || rows.size() == 1) && (id != "drain"_L1 || canDrain)
+                && !isOmitted
+                && (id != "inspect"_L1 || !Selection{.rows = rows}.hasSeveralServices())) {
                 for (const Row &row : std::as_const(rows))
                     expected += row.instance->port().toInt();
             }
@@ -321,7 +327,6 @@ private Q_SLOTS:
                 Q_EMIT palette->chosen(action(id));
                 delete palette;
             }
-            const bool isGroup = treeRow.isValid() && tree().model()->hasChildren(treeRow);
             if (const auto *dialog = m_window->page().findChild<ConfirmDialog *>())
                 QCOMPARE(child(*dialog, u"nameField"_s)->isVisible(), isGroup);
             const Ports targets = takeTargets();

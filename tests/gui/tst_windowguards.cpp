@@ -310,8 +310,10 @@ void TestWindowGuards::readOnlyLayoutsDisableWriting()
     const RegistryId added(Api::V3, u"patroni"_s);
     session().registries().setShown(added, true);
     QTRY_VERIFY(selectAll(2));
-    QVERIFY(canJoin() && !action(u"leave"_s)->isEnabled());
+    QVERIFY(canJoin() && action(u"leave"_s)->isEnabled()); // it spares the read-only one
     the<Browser>()->setScope({u""_s, {}, added});
+    QTRY_VERIFY(selectAll(1));
+    QVERIFY(!action(u"leave"_s)->isEnabled());
     QVERIFY(canJoin() && the<Browser>()->joinRegistry() != added);
 }
 
