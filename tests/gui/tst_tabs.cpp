@@ -312,7 +312,7 @@ void TestTabs::searchesAllTabs()
     QCOMPARE(best(u"deregister"_s), u"Leave"_s);
     QCOMPARE(child<QLabel>(palette, u"paletteHint"_s)->text(),
              u"Select an instance, service or host first."_s);
-    QCOMPARE(best(u"billing"_s, TableModel::PlaceRole), u"eu"_s);
+    QCOMPARE(best(u"billing"_s, TableModel::PlaceRole), u"eu / searchesAllTabs"_s);
     QTest::keyClick(child(palette, {}), Qt::Key_Return);
     QCOMPARE(window.page().name(), u"eu"_s);
     QCOMPARE(window.page().browser()->instances()->model().scope().service, u"billing"_s);

@@ -74,7 +74,7 @@ void DialogTable::resizeColumns()
         const int needed =
             std::max(m_neededWidths.at(column),
                      column == remarks && hasTitle ? Measures::characters(minRemarkLength) : 0);
-        const int share = column == 0 ? viewport()->width() * 2 / 5 : 0;
+        const int share = column == 0 ? viewport()->width() * 9 / 20 : 0;
         const int roomy = std::max(share, needed + (needed > 0 ? 3 * Measures::wideGap() : 0));
         demands.push_back({.needed = needed,
                            .preferred = headerItem()->text(remarks).isEmpty() ? roomy : needed,
