@@ -276,7 +276,8 @@ void TestEveryWindow::hasRoom()
     QFETCH(EveryWindow::Look, look);
     QStringList found;
     m_windows.visit(look, [&](const QString &name, QWidget &window) {
-        found += cutWidgetsIn(window).replaceInStrings(QRegularExpression(u"^"_s), name + u": "_s);
+        for (const QStringList cuts = cutWidgetsIn(window); const QString &cut : cuts)
+            found += u"%1: %2"_s.arg(name, cut);
         if (look.room.height() >= 700 && (name == u"settings" || name.startsWith(u"profile"))
             && window.findChild<QScrollArea *>()->verticalScrollBar()->maximum() > 0)
             found.append(u"%1 scrolls"_s.arg(name));

@@ -212,7 +212,7 @@ private Q_SLOTS:
         };
         click(0);
         button(page, u"Connect"_s)->click();
-        QCOMPARE(opening.takeFirst().first().value<Profile>(), shop);
+        QCOMPARE(opening.takeFirst().constFirst().value<Profile>(), shop);
         page.setBusy(false);
         page.setTyped(u"other"_s);
         QVERIFY(list->selectedItems().isEmpty());
