@@ -186,8 +186,9 @@ void Wall::fitFonts()
     QFont font = Theme::farFont(size());
     const int em = font.pixelSize();
     font.setPixelSize(std::max(em * 2 / 3, Measures::units(12)));
-    for (WallLine *line : m_captions->findChildren<WallLine *>() << m_cluster)
+    for (const auto lines = m_captions->findChildren<WallLine *>(); WallLine * line : lines)
         line->setFont(font);
+    m_cluster->setFont(font);
     font.setPixelSize(em * 11 / 10);
     font.setWeight(QFont::DemiBold);
     m_titleLabel->setFont(font);
