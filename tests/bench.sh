@@ -38,7 +38,7 @@
 #                  against 100 ms, and the time, against a tenth of the events
 #   history-start  `start` with those events in the history, against an empty one
 #   history-backfill  45,000 missed events, 1 and 100 to a revision: against 20,000 a second
-#   filter-100k, expand-100k, select-100k, palette-100k    until the window has painted it
+#   filter-100k, expand-100k, select-100k, palette-100k, places-100k    until the window has painted it
 #   large-document  showing such a document, and the slowest key of a search in it, against 100 ms
 #   changing-document  a new version of it, copying it, a key in its editor, and the next check
 #   highlight-10k  comparing 10,000 highlighted instances, and highlighting every other one: the
@@ -97,7 +97,7 @@ names=("$@")
 [ $# -gt 0 ] || names=(
     list list-100k list-kratos watch-burst watch-behind beats-10k idle start filter-100k expand-100k
     compare-20k undrain-1k recorder-20k lookup-miss resolver
-    select-100k palette-100k hold-10k-v3 hold-5k-v2 failover-list failover-write leases-10k
+    select-100k palette-100k places-100k hold-10k-v3 hold-5k-v2 failover-list failover-write leases-10k
     status-follower first-verdict compacted-verdict distant-verdict no-quorum doctor-hung
     ten-clusters overview-5k idle-guest keys-1m history-1m history-start history-backfill list-1m
     history-week team-week team-heartbeats team-status
@@ -215,7 +215,7 @@ for name in "${names[@]}"; do
         build bench_documents
         build/ci/bin/bench_documents "$name"
         ;;
-    filter-100k | expand-100k | select-100k | palette-100k)
+    filter-100k | expand-100k | select-100k | palette-100k | places-100k)
         build bench_views
         build/ci/bin/bench_views "$name"
         ;;

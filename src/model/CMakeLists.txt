@@ -182,7 +182,9 @@ etcd_registry_library(model
         session/clusteridentity.cpp session/clusteridentity.h
         session/expectationsfile.cpp session/expectationsfile.h
         session/historysharer.cpp session/historysharer.h
+        session/membersurvey.cpp session/membersurvey.h
         session/ownrecords.cpp session/ownrecords.h
+        session/places.cpp session/places.h
         session/previousregistrations.cpp session/previousregistrations.h
         session/registrylist.cpp session/registrylist.h
         session/registrymodel.cpp session/registrymodel.h

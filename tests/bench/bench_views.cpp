@@ -2,6 +2,7 @@
 #include "benchwindow.h"
 #include "gui/actions/palette.h"
 #include "layout/nativelayout.h"
+#include "model/session/places.h"
 
 #include <QPointer>
 
@@ -153,10 +154,23 @@ void findAnything()
     Line(u"palette-100k"_s).value(longest, "ms", u"target"_s, 50).print();
 }
 
+/// What Ctrl+K computes before it opens, if each instance has a host of its own.
+void listPlaces(Window &window)
+{
+    Bench bench("places-100k", 100);
+    bench.way(window, u"10,000 services and 100,000 hosts"_s, [&] {
+        QElapsedTimer timer;
+        timer.start();
+        if (placesOf(window.session()).size() < instances)
+            qFatal("hosts are missing");
+        return double(timer.nsecsElapsed()) / 1e6;
+    });
+}
+
 } // namespace
 
-/// bench_views [filter-100k|select-100k|expand-100k|palette-100k]: from what the user does to the
-/// painted result, in a window with 100,000 instances.
+/// bench_views [filter-100k|select-100k|expand-100k|palette-100k|places-100k]: from what the user
+/// does to the painted result, in a window with 100,000 instances.
 int main(int argc, char *argv[])
 {
     qputenv("QT_QPA_PLATFORM", "offscreen");
@@ -181,6 +195,8 @@ int main(int argc, char *argv[])
         filter(window, rows);
     if (wanted(u"select-100k"_s))
         select(window);
+    if (wanted(u"places-100k"_s))
+        listPlaces(window);
     if (wanted(u"expand-100k"_s)) {
         Bench bench("expand-100k", 100);
         expand(window, u"10 namespaces of 1,000 services"_s, bench);

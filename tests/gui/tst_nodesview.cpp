@@ -111,6 +111,31 @@ private Q_SLOTS:
         TRY_MATCHES(paintedRow(table, 2), uR"(^node3 \S+ (spare )?Follower)"_s);
     }
 
+    void listsEveryMemberInAnOutage_data()
+    {
+        QTest::addColumn<int>("killed");
+        QTest::newRow("no quorum") << 2;
+        QTest::newRow("no node") << 3;
+    }
+    void listsEveryMemberInAnOutage()
+    {
+        QFETCH(int, killed);
+        EtcdCluster etcd({.members = 3, .v2 = false});
+        QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+        const TestWindow window;
+        QVERIFY(window.open(etcd.endpoints().constFirst().authority() + u"?refresh=false"_s));
+        QTRY_COMPARE(window->session()->firstMembers().size(), 3);
+        for (int member = 2; member >= 3 - killed; --member)
+            QVERIFY(etcd.kill(member));
+        QTRY_VERIFY(window->session()->isSilent());
+        window.trigger("showNodes");
+        TableView &table = *child<TableView>(window.page(), u"nodes"_s);
+        QCOMPARE(table.model()->rowCount(), 3);
+        const QString state = killed == 2 ? u"Unreachable for"_s : u"Checking...$"_s;
+        TRY_MATCHES(paintedRow(table, 1), QString(uR"(^node2 \S+ )"_s + state));
+        TRY_MATCHES(paintedRow(table, 2), QString(uR"(^node3 \S+ )"_s + state));
+    }
+
     void onlyWhatNeedsAttentionIsShown()
     {
         const QDateTime now = QDateTime::currentDateTimeUtc();

@@ -4,15 +4,12 @@
 #include "gui/actions/actions.h"
 #include "gui/browser/browser.h"
 #include "model/connections/profiles.h"
-#include "model/items/summarymodel.h"
 #include "model/rows/registrytitles.h"
-#include "model/session/session.h"
+#include "model/session/places.h"
 #include "model/session/settings.h"
 
 #include <QAction>
 #include <QMenu>
-
-#include <numeric>
 
 namespace EtcdRegistry {
 
@@ -29,45 +26,10 @@ static void addPageEntries(QList<PaletteEntry> &entries, SessionPage *page, bool
     if (namesCluster)
         entries.append(
             {page->title(), Palette::tr("Open tab"), PageScope{page}, {}, page->health().sign});
-    const Session &session = *page->session();
-    const RegistryTitles titles(session.services());
-    SummaryRequest request{.rows = session.update()->rows,
-                           .services = session.services(),
-                           .causes = session.update()->causes,
-                           .shown = std::vector<int>(size_t(session.update()->rows.size()))};
-    std::iota(request.shown.begin(), request.shown.end(), 0);
-    for (const Summary::Kind kind : {Summary::Kind::Service, Summary::Kind::Host}) {
-        request.kind = kind;
-        SummaryModel model(kind);
-        model.setNow(session.now(), session.isSilent());
-        model.apply(summarize(request, {}), titles, {});
-        for (int row = 0; row < model.rowCount(); ++row) {
-            const ServiceCounts &totals = model.at(row).totals;
-            const QString trouble =
-                model.index(row, Summary::Status).data(TableModel::ShownRole).toString();
-            const bool isHost = kind == Summary::Kind::Host;
-            if (!totals.service.isEmpty())
-                entries.append({totals.service,
-                                within(isHost ? Palette::tr("Host") : titles.place(totals.id())),
-                                isHost ? PageScope{page, {}, totals.service}
-                                       : PageScope{page, Scope::of(totals.id())},
-                                trouble.isEmpty() ? instancesText(totals.counts.total()) : trouble,
-                                model.sign(row)});
-        }
-    }
-    QSet<ServiceId> groups;
-    for (const ServiceCounts &each : session.services()) {
-        for (Scope group = Scope::of(each.id()).parent();
-             group.nameSpace && !groups.contains(group.serviceId()); group = group.parent()) {
-            groups.insert(group.serviceId());
-            if (!group.isRegistry())
-                entries.append({titles.briefPlace(group.serviceId()),
-                                within(Palette::tr("Namespace")), PageScope{page, group}});
-            else if (titles.registries().size() > 1)
-                entries.append({titles.label(group.registry), within(Palette::tr("Registry")),
-                                PageScope{page, group}});
-        }
-    }
+    for (const auto places = placesOf(*page->session()); const NamedPlace &place : places)
+        entries.append({place.name, within(place.context),
+                        PageScope{page, place.scope, place.scope ? QString() : place.name},
+                        place.status, place.sign});
 }
 
 QList<PaletteEntry> paletteEntries(const Actions &actions, const QList<SessionPage *> &pages,

@@ -43,13 +43,9 @@ QString addressSuffix(const QModelIndex &index)
     return further > 0 ? u" +%1"_s.arg(further) : QString();
 }
 
-/// Of the badge "yours" and the gap before it; 0: the row has none.
-int badgeWidth(const QFont &font, const QModelIndex &index)
+QString badgeAt(const QModelIndex &index)
 {
-    return index.data(InstanceModel::OursRole).toBool()
-               ? pixelsOf(Theme::smallFont(font), InstanceDelegate::tr("yours"))
-                     + 2 * Measures::smallGap() + Measures::gap()
-               : 0;
+    return index.data(InstanceModel::OursRole).toBool() ? InstanceDelegate::tr("yours") : QString();
 }
 
 } // namespace
@@ -62,7 +58,8 @@ int InstanceDelegate::contentWidth(const QStyleOptionViewItem &option,
     const int text = RowDelegate::contentWidth(option, index);
     switch (index.column()) {
     case InstanceModel::Url:
-        return text + pixelsOf(option.font, addressSuffix(index)) + badgeWidth(option.font, index);
+        return text + pixelsOf(option.font, addressSuffix(index))
+               + badgeWidth(option, badgeAt(index));
     case InstanceModel::LivesOn:
         if (isExpiredAt(index))
             return text + Measures::wideGap() + pixelsOf(option.font, tr("Resume"));
@@ -145,7 +142,7 @@ void InstanceDelegate::paintAddress(QPainter &painter, const QRect &rect,
     using enum Theme::Role;
     const QString suffix = addressSuffix(index);
     const int suffixWidth = pixelsOf(option.font, suffix);
-    const int badge = badgeWidth(option.font, index);
+    const int badge = badgeWidth(option, badgeAt(index));
     const bool isAbsent = isExpiredAt(index) || stateAt(index) == InstanceState::Down;
     const int used = paintName(painter, rect.adjusted(0, 0, -suffixWidth - badge, 0), option, index,
                                isAbsent ? Dim : Text);
@@ -154,18 +151,7 @@ void InstanceDelegate::paintAddress(QPainter &painter, const QRect &rect,
         painter.setPen(Theme::color(isUnreachable ? Error : Dim, option.palette));
     }
     painter.drawText(rect.adjusted(used, 0, 0, 0), Qt::AlignVCenter, suffix);
-    if (badge == 0)
-        return;
-    const QRectF pill(rect.left() + used + suffixWidth + Measures::gap(),
-                      rect.top() + Measures::narrowGap(), badge - Measures::gap(),
-                      rect.height() - 2 * Measures::narrowGap());
-    painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(Qt::NoPen);
-    painter.setBrush(Theme::color(isSelected(option) ? Base : Selection, option.palette));
-    painter.drawRoundedRect(pill, pill.height() / 2, pill.height() / 2);
-    painter.setFont(Theme::smallFont(option.font));
-    painter.setPen(Theme::color(Link, option.palette));
-    painter.drawText(pill, Qt::AlignCenter, tr("yours"));
+    paintBadge(painter, rect.left() + used + suffixWidth, option, badgeAt(index));
 }
 
 /// Paints the time that is left: the number at the left, right-aligned, and the bar beside it.
@@ -204,19 +190,10 @@ void InstanceDelegate::paintLife(QPainter &painter, const QRect &rect,
         return;
     }
     const QVariant life = index.data(InstanceModel::LifeRole);
-    QRectF bar = rect.adjusted(number.width() + Measures::cellPadding(), 0, 0, 0);
-    if (!life.isValid() || bar.width() < Measures::dialogMargin())
-        return;
-    const int height = Measures::lifeBarHeight();
-    const double width = std::min<double>(bar.width(), Measures::units(100));
-    bar = QRectF(bar.left(), bar.center().y() - height / 2.0 + 0.5, width, height);
-    painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(Qt::NoPen);
-    painter.setBrush(Theme::color(Theme::Role::Line, option.palette));
-    painter.drawRoundedRect(bar, height / 2.0, height / 2.0);
-    bar.setWidth(bar.width() * life.toDouble());
-    painter.setBrush(Theme::color(state, option.palette));
-    painter.drawRoundedRect(bar, height / 2.0, height / 2.0);
+    QRect bar = rect.adjusted(number.width() + Measures::cellPadding(), 0, 0, 0);
+    bar.setWidth(std::min(bar.width(), Measures::units(100)));
+    if (life.isValid() && bar.width() >= Measures::dialogMargin())
+        paintBar(painter, bar, option, life.toDouble(), state);
 }
 
 } // namespace EtcdRegistry

@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "gui/browser/nodespanel.h"
 
-#include "base/continuation.h"
 #include "cluster/nodelimits.h"
 #include "gui/problems/titleline.h"
-#include "gui/style/fonts.h"
 #include "gui/style/measures.h"
 #include "gui/style/painting.h"
 #include "gui/widgets/rowdelegate.h"
@@ -44,52 +42,28 @@ protected:
     void paintCell(QPainter &painter, const QRect &rect, const QStyleOptionViewItem &option,
                    const QModelIndex &index) const override
     {
-        using enum Theme::Role;
         const Node &node = m_model.at(index.row());
         const InstanceState sign = NodeModel::signOf(node);
         const int extra = extraWidth(option, index);
-        const auto fill = [&](const QRectF &pill, const QColor &color) {
-            painter.setRenderHint(QPainter::Antialiasing);
-            painter.setPen(Qt::NoPen);
-            painter.setBrush(color);
-            painter.drawRoundedRect(pill, pill.height() / 2, pill.height() / 2);
-        };
         if (index.column() == NodeModel::Endpoint) {
             Theme::paintState(painter,
                               QRect(rect.topLeft(), QSize(Measures::signWidth(), rect.height())),
                               sign, option.palette);
             const QRect name = rect.adjusted(Measures::signColumn(), 0, -extra, 0);
             const int end = name.left() + paintName(painter, name, option, index);
-            if (extra == 0)
-                return;
-            const bool isInUse = m_model.isInUse(node);
-            const QRect badge(end + Measures::wideGap(), rect.top() + Measures::narrowGap(),
-                              extra - Measures::wideGap(),
-                              rect.height() - 2 * Measures::narrowGap());
-            fill(badge, Theme::color(isSelected(option) ? Base
-                                     : isInUse          ? Selection
-                                                        : Window,
-                                     option.palette));
-            painter.setFont(Theme::smallFont(option.font));
-            painter.setPen(Theme::color(isInUse ? Link : Dim, option.palette));
-            painter.drawText(badge, Qt::AlignCenter, m_model.badgeOf(node));
+            paintBadge(painter, end, option, m_model.badgeOf(node), m_model.isInUse(node));
         } else if (index.column() == NodeModel::Reachable) {
             if (!isSelected(option))
                 painter.setPen(Theme::color(sign, option.palette));
             painter.drawText(rect, Qt::AlignVCenter,
                              Theme::elided(painter, NameFitter::textsOf(index).name, rect.width()));
         } else if (index.column() == NodeModel::Database || index.column() == NodeModel::Version) {
-            paintText(painter, rect.adjusted(extra, 0, 0, 0), option, index, Dim);
+            paintText(painter, rect.adjusted(extra, 0, 0, 0), option, index, Theme::Role::Dim);
             if (extra == 0)
                 return;
-            const int height = Measures::lifeBarHeight();
-            QRectF bar(rect.left(), QRectF(rect).center().y() - height / 2.0,
-                       extra - Measures::gap(), height);
-            fill(bar, Theme::color(Line, option.palette));
-            const double used = double(node.databaseSize) / double(node.limits.quota);
-            bar.setWidth(std::clamp(bar.width() * used, bar.height(), bar.width()));
-            fill(bar, Theme::color(isNearQuota(node) ? InstanceState::Late : InstanceState::Alive,
-                                   option.palette));
+            paintBar(painter, QRect(rect.topLeft(), QSize(extra - Measures::gap(), rect.height())),
+                     option, double(node.databaseSize) / double(node.limits.quota),
+                     isNearQuota(node) ? InstanceState::Late : InstanceState::Alive);
         } else {
             RowDelegate::paintCell(painter, rect, option, index);
         }
@@ -104,11 +78,8 @@ private:
             return node.reachable && node.databaseSize > 0 && node.limits.quota > 0
                        ? Measures::units(60)
                        : 0;
-        const QString badge =
-            index.column() == NodeModel::Endpoint ? m_model.badgeOf(node) : QString();
-        return badge.isEmpty() ? 0
-                               : NameFitter::widthOf({badge, {}}, Theme::smallFont(option.font))
-                                     + 2 * Measures::gap() + Measures::wideGap();
+        return index.column() == NodeModel::Endpoint ? badgeWidth(option, m_model.badgeOf(node))
+                                                     : 0;
     }
 
     const NodeModel &m_model;
@@ -119,6 +90,7 @@ private:
 NodesPanel::NodesPanel(Session &session, QWidget *parent)
     : QWidget(parent)
     , m_session(session)
+    , m_survey(session)
     , m_changes(session.journal())
     , m_title(new TitleLine(tr("Nodes")))
     , m_table(new TableView)
@@ -136,8 +108,7 @@ NodesPanel::NodesPanel(Session &session, QWidget *parent)
     setUpChanges();
     m_clock.setSingleShot(true);
     connect(&m_clock, &QTimer::timeout, this, &NodesPanel::showNodes);
-    connect(&session, &Session::nodesChanged, this, &NodesPanel::showNodes);
-    connect(&session, &Session::nodesChanged, this, &NodesPanel::surveyMembers);
+    connect(&m_survey, &MemberSurvey::nodesChanged, this, &NodesPanel::showNodes);
     connect(&session, &Session::freshnessChanged, this, &NodesPanel::showNodes);
     showNodes();
 }
@@ -150,7 +121,6 @@ void NodesPanel::setUpNodes()
     });
     m_table->setTable(m_model, u"nodes"_s, tr("Nodes"));
     m_table->setItemDelegate(new NodeDelegate(m_model, m_table));
-    m_table->setExportTitles(NodeModel::exportTitles());
     m_table->header()->swapSections(NodeModel::Version, NodeModel::Database);
     m_table->header()->moveSection(NodeModel::Leader, NodeModel::Reachable);
     for (const int column : {NodeModel::RaftLag, NodeModel::Certificate, NodeModel::LastError})
@@ -174,27 +144,13 @@ void NodesPanel::setUpChanges()
 void NodesPanel::showEvent(QShowEvent *event)
 {
     QWidget::showEvent(event);
-    m_surveyedAt.clear();
-    surveyMembers();
+    m_survey.setActive(true);
     showNodes();
 }
 
 void NodesPanel::showNodes()
 {
-    QList<Node> nodes = m_session.nodes();
-    m_hasUnpolled = false;
-    for (const Node &member : std::as_const(m_members)) {
-        const auto polled = std::ranges::find_if(nodes, [&member](const Node &node) {
-            return (!member.id.isEmpty() && node.id == member.id)
-                   || (!member.isOutOfReach && node.endpoint == member.endpoint);
-        });
-        if (polled == nodes.end()) { // such as one that was down before it could become a spare
-            nodes.emplaceBack(member).asked &= !member.reachable || !m_session.isSilent();
-            m_hasUnpolled |= !member.isOutOfReach;
-        } else if (polled->name.isEmpty()) {
-            polled->name = member.name;
-        }
-    }
+    const QList<Node> nodes = m_survey.nodes();
     m_model.setNodes(nodes, QUrl(m_session.status().endpoint));
     m_changes.setNodes(nodes);
     if (!isVisible())
@@ -210,35 +166,6 @@ void NodesPanel::showNodes()
                               + Measures::units(24));
     if (m_model.hasOutage())
         m_clock.start(std::chrono::seconds(1));
-}
-
-/// A survey queries every advertised address, so it is repeated only for members that are not
-/// polled: for those out of reach when another member responds or leads, and else every 10 s.
-void NodesPanel::surveyMembers()
-{
-    static const auto isIdentified = [](const Node &node) {
-        return node.reachable && !node.id.isEmpty();
-    };
-    QStringList polled;
-    for (const Node &node : m_session.nodes()) {
-        if (isIdentified(node))
-            polled += node.id + u' ' + node.leaderId;
-    }
-    const bool isDue =
-        m_surveyedAt.isEmpty() || (m_hasUnpolled && m_nextSurvey.hasExpired())
-        || (polled != m_surveyedAt && std::ranges::any_of(m_members, &Node::isOutOfReach));
-    if (!isVisible() || m_isSurveying || polled.isEmpty() || !isDue)
-        return;
-    m_isSurveying = true;
-    m_session.registry().members() | then(this, [this, polled](const Result<QList<Node>> &members) {
-        m_isSurveying = false;
-        if (members ? std::ranges::none_of(*members, isIdentified) : members.error().retryable())
-            return; // the next poll tries again
-        m_surveyedAt = polled;
-        m_nextSurvey.setRemainingTime(std::chrono::seconds(10));
-        m_members = members ? *members : QList<Node>();
-        showNodes();
-    });
 }
 
 } // namespace EtcdRegistry

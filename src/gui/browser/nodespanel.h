@@ -3,14 +3,13 @@
 
 #include "model/facts/nodechanges.h"
 #include "model/items/nodemodel.h"
+#include "model/session/membersurvey.h"
 
-#include <QDeadlineTimer>
 #include <QTimer>
 #include <QWidget>
 
 namespace EtcdRegistry {
 
-class Session;
 class TableView;
 class TitleLine;
 
@@ -23,19 +22,15 @@ public:
 
 protected:
     void showEvent(QShowEvent *event) override;
+    void hideEvent(QHideEvent *) override { m_survey.setActive(false); }
 
 private:
     void setUpNodes();
     void setUpChanges();
     void showNodes();
-    void surveyMembers();
 
     Session &m_session;
-    QList<Node> m_members;    ///< of the last survey; the session may poll only some of them
-    QStringList m_surveyedAt; ///< the polled members and their leaders at the last survey
-    QDeadlineTimer m_nextSurvey;
-    bool m_hasUnpolled = false;
-    bool m_isSurveying = false;
+    MemberSurvey m_survey;
     NodeModel m_model;
     NodeChangeModel m_changes;
     QTimer m_clock; ///< renews the durations of outages

@@ -50,7 +50,6 @@ LeasesView::LeasesView(ClusterKeys &keys, KeyCommands &commands, QLineEdit &fiel
 void LeasesView::setUpTable()
 {
     m_table->setTable(m_model, u"leases"_s, tr("Leases"));
-    m_table->omitFromExports(LeaseModel::Address);
     m_table->copyAction()->setShortcut({});
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);
     QAction *copy = m_table->addAction(tr("Copy ID"), QKeySequence::Copy, this, [this] {

@@ -169,6 +169,47 @@ void RowDelegate::paintFigures(QPainter &painter, const QRect &rect, const QMode
                        Theme::elided(painter, index.data().toString(), rect.width()));
 }
 
+static void fillPill(QPainter &painter, const QRectF &pill, const QColor &color)
+{
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(color);
+    painter.drawRoundedRect(pill, pill.height() / 2, pill.height() / 2);
+}
+
+int RowDelegate::badgeWidth(const QStyleOptionViewItem &option, const QString &text)
+{
+    return text.isEmpty() ? 0
+                          : NameFitter::widthOf({text, {}}, Theme::smallFont(option.font))
+                                + 2 * Measures::smallGap() + Measures::gap();
+}
+
+void RowDelegate::paintBadge(QPainter &painter, int left, const QStyleOptionViewItem &option,
+                             const QString &text, bool isAccented)
+{
+    using enum Theme::Role;
+    if (text.isEmpty())
+        return;
+    const QRect pill =
+        QRect(left, option.rect.top(), badgeWidth(option, text), option.rect.height())
+            .adjusted(Measures::gap(), Measures::narrowGap(), 0, -Measures::narrowGap());
+    const Theme::Role ground = isAccented ? Selection : Window;
+    fillPill(painter, pill, Theme::color(isSelected(option) ? Base : ground, option.palette));
+    painter.setFont(Theme::smallFont(option.font));
+    painter.setPen(Theme::color(isAccented ? Link : Dim, option.palette));
+    painter.drawText(pill, Qt::AlignCenter, text);
+}
+
+void RowDelegate::paintBar(QPainter &painter, const QRect &rect, const QStyleOptionViewItem &option,
+                           double share, InstanceState state)
+{
+    const int height = Measures::lifeBarHeight();
+    QRectF bar(rect.left(), QRectF(rect).center().y() - height / 2.0 + 0.5, rect.width(), height);
+    fillPill(painter, bar, Theme::color(Theme::Role::Line, option.palette));
+    bar.setWidth(bar.width() * std::clamp(share, 0.0, 1.0));
+    fillPill(painter, bar, Theme::color(state, option.palette));
+}
+
 void RowDelegate::paintFresh(QPainter &painter, const QStyleOptionViewItem &option, double fresh)
 {
     QColor ground = Theme::color(InstanceState::Alive, option.palette);

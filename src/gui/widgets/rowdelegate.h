@@ -57,6 +57,15 @@ protected:
     /// Paints the cell's text likewise in the painter's pen, with all digits equally wide.
     static void paintFigures(QPainter &painter, const QRect &rect, const QModelIndex &index);
 
+    /// Paints a word such as "yours" in a pill, after what ends at `left`. Empty: none.
+    static void paintBadge(QPainter &painter, int left, const QStyleOptionViewItem &option,
+                           const QString &text, bool isAccented = true);
+    static int badgeWidth(const QStyleOptionViewItem &option,
+                          const QString &text); ///< with its gap
+    /// Paints a thin bar across `rect`, of which `share` (0 to 1) has the colour of the state.
+    static void paintBar(QPainter &painter, const QRect &rect, const QStyleOptionViewItem &option,
+                         double share, InstanceState state);
+
     /// Paints the ground of a row that has changed. `fresh`: from 1 to 0, as it fades.
     static void paintFresh(QPainter &painter, const QStyleOptionViewItem &option, double fresh);
 

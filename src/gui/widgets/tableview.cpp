@@ -76,23 +76,11 @@ void TableView::excludeColumn(int column)
     m_fitter->rearrange([this, column] { m_excluded += column; });
 }
 
-std::vector<int> TableView::titledColumns() const
-{
-    std::vector<int> columns;
-    for (int place = 0; place < header()->count(); ++place) {
-        const int column = header()->logicalIndex(place);
-        if (!model()->headerData(column, Qt::Horizontal).toString().isEmpty())
-            columns.push_back(column);
-    }
-    return columns;
-}
-
 QStringList TableView::cellsOf(int row, const std::vector<int> &columns) const
 {
     QStringList cells;
     for (const int column : columns)
-        cells += row < 0 ? model()->headerData(column, Qt::Horizontal).toString()
-                         : model()->index(row, column).data().toString();
+        cells += model()->index(row, column).data().toString();
     return cells;
 }
 
@@ -100,12 +88,11 @@ void TableView::exportRows()
 {
     const auto save = [this](const QString &path) {
         const auto line = path.endsWith(u".tsv", Qt::CaseInsensitive) ? &tsvLine : &csvLine;
-        std::vector<int> columns = titledColumns();
-        std::erase_if(columns, [this](int column) { return m_unexported.contains(column); });
-        if (!m_exportTitles.isEmpty())
-            std::ranges::sort(columns);
-        QByteArray text =
-            line(m_exportTitles.isEmpty() ? cellsOf(-1, columns) : m_exportTitles).toUtf8();
+        std::vector<int> columns(size_t(header()->count()));
+        for (int column = 0; column < header()->count(); ++column)
+            columns.at(size_t(header()->visualIndex(column))) = column;
+        const QStringList titles = qobject_cast<TableModel *>(model())->prepareExport(columns);
+        QByteArray text = line(titles).toUtf8();
         for (int row = 0; row < model()->rowCount(); ++row)
             text += line(cellsOf(row, columns)).toUtf8();
         if (const QString error = saveFile(path, text); !error.isEmpty()) {

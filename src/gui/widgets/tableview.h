@@ -28,11 +28,8 @@ public:
     /// Call it once. `id` is the object name and the name of exports; `name` is read out.
     ColumnFitter &setTable(TableModel &table, const QString &id, const QString &name);
     void excludeColumn(int column); ///< of setTable()'s model: it is exported, but never shown
-    /// Exports all columns in the model's order under these titles, however they are shown.
-    void setExportTitles(const QStringList &titles) { m_exportTitles = titles; }
-    void omitFromExports(int column) { m_unexported += column; }
     QAction *copyAction() const { return m_copy; } ///< null without setTable()
-    void exportRows();                             ///< asks for a file
+    void exportRows();                             ///< of setTable()'s model; asks for a file
 
     void setModel(QAbstractItemModel *model) override;
     /// The first and the last visible row; both -1 if there are none.
@@ -65,8 +62,7 @@ protected:
     void rowsAboutToBeRemoved(const QModelIndex &parent, int start, int end) override;
 
 private:
-    std::vector<int> titledColumns() const;
-    QStringList cellsOf(int row, const std::vector<int> &columns) const; ///< -1: the titles
+    QStringList cellsOf(int row, const std::vector<int> &columns) const;
     void rememberPlace();
     void rememberChosen();
     void chooseAgain();
@@ -74,8 +70,6 @@ private:
 
     ColumnFitter *m_fitter = nullptr;
     QList<int> m_excluded;
-    QStringList m_exportTitles;
-    QList<int> m_unexported;
     QAction *m_copy = nullptr;
     QItemSelection m_chosen; ///< while columns change: the selected cells of the first column
     QPersistentModelIndex m_current; ///< while columns change: the current cell

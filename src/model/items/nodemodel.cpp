@@ -229,11 +229,11 @@ QList<NodeModel::ColumnSpec> NodeModel::columns(const NodeModel *model)
         {tr("Last error"), error}};
 }
 
-QStringList NodeModel::exportTitles()
+/// Scripts rely on these titles and on this order, which are not those of the view.
+QStringList NodeModel::prepareExport(std::vector<int> &columns) const
 {
-    QStringList titles;
-    for (const QList<ColumnSpec> all = columns(nullptr); const ColumnSpec &column : all)
-        titles += column.title;
+    std::ranges::sort(columns);
+    QStringList titles = ColumnModel::prepareExport(columns);
     titles[Endpoint] = tr("Endpoint");
     titles[Database] = tr("Database / quota");
     return titles;

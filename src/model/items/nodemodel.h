@@ -31,12 +31,12 @@ public:
     /// `inUse`: the endpoint whose events the session follows.
     void setNodes(QList<Node> nodes, const QUrl &inUse = {});
 
-    static QStringList exportTitles();
     static InstanceState signOf(const Node &node);
     bool isInUse(const Node &node) const;
     QString badgeOf(const Node &node) const; ///< "in use" or "spare"; may be empty
     bool hasOutage() const; ///< whether a row shows a duration, which setNodes() renews
 
+    QStringList prepareExport(std::vector<int> &columns) const override;
     QVariant data(const QModelIndex &index, int role) const override;
 
 protected:

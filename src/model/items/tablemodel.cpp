@@ -28,6 +28,17 @@ QString TableModel::spokenRow(int row) const
     return cells.join(u", ");
 }
 
+QStringList TableModel::prepareExport(std::vector<int> &columns) const
+{
+    const auto titleOf = [this](int column) {
+        return headerData(column, Qt::Horizontal).toString();
+    };
+    std::erase_if(columns, [&](int column) { return titleOf(column).isEmpty(); });
+    QStringList titles;
+    std::ranges::transform(columns, std::back_inserter(titles), titleOf);
+    return titles;
+}
+
 void TableModel::setHeld(bool isHeld)
 {
     m_changes.request([this, isHeld] {

@@ -43,6 +43,8 @@ public:
     Registry &registry() { return m_model.client(); }
     const ConnectionString &connection() const { return m_model.client().connection(); }
     const QList<Node> &nodes() const { return m_model.client().nodes(); }
+    /// All members, as they were when the cluster was identified; see MemberSurvey.
+    const QList<Node> &firstMembers() const { return m_members; }
     const RowsUpdatePtr &update() const { return m_model.update(); } ///< the last update
     /// The registered instances; update() also has the last instances of down services.
     const Rows &rows() const { return update()->registered; }
