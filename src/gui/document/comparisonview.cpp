@@ -79,7 +79,7 @@ ComparisonView::Outcome ComparisonView::outcomeOf(Rows rows, const Rows &registe
                                                   const QSet<InstanceId> &ours, bool isNew,
                                                   const std::atomic<bool> &isCancelled)
 {
-    Outcome outcome{.service = ServiceId::of(*rows.constFirst().instance)};
+    Outcome outcome;
     for (Row &row : rows) {
         if (isCancelled)
             return {};
@@ -95,8 +95,6 @@ ComparisonView::Outcome ComparisonView::outcomeOf(Rows rows, const Rows &registe
             row.state = InstanceState::Down; // only a paused registration can be resumed
         }
         outcome.counts.add(row.state);
-        if (outcome.service && outcome.service != ServiceId::of(*row.instance))
-            outcome.service.reset();
     }
     outcome.rows = rows;
     // A lost instance whose document was not recorded would seem to lack every field.
@@ -179,11 +177,6 @@ QString ComparisonView::summary() const
     else if (!trouble.isEmpty())
         sentences += trouble.join(u" · "_s);
     return sentences.join(u'\n');
-}
-
-std::optional<ServiceId> ComparisonView::service() const
-{
-    return m_outcome ? m_outcome->service : std::nullopt;
 }
 
 std::optional<InstanceState> ComparisonView::worstState() const

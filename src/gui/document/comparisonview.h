@@ -16,7 +16,7 @@ class DocumentView;
 class FieldMessage;
 class Session;
 
-/// Shows several instances as one: the fields that differ, and what all have in common. It follows
+/// Shows instances of one service as one: the fields that differ, and what all share. It follows
 /// their changes, and keeps the last known value of one that goes. The session must outlive it.
 class ComparisonView : public QWidget
 {
@@ -31,7 +31,6 @@ public:
     void takeFocus(Qt::FocusReason reason);
 
     QString summary() const; ///< how many fields differ, and how many instances are in trouble
-    std::optional<ServiceId> service() const; ///< no value: they have several, or not known yet
     std::optional<InstanceState> worstState() const; ///< no value: not known yet
 
 Q_SIGNALS:
@@ -43,7 +42,6 @@ private:
     {
         Rows rows; ///< as they are now
         StateCounts counts;
-        std::optional<ServiceId> service{};
         std::optional<InstanceComparison> comparison{}; ///< no value: no document has changed
     };
 

@@ -189,10 +189,8 @@ void DetailsPanel::showComparison()
 {
     if (m_comparison->rows().isEmpty())
         return;
-    const std::optional<ServiceId> service = m_comparison->service();
-    QStringList place = service
-                            ? service->nameSpace.split(u'/', Qt::SkipEmptyParts) << service->name
-                            : QStringList();
+    const ServiceId service = ServiceId::of(*m_comparison->rows().constFirst().instance);
+    const QStringList place = service.nameSpace.split(u'/', Qt::SkipEmptyParts) << service.name;
     m_ui->title->setText(instancesText(int(m_comparison->rows().size())));
     m_ui->place->setText(plainLine(place.join(placeSeparator)));
     m_ui->state->setText(m_comparison->summary());
@@ -205,11 +203,10 @@ QString DetailsPanel::subject() const
         return QString(m_row->instance->service + u' ' + m_row->instance->host()).trimmed();
     if (m_comparison->rows().isEmpty())
         return {};
-    const QString count = instancesText(int(m_comparison->rows().size()));
-    const std::optional<ServiceId> service = m_comparison->service();
-    return service ? tr("%1 of %2", "instances of a service")
-                         .arg(count, m_session.edits().titles().placeAndName(*service))
-                   : count;
+    const ServiceId service = ServiceId::of(*m_comparison->rows().constFirst().instance);
+    return tr("%1 of %2", "instances of a service")
+        .arg(instancesText(int(m_comparison->rows().size())),
+             m_session.edits().titles().placeAndName(service));
 }
 
 void DetailsPanel::setKey(const QString &key)
