@@ -384,6 +384,9 @@ void TestConnections::remembersThePassword()
         StartPage *start = the<StartPage>();
         QVERIFY(start->withTypedSecrets(connectionTo(address)).credentials);
         QVERIFY(!start->withTypedSecrets(connectionTo(u"ops@elsewhere:1"_s)).credentials);
+        ConnectionString otherTrust = connectionTo(address);
+        otherTrust.caFile = u"other-ca.pem"_s;
+        QVERIFY(!start->withTypedSecrets(otherTrust).credentials);
         button(*start, u"Connect"_s)->click();
     }
     QTRY_VERIFY(m_window->session() && m_window->session()->rows().size() == 1);

@@ -24,7 +24,8 @@ bool TypedSecrets::matches(const ConnectionString &connection) const
 {
     const auto recipient = [](const ConnectionString &each) {
         return std::tuple(each.user, each.endpoints, each.discovery, each.path, each.proxy,
-                          each.tunnel, each.kubeName());
+                          each.tunnel, each.kubeName(), each.caFile, each.serverName, each.pin,
+                          each.certFile, each.keyFile);
     };
     return m_connection.credentials && recipient(connection) == recipient(m_connection);
 }

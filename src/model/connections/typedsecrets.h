@@ -8,8 +8,8 @@ namespace EtcdRegistry {
 class SessionSecrets;
 
 /// The secrets that the user last typed or tested, so that connecting does not prompt for them
-/// again. They stay in memory, and are only given to the same user at the same hosts and route.
-/// Main thread.
+/// again. They stay in memory, and are only given to the same user at the same hosts, with the
+/// same route and TLS settings. Main thread.
 class TypedSecrets
 {
 public:
