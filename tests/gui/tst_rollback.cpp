@@ -247,6 +247,22 @@ private Q_SLOTS:
         QCOMPARE(stored(key), edited);
     }
 
+    void restoreInProductionWantsTheName()
+    {
+        const QByteArray key = "/config/guarded";
+        QVERIFY(RawKeys::put(m_etcd, key, "one") && RawKeys::put(m_etcd, key, "two"));
+        const QString connection = m_etcd.connectionString(u"?api=v3"_s);
+        QVERIFY(m_window.emplace().open(
+            connection,
+            {.name = u"prod"_s, .environment = Environment::Production, .connection = connection}));
+        QVERIFY(openKey(key, u"two"_s) && click("restoreButton"));
+        QVERIFY(!textIn(part<RestoreDialog>()).contains("undone"_L1)); // revisions remain
+        QVERIFY(!part("confirmButton")->isEnabled());
+        part<QLineEdit>("nameField")->setText(u"prod"_s);
+        QVERIFY(click("confirmButton") && closes<RestoreDialog>());
+        QCOMPARE(stored(key), "one");
+    }
+
     void restoreReplacesOnlyWhatItShowed()
     {
         const QByteArray key = "/config/contested";

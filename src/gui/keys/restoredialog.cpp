@@ -62,9 +62,9 @@ void RestoreDialog::showState(const QString &error)
         {.value = m_earlier.value, .before = m_current->value, .name = name, .context = 3});
 
     // The replaced revision can be restored in turn, but production still wants its name typed.
-    content.plan = m_keys.session().guards().isProduction
-                       ? m_keys.preview(m_api, *m_current, m_earlier.value)
-                       : m_keys.previewValue(m_api, *m_current, m_earlier.value);
+    content.plan = m_keys.previewValue(m_api, *m_current, m_earlier.value);
+    if (m_keys.session().guards().isProduction)
+        content.plan.harm = m_keys.preview(m_api, *m_current, m_earlier.value).harm;
     if (gainsMask(m_current->value, m_earlier.value, name))
         content.plan.warnings += tr("That revision has *** in place of a secret.");
     const std::optional<ValueFault> fault = m_keys.checkValue(m_api, *m_current, m_earlier.value);
