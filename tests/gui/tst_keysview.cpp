@@ -362,6 +362,10 @@ void TestKeysView::oneFieldBrowsesAndSearches()
     QTest::keyClick(part(window, "noKeysButton"), Qt::Key_Escape);
     QTRY_COMPARE(tree->index(1, 0).data(), u"x/"_s);
     QVERIFY(part<KeyTree>(window)->isVisible());
+
+    enter(window, "keySearch", u"/db"_s);
+    window.trigger("clearFilter");
+    QCOMPARE(part<QLineEdit>(window, "keySearch")->text(), QString());
 }
 
 void TestKeysView::opensOnTheLargerStore_data()

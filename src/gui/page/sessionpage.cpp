@@ -429,7 +429,7 @@ void SessionPage::makeBrowser()
     connect(m_filter, &QLineEdit::textChanged, m_browser->instances(),
             &InstancePanel::setFilterText);
     m_browser->instances()->setFilterText(m_filter->text());
-    connect(m_browser, &Browser::clearFilterRequested, this, &SessionPage::clearFilter);
+    connect(m_browser, &Browser::clearFilterRequested, this, &SessionPage::clearServiceFilters);
     connect(m_browser, &Browser::selectionChanged, this, &SessionPage::offersChanged);
     const auto updateOffers = [this] { Q_EMIT offersChanged(); };
     connect(&m_session->model(), &RegistryModel::updated, m_browser, updateOffers);
@@ -536,6 +536,13 @@ void SessionPage::showHeld()
 }
 
 void SessionPage::clearFilter()
+{
+    if (QLineEdit *field = currentFilter())
+        field->clear();
+    clearServiceFilters();
+}
+
+void SessionPage::clearServiceFilters()
 {
     m_filter->clear();
     m_historyFilter->clear();

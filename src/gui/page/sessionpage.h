@@ -189,6 +189,7 @@ private:
     void tellPaused();
     void deleteBrowser(); ///< and what else acts on the session
     void setUpTools();
+    void clearServiceFilters();
     void addFilter(QLineEdit *field);
     QLineEdit *currentFilter() const; ///< null: the view has none
     void nameIt();
