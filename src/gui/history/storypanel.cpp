@@ -7,6 +7,7 @@
 #include "gui/keys/parts.h"
 #include "gui/style/fonts.h"
 #include "gui/style/measures.h"
+#include "gui/widgets/announce.h"
 #include "gui/widgets/elidedlabel.h"
 #include "gui/widgets/pagelayout.h"
 #include "gui/widgets/viewswitch.h"
@@ -57,6 +58,7 @@ StoryPanel::StoryPanel(History &history, QWidget *parent)
         m_events->clearSelection();
         m_loaded = {Page::Timeline};
         showHeading();
+        announce(*m_times);
     });
     connect(m_timeline, &TimelineView::activated, this, [this] {
         const auto [first, last] = m_timeline->selection();
