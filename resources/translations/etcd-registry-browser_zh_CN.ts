@@ -10480,7 +10480,7 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
     <message>
         <source>No&amp;tify me about this service</source>
-        <translation>通知我此服务的状况(&amp;T)</translation>
+        <translation>接收此服务的通知(&amp;T)</translation>
     </message>
     <message>
         <source>Hide this registry</source>

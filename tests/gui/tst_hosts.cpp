@@ -215,6 +215,10 @@ private Q_SLOTS:
         QVERIFY(entries.contains(m_window->action(u"hideRegistry"_s)));
         for (const QString &id : {u"joinLike"_s, u"openUrl"_s, u"inspect"_s, u"edit"_s})
             QVERIFY2(!entries.contains(m_window->action(id)), qPrintable(id));
+
+        delete tree.findChild<QMenu *>();
+        Q_EMIT tree.customContextMenuRequested(tree.visualRect(tree.model()->index(0, 0)).center());
+        QCOMPARE(tree.findChild<QMenu *>()->actions(), QList{m_window->action(u"join"_s)});
     }
 
     void columnsNeedNoMouse()

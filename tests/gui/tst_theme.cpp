@@ -63,6 +63,8 @@ private Q_SLOTS:
     void tellsStatesByShape();
     void drawsFiguresOfOneWidth();
     void separatesMenuArrowFromText();
+    void menusStandOut_data() { canBeRead_data(); }
+    void menusStandOut();
 };
 
 void TestTheme::canBeRead_data()
@@ -126,6 +128,21 @@ void TestTheme::canBeRead()
         const QColor color = Theme::identityColor(QString::number(i), palette);
         QVERIFY2(contrast(color, role(Role::Window)) >= 3, qPrintable(color.name()));
     }
+}
+
+void TestTheme::menusStandOut()
+{
+    QFETCH(Theme::Scheme, scheme);
+    Theme::apply(*qApp, scheme);
+    QMenu menu;
+    menu.addAction(u"One"_s);
+    QAction *separator = menu.addSeparator();
+    menu.addAction(u"Two"_s);
+    const QImage picture = menu.grab().toImage();
+    const QColor base = Theme::color(Theme::Role::Base, menu.palette());
+    QCOMPARE_GE(contrast(picture.pixelColor(picture.width() / 2, 0), base), 3.0);
+    QCOMPARE(picture.pixelColor(menu.actionGeometry(separator).center()),
+             Theme::color(Theme::Role::Line, menu.palette()));
 }
 
 void TestTheme::tellsStatesByShape()

@@ -36,6 +36,8 @@ QList<QAction *> contextMenu(const Actions &actions, const SessionPage &page)
 {
     constexpr qsizetype maxEntries = 12;
     const Selection selection = page.selection();
+    if (selection.isInTree && !selection.place.nameSpace) // nothing acts on the whole cluster
+        return {actions["join"_L1]};
     const QSet<RegistryId> registries = registriesOf(selection);
     const auto isPossible = [&registries](const auto &refusalOf) {
         return registries.isEmpty() || std::ranges::any_of(registries, [&](RegistryId each) {

@@ -149,11 +149,25 @@ void Style::drawPrimitive(PrimitiveElement element, const QStyleOption *option, 
         return paintArrow(*option, *painter, 90);
     case PE_IndicatorArrowRight:
         return paintArrow(*option, *painter, -90);
+    case PE_PanelMenu:
+        painter->fillRect(option->rect, color(Role::Dim, option->palette));
+        return painter->fillRect(option->rect.adjusted(1, 1, -1, -1),
+                                 color(Role::Base, option->palette));
     case PE_FrameTabBarBase:
         return; // our panels have lines of their own
     default:
         return QProxyStyle::drawPrimitive(element, option, painter, widget);
     }
+}
+
+void Style::drawControl(ControlElement element, const QStyleOption *option, QPainter *painter,
+                        const QWidget *widget) const
+{
+    const auto *item = qstyleoption_cast<const QStyleOptionMenuItem *>(option);
+    if (!item || item->menuItemType != QStyleOptionMenuItem::Separator || !item->text.isEmpty())
+        return QProxyStyle::drawControl(element, option, painter, widget);
+    painter->fillRect(item->rect.left() + 1, item->rect.center().y(), item->rect.width() - 2, 1,
+                      color(Role::Line, item->palette));
 }
 
 /// An icon has the colour of text, which cannot be read on the primary button of a toolbar. The

@@ -5,9 +5,9 @@
 
 namespace EtcdRegistry::Theme {
 
-/// The Fusion style, with check boxes and focus frames that can be seen on a dark background, and
-/// with indicators, icons and spacings that grow with the font. Neither a palette nor a style sheet
-/// can do that.
+/// The Fusion style, with check boxes, focus frames and menus that can be seen on a dark
+/// background, and with indicators, icons and spacings that grow with the font. Neither a palette
+/// nor a style sheet can do that.
 class Style : public QProxyStyle
 {
     Q_OBJECT
@@ -16,6 +16,8 @@ public:
 
     void drawPrimitive(PrimitiveElement element, const QStyleOption *option, QPainter *painter,
                        const QWidget *widget) const override;
+    void drawControl(ControlElement element, const QStyleOption *option, QPainter *painter,
+                     const QWidget *widget) const override;
     void drawItemPixmap(QPainter *painter, const QRect &rect, int alignment,
                         const QPixmap &pixmap) const override;
     int styleHint(StyleHint hint, const QStyleOption *option, const QWidget *widget,
