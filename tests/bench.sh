@@ -38,7 +38,8 @@
 #                  against 100 ms, and the time, against a tenth of the events
 #   history-start  `start` with those events in the history, against an empty one
 #   history-backfill  45,000 missed events, 1 and 100 to a revision: against 20,000 a second
-#   filter-100k, expand-100k, select-100k, palette-100k, places-100k    until the window has painted it
+#   filter-100k, expand-100k, select-100k, palette-100k    until the window has painted it
+#   places-100k    until Ctrl+K can search 100,000 hosts, against 1 s
 #   large-document  showing such a document, and the slowest key of a search in it, against 100 ms
 #   changing-document  a new version of it, copying it, a key in its editor, and the next check
 #   highlight-10k  comparing 10,000 highlighted instances, and highlighting every other one: the

@@ -11621,6 +11621,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Setting</source>
         <translation>设置</translation>
     </message>
+    <message>
+        <source>Searching...</source>
+        <translation>正在搜索...</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Panels</name>

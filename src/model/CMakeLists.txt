@@ -67,6 +67,7 @@ etcd_registry_library(model
         facts/detectionnotes.cpp facts/detectionnotes.h
         facts/instancefacts.cpp facts/instancefacts.h
         facts/nodechanges.cpp facts/nodechanges.h
+        facts/places.cpp facts/places.h
         facts/statustext.cpp facts/statustext.h
         health/causes.cpp health/causes.h
         health/expectedservices.cpp health/expectedservices.h
@@ -184,7 +185,6 @@ etcd_registry_library(model
         session/historysharer.cpp session/historysharer.h
         session/membersurvey.cpp session/membersurvey.h
         session/ownrecords.cpp session/ownrecords.h
-        session/places.cpp session/places.h
         session/previousregistrations.cpp session/previousregistrations.h
         session/registrylist.cpp session/registrylist.h
         session/registrymodel.cpp session/registrymodel.h

@@ -2,7 +2,7 @@
 #include "benchwindow.h"
 #include "gui/actions/palette.h"
 #include "layout/nativelayout.h"
-#include "model/session/places.h"
+#include "model/facts/places.h"
 
 #include <QPointer>
 
@@ -154,14 +154,14 @@ void findAnything()
     Line(u"palette-100k"_s).value(longest, "ms", u"target"_s, 50).print();
 }
 
-/// What Ctrl+K computes before it opens, if each instance has a host of its own.
+/// What Ctrl+K computes in a thread when it opens, if each instance has a host of its own.
 void listPlaces(Window &window)
 {
-    Bench bench("places-100k", 100);
+    Bench bench("places-100k", 1000);
     bench.way(window, u"10,000 services and 100,000 hosts"_s, [&] {
         QElapsedTimer timer;
         timer.start();
-        if (placesOf(window.session()).size() < instances)
+        if (placesOf(*window.session().update(), false).size() < instances)
             qFatal("hosts are missing");
         return double(timer.nsecsElapsed()) / 1e6;
     });

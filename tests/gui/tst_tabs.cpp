@@ -71,6 +71,7 @@ private Q_SLOTS:
     void reopensInParallel();
     void promptsInTheVisibleTabOnly();
     void searchesAllTabs();
+    void searchesALargeCluster();
     void savesTheOpenConnection();
     void asksForEachTabBeforeQuitting();
     void checksAgainBeforeClosingAnyway_data();
@@ -316,6 +317,21 @@ void TestTabs::searchesAllTabs()
     QTest::keyClick(child(palette, {}), Qt::Key_Return);
     QCOMPARE(window.page().name(), u"eu"_s);
     QCOMPARE(window.page().browser()->instances()->model().scope().service, u"billing"_s);
+}
+
+/// Its places are listed in a thread. Meanwhile Enter must not run an action that fits less well.
+void TestTabs::searchesALargeCluster()
+{
+    const TestWindow window;
+    for (size_t i = 0; i <= RowJob::maxInlineRows; ++i)
+        QVERIFY(put(m_first, u"web%1"_s.arg(i)));
+    QVERIFY(put(m_first, u"sett"_s) && window.open(at(m_first)));
+    window.trigger("find");
+    const Palette &palette = *window->findChild<Palette *>();
+    child(palette, {})->setText(u"sett"_s);
+    QCOMPARE(child<QLabel>(palette, u"paletteHint"_s)->text(), u"Searching..."_s);
+    QTest::keyClick(child(palette, {}), Qt::Key_Return);
+    QTRY_COMPARE(window.page().browser()->instances()->model().scope().service, u"sett"_s);
 }
 
 void TestTabs::savesTheOpenConnection()

@@ -167,7 +167,7 @@ void TestWindowFiles::migratesTheFirstReleasesView()
         Browser browser(session, settings, u"any"_s);
         browser.resize(2400, 800);
         browser.show();
-        QCOMPARE(browser.instances()->columns()->fields(), QStringList{u"version"_s});
+        QCOMPARE(browser.instances()->model().fields(), QStringList{u"version"_s});
         browser.instances()->columns()->toggle(InstanceModel::Host);
         QVERIFY(!browser.instances()->table()->isColumnHidden(InstanceModel::Host));
         browser.instances()->columns()->setFields({});

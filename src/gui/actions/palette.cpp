@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "gui/actions/palette.h"
 
+#include "base/continuation.h"
 #include "base/plaintext.h"
 #include "gui/style/measures.h"
 #include "gui/widgets/rowdelegate.h"
@@ -24,16 +25,13 @@ using namespace Qt::StringLiterals;
 
 Palette::Palette(const QList<PaletteEntry> &entries, QWidget *parent)
     : QDialog(parent, Qt::Dialog | Qt::FramelessWindowHint) // Qt::Popup hinders input methods
-    , m_entries(entries)
     , m_field(new QLineEdit)
     , m_list(new QTreeWidget)
     , m_hint(new QLabel)
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Find anything"));
-    for (const PaletteEntry &entry : entries)
-        m_searched.emplaceBack(entry.name.toLower(),
-                               entry.place.toLower() + u' ' + entry.synonyms.join(u' '));
+    append(entries);
 
     m_field->setPlaceholderText(tr("A service, host, action, connection or setting"));
     m_field->setAccessibleName(tr("Name"));
@@ -74,6 +72,36 @@ Palette::Palette(const QList<PaletteEntry> &entries, QWidget *parent)
     }
 }
 
+void Palette::append(const QList<PaletteEntry> &entries)
+{
+    m_entries += entries;
+    for (const PaletteEntry &entry : entries)
+        m_searched.emplaceBack(entry.name.toLower(),
+                               entry.place.toLower() + u' ' + entry.synonyms.join(u' '));
+}
+
+void Palette::addEntries(const QFuture<QList<PaletteEntry>> &entries)
+{
+    if (entries.isFinished())
+        return append(entries.result());
+    ++m_pendingLists;
+    entries | then(this, [this](const QList<PaletteEntry> &more) {
+        append(more);
+        const bool wasChosen = m_choosesWhenFound;
+        if (--m_pendingLists > 0 || m_field->text().isEmpty())
+            return;
+        search(m_field->text());
+        if (wasChosen)
+            choose();
+    });
+}
+
+/// The best match may be yet to come, so none is shown.
+bool Palette::isWaiting() const
+{
+    return m_pendingLists > 0 && !m_field->text().isEmpty();
+}
+
 bool Palette::event(QEvent *event)
 {
     if (event->type() == QEvent::WindowDeactivate && isVisible())
@@ -87,7 +115,8 @@ void Palette::search(const QString &text)
     constexpr size_t maxFound = 50;
     const QStringList words = text.toLower().replace(u'/', u' ').split(u' ', Qt::SkipEmptyParts);
     std::vector<std::pair<int, int>> found; // the negative score, so that the best come first
-    for (int i = 0; i < int(m_entries.size()); ++i) {
+    m_choosesWhenFound = false;
+    for (int i = 0, count = isWaiting() ? 0 : int(m_entries.size()); i < count; ++i) {
         const PaletteEntry &entry = m_entries.at(i);
         int score = wordsScore(words, m_searched.at(i).first, m_searched.at(i).second);
         for (const QString &synonym : entry.synonyms) {
@@ -132,7 +161,8 @@ const PaletteEntry *Palette::current() const
 void Palette::showHint()
 {
     const PaletteEntry *entry = current();
-    m_hint->setText(!entry                      ? tr("Nothing found. Try fewer words.")
+    m_hint->setText(isWaiting()                 ? tr("Searching...")
+                    : !entry                    ? tr("Nothing found. Try fewer words.")
                     : !entry->refusal.isEmpty() ? entry->refusal
                     : std::holds_alternative<QAction *>(entry->target) ? tr("Enter runs it.")
                                                                        : tr("Enter opens it."));
@@ -161,6 +191,7 @@ void Palette::keyPressEvent(QKeyEvent *event)
 
 void Palette::choose()
 {
+    m_choosesWhenFound = isWaiting();
     if (!current() || !current()->refusal.isEmpty())
         return;
     const PaletteEntry::Target target = current()->target;

@@ -7,6 +7,7 @@
 #include "model/rows/scope.h"
 
 #include <QDialog>
+#include <QFuture>
 #include <QPointer>
 
 #include <variant>
@@ -57,6 +58,8 @@ class Palette : public QDialog
 public:
     Palette(const QList<PaletteEntry> &entries, QWidget *parent);
 
+    void addEntries(const QFuture<QList<PaletteEntry>> &entries); ///< a search waits for them
+
 Q_SIGNALS:
     void chosen(const EtcdRegistry::PaletteEntry::Target &target); ///< after it has closed
 
@@ -65,6 +68,8 @@ protected:
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
+    void append(const QList<PaletteEntry> &entries);
+    bool isWaiting() const;
     void search(const QString &text);
     void showHint();
     const PaletteEntry *current() const;
@@ -75,6 +80,8 @@ private:
     QLineEdit *m_field;
     QTreeWidget *m_list;
     QLabel *m_hint;
+    int m_pendingLists = 0;
+    bool m_choosesWhenFound = false; ///< Enter was pressed while it was waiting
     bool m_isPassing = false; ///< a key is with the list, which returns what it has no use for
 };
 

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: MIT
 #include "gui/actions/paletteentries.h"
 
+#include "base/continuation.h"
 #include "gui/actions/actions.h"
 #include "gui/browser/browser.h"
 #include "model/connections/profiles.h"
+#include "model/facts/places.h"
 #include "model/rows/registrytitles.h"
-#include "model/session/places.h"
+#include "model/session/session.h"
 #include "model/session/settings.h"
 
 #include <QAction>
@@ -15,21 +17,34 @@ namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
 
-/// `namesCluster`: other clusters are open too.
-static void addPageEntries(QList<PaletteEntry> &entries, SessionPage *page, bool namesCluster)
+/// `cluster`: empty if no other is open.
+static QList<PaletteEntry> placeEntries(const QList<NamedPlace> &places,
+                                        const QPointer<SessionPage> &page, const QString &cluster)
 {
-    const auto within = [&](const QString &place) {
-        return !namesCluster     ? place
-               : place.isEmpty() ? page->title()
-                                 : QString(page->title() + placeSeparator + place);
-    };
-    if (namesCluster)
-        entries.append(
-            {page->title(), Palette::tr("Open tab"), PageScope{page}, {}, page->health().sign});
-    for (const auto places = placesOf(*page->session()); const NamedPlace &place : places)
-        entries.append({place.name, within(place.context),
+    QList<PaletteEntry> entries;
+    for (const NamedPlace &place : places) {
+        const QString separator =
+            cluster.isEmpty() || place.context.isEmpty() ? QString() : placeSeparator;
+        entries.append({place.name, cluster + separator + place.context,
                         PageScope{page, place.scope, place.scope ? QString() : place.name},
                         place.status, place.sign});
+    }
+    return entries;
+}
+
+void addPlaces(Palette &palette, QList<SessionPage *> pages, Workers &workers)
+{
+    std::stable_partition(pages.begin(), pages.end(), std::mem_fn(&SessionPage::isCurrent));
+    for (SessionPage *page : std::as_const(pages)) {
+        const Session &session = *page->session();
+        const auto list = [update = session.update(), isSilent = session.isSilent(),
+                           page = QPointer(page),
+                           cluster = pages.size() > 1 ? page->title() : QString()] {
+            return placeEntries(placesOf(*update, isSilent), page, cluster);
+        };
+        const bool isSmall = size_t(session.update()->rows.size()) <= RowJob::maxInlineRows;
+        palette.addEntries(isSmall ? ready(list()) : workers.run(list));
+    }
 }
 
 QList<PaletteEntry> paletteEntries(const Actions &actions, const QList<SessionPage *> &pages,
@@ -58,10 +73,11 @@ QList<PaletteEntry> paletteEntries(const Actions &actions, const QList<SessionPa
                         synonyms,
                         action->isEnabled() ? QString() : action->toolTip().section(u'\n', 0, 0)});
     }
-    QList<SessionPage *> ordered = pages;
-    std::stable_partition(ordered.begin(), ordered.end(), std::mem_fn(&SessionPage::isCurrent));
-    for (SessionPage *page : std::as_const(ordered))
-        addPageEntries(entries, page, pages.size() > 1);
+    for (SessionPage *page : pages) {
+        if (pages.size() > 1)
+            entries.append(
+                {page->title(), Palette::tr("Open tab"), PageScope{page}, {}, page->health().sign});
+    }
     Profiles profiles;
     profiles.load(); // if it is broken, the start page says so
     for (const Profile &profile : profiles.all())

@@ -149,11 +149,6 @@ std::vector<int> InstanceColumns::wanted() const
     return columns;
 }
 
-QStringList InstanceColumns::fields() const
-{
-    return m_model.fields();
-}
-
 void InstanceColumns::setFields(const QStringList &fields)
 {
     m_fieldSource = FieldSource::User;

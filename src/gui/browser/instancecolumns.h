@@ -41,9 +41,8 @@ public:
     ColumnFitter &fitter() const { return m_fitter; }
     /// For exports: all that the user has not hidden explicitly, whether they fit or not.
     std::vector<int> wanted() const;
-    QStringList fields() const; ///< that have a column
-    void setFields(const QStringList &fields);
-    void showMenu(const QPoint &position); ///< in the header
+    void setFields(const QStringList &fields); ///< that have a column
+    void showMenu(const QPoint &position);     ///< in the header
 
 private:
     enum class FieldSource { Layouts, LastView, User };

@@ -182,11 +182,6 @@ int chipPadding()
     return units(9);
 }
 
-int documentMargin()
-{
-    return units(10);
-}
-
 int dialogMargin()
 {
     return units(16);

@@ -36,9 +36,8 @@ int narrowGap();
 int smallGap();
 int gap();
 int wideGap();
-int cellPadding();    ///< at the left and right of a cell
-int chipPadding();    ///< at the left and right of a chip
-int documentMargin(); ///< around the text of a document
+int cellPadding(); ///< at the left and right of a cell
+int chipPadding(); ///< at the left and right of a chip
 int dialogMargin();
 int indentation(); ///< of a service below its namespace, in the tree
 

@@ -12,10 +12,9 @@ namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
 
-JsonHighlighter::JsonHighlighter(QPlainTextEdit *editor, Also also)
+JsonHighlighter::JsonHighlighter(QPlainTextEdit *editor)
     : QSyntaxHighlighter(editor->document())
     , m_editor(editor)
-    , m_also(also)
 {
     editor->installEventFilter(this);
 }

@@ -18,7 +18,7 @@ public:
     enum class Also { Rows, Comments };
 
     /// The editor owns the highlighter.
-    explicit JsonHighlighter(QPlainTextEdit *editor, Also also = Also::Rows);
+    explicit JsonHighlighter(QPlainTextEdit *editor);
 
     void setAlso(Also also) { m_also = also; } ///< for the text that is set next
 
@@ -32,7 +32,7 @@ private:
     void paint(qsizetype start, qsizetype length, Theme::Role role);
 
     QPlainTextEdit *m_editor;
-    Also m_also;
+    Also m_also = Also::Rows;
 };
 
 } // namespace EtcdRegistry

@@ -263,6 +263,7 @@ void MainWindow::showPalette()
     const QStringList names = SettingsDialog(*m_actions, m_settings, this).names();
     auto *palette =
         new Palette(paletteEntries(*m_actions, m_tabs->pages(), m_settings, names), this);
+    addPlaces(*palette, m_tabs->pages(), m_paletteWorker);
     connect(palette, &Palette::chosen, this, &MainWindow::goTo);
     palette->show();
     palette->activateWindow();

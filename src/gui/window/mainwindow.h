@@ -2,6 +2,7 @@
 #pragma once
 
 #include "base/connectionstring.h"
+#include "base/workers.h"
 #include "gui/actions/palette.h"
 #include "model/connections/profile.h"
 
@@ -85,6 +86,7 @@ private:
     Actions *m_actions = nullptr;
     PageActions *m_pageActions = nullptr;
     QString m_choice;
+    Workers m_paletteWorker{1};
 };
 
 } // namespace EtcdRegistry

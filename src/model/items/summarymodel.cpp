@@ -119,10 +119,15 @@ void SummaryModel::setNow(Instance::Clock::time_point now, bool isSilent)
 
 InstanceState SummaryModel::sign(int row) const
 {
-    const ServiceState state = stateOf(at(row).totals);
-    if (state == ServiceState::Unknown && !m_isSilent)
-        return summarySignOf(at(row).totals);
-    return signOf(m_isSilent ? ServiceState::Unknown : state);
+    return shownSign(at(row).totals, m_isSilent);
+}
+
+InstanceState SummaryModel::shownSign(const ServiceCounts &totals, bool isSilent)
+{
+    const ServiceState state = stateOf(totals);
+    if (state == ServiceState::Unknown && !isSilent)
+        return summarySignOf(totals);
+    return signOf(isSilent ? ServiceState::Unknown : state);
 }
 
 QList<int> SummaryModel::lastHour(const Summary &summary) const
@@ -175,25 +180,22 @@ static QStringList irregularitiesOf(const ServiceCounts &totals, Summary::Kind k
 }
 
 /// The state in full, for exports and screen readers.
-QString SummaryModel::statusText(const Summary &summary) const
+static QString fullStatusOf(const ServiceCounts &totals, Summary::Kind kind, bool isSilent)
 {
-    const ServiceCounts &totals = summary.totals;
-    QStringList parts = irregularitiesOf(totals, m_kind);
+    QStringList parts = irregularitiesOf(totals, kind);
     if (stateOf(totals) == ServiceState::Healthy)
-        parts.prepend(tr("Healthy"));
+        parts.prepend(SummaryModel::tr("Healthy"));
     QString text = parts.join(u" · ");
     if (stateOf(totals) == ServiceState::Degraded)
-        text = tr("Degraded: %1").arg(text);
-    return m_isSilent ? tr("Unknown (was: %1)").arg(text) : text;
+        text = SummaryModel::tr("Degraded: %1").arg(text);
+    return isSilent ? SummaryModel::tr("Unknown (was: %1)").arg(text) : text;
 }
 
-/// What the sign does not say.
-QString SummaryModel::attentionText(const Summary &summary) const
+QString SummaryModel::shownStatus(const ServiceCounts &totals, Summary::Kind kind, bool isSilent)
 {
-    const ServiceCounts &totals = summary.totals;
-    if (m_isSilent)
-        return statusText(summary);
-    QStringList parts = irregularitiesOf(totals, m_kind);
+    if (isSilent)
+        return fullStatusOf(totals, kind, isSilent);
+    QStringList parts = irregularitiesOf(totals, kind);
     if (totals.counts.downServices > 0 || !totals.reasons.testFlag(Reason::BelowMinimum))
         parts += monitoringText(totals.expectation);
     parts.removeAll(QString());
@@ -230,8 +232,9 @@ QString SummaryModel::spokenRow(int row) const
 {
     const QModelIndex name = index(row, Summary::Name);
     const ServiceCounts &totals = at(row).totals;
-    QStringList parts{name.data().toString(), name.data(PlaceRole).toString(), statusText(at(row)),
-                      monitoringText(totals.expectation), instancesText(totals.counts.total())};
+    QStringList parts{name.data().toString(), name.data(PlaceRole).toString(),
+                      fullStatusOf(totals, m_kind, m_isSilent), monitoringText(totals.expectation),
+                      instancesText(totals.counts.total())};
     parts.removeAll(QString());
     return parts.join(u", ");
 }
@@ -253,7 +256,12 @@ QList<SummaryModel::ColumnSpec> SummaryModel::columns(SummaryModel *model, bool 
         return each.matching < total ? tr("%L1 of %L2").arg(each.matching).arg(total)
                                      : QLocale().toString(each.matching);
     };
-    const auto status = std::bind_front(&SummaryModel::statusText, model);
+    const auto status = [model](Item each) {
+        return fullStatusOf(each.totals, model->m_kind, model->m_isSilent);
+    };
+    const auto attention = [model](Item each) {
+        return shownStatus(each.totals, model->m_kind, model->m_isSilent);
+    };
     const auto downSince = [status](Item each) {
         const QDateTime &time = each.totals.downSince;
         if (each.totals.wentDown)
@@ -276,7 +284,7 @@ QList<SummaryModel::ColumnSpec> SummaryModel::columns(SummaryModel *model, bool 
              .text = status,
              .format = {30, 30},
              .toolTip = downSince,
-             .shown = std::bind_front(&SummaryModel::attentionText, model)},
+             .shown = attention},
             {.title = areHosts ? QString() : tr("Versions"),
              .text = versionMixText,
              .format = Format::name(22, 21, 3),

@@ -25,6 +25,10 @@ public:
     Instance::Clock::time_point now() const { return m_now; }
 
     InstanceState sign(int row) const;
+    // These two need no model, and work in any thread.
+    static InstanceState shownSign(const ServiceCounts &totals, bool isSilent);
+    /// What the sign does not say.
+    static QString shownStatus(const ServiceCounts &totals, Summary::Kind kind, bool isSilent);
     QList<int> lastHour(const Summary &summary) const; ///< see ServiceStats::lastHour()
     QList<int> chart(const Summary &summary) const; ///< its end; empty: the count has not changed
     int chartMinutes() const; ///< fewer than 60 at first, when most of the hour would be empty
@@ -37,8 +41,6 @@ private:
     static QList<ColumnSpec> columns(SummaryModel *model, bool areHosts);
     QString spokenRow(int row) const override;
     void updateTitles();
-    QString statusText(const Summary &summary) const;
-    QString attentionText(const Summary &summary) const;
     QString lastHourText(const Summary &summary) const;
     QString lastChangeText(const Summary &summary) const;
 

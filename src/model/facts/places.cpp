@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: MIT
-#include "model/session/places.h"
+#include "model/facts/places.h"
 
 #include "model/items/summarymodel.h"
-#include "model/session/session.h"
 
 #include <QCoreApplication>
 
@@ -17,44 +16,40 @@ struct PlaceKindText
     Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::Palette)
 };
 
-QList<NamedPlace> summaryPlaces(const Session &session, Summary::Kind kind,
+QList<NamedPlace> summaryPlaces(const RowsUpdate &update, bool isSilent, Summary::Kind kind,
                                 const RegistryTitles &titles)
 {
-    SummaryRequest request{.rows = session.update()->rows,
-                           .services = session.services(),
-                           .causes = session.update()->causes,
-                           .shown = std::vector<int>(size_t(session.update()->rows.size()))};
-    request.kind = kind;
+    SummaryRequest request{.kind = kind,
+                           .rows = update.rows,
+                           .services = update.services,
+                           .causes = update.causes,
+                           .shown = std::vector<int>(size_t(update.rows.size()))};
     std::iota(request.shown.begin(), request.shown.end(), 0);
-    SummaryModel model(kind);
-    model.setNow(session.now(), session.isSilent());
-    model.apply(summarize(request, {}), titles, {});
     const QString host = PlaceKindText::tr("Host");
     const bool areHosts = kind == Summary::Kind::Host;
     QList<NamedPlace> places;
-    for (int row = 0; row < model.rowCount(); ++row) {
-        const ServiceCounts &totals = model.at(row).totals;
+    for (const SummaryTable table = summarize(request, {}); const Summary &summary : table.rows) {
+        const ServiceCounts &totals = summary.totals;
         if (totals.service.isEmpty())
             continue;
-        const QString trouble =
-            model.index(row, Summary::Status).data(TableModel::ShownRole).toString();
+        const QString trouble = SummaryModel::shownStatus(totals, kind, isSilent);
         places.append({totals.service, areHosts ? host : titles.place(totals.id()),
                        areHosts ? std::nullopt : std::optional(Scope::of(totals.id())),
                        trouble.isEmpty() ? instancesText(totals.counts.total()) : trouble,
-                       model.sign(row)});
+                       SummaryModel::shownSign(totals, isSilent)});
     }
     return places;
 }
 
 } // namespace
 
-QList<NamedPlace> placesOf(const Session &session)
+QList<NamedPlace> placesOf(const RowsUpdate &update, bool isSilent)
 {
-    const RegistryTitles titles(session.services());
-    QList<NamedPlace> places = summaryPlaces(session, Summary::Kind::Service, titles)
-                               + summaryPlaces(session, Summary::Kind::Host, titles);
+    const RegistryTitles titles(update.services);
+    QList<NamedPlace> places = summaryPlaces(update, isSilent, Summary::Kind::Service, titles)
+                               + summaryPlaces(update, isSilent, Summary::Kind::Host, titles);
     QSet<ServiceId> groups;
-    for (const ServiceCounts &each : session.services()) {
+    for (const ServiceCounts &each : update.services) {
         for (Scope group = Scope::of(each.id()).parent();
              group.nameSpace && !groups.contains(group.serviceId()); group = group.parent()) {
             groups.insert(group.serviceId());

@@ -6,7 +6,7 @@
 
 namespace EtcdRegistry {
 
-class Session;
+struct RowsUpdate;
 
 /// A service, host, namespace or registry that the user can find by name, and open.
 struct NamedPlace
@@ -18,8 +18,8 @@ struct NamedPlace
     std::optional<InstanceState> sign{};
 };
 
-/// The session's services and then its hosts, each the worst first, and then its namespaces and
-/// registries. No filter applies. Main thread.
-QList<NamedPlace> placesOf(const Session &session);
+/// The services and then the hosts, each the worst first, and then the namespaces and registries.
+/// `isSilent`: see Session. It takes time linear in the number of instances. Pure; any thread.
+QList<NamedPlace> placesOf(const RowsUpdate &update, bool isSilent);
 
 } // namespace EtcdRegistry
