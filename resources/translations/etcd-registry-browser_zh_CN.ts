@@ -11582,10 +11582,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>服务、主机、操作、连接或设置</translation>
     </message>
     <message>
-        <source>Nothing found. Try fewer words.</source>
-        <translation>未找到任何内容。请减少关键词。</translation>
-    </message>
-    <message>
         <source>Enter runs it.</source>
         <translation>按回车键执行。</translation>
     </message>
@@ -11624,6 +11620,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Searching...</source>
         <translation>正在搜索...</translation>
+    </message>
+    <message>
+        <source>Nothing found. Try fewer words, or search in Keys.</source>
+        <translation>未找到。请减少关键词，或在“键”中搜索。</translation>
     </message>
 </context>
 <context>
@@ -15204,6 +15204,11 @@ This can&apos;t be undone.</source>
         <source>Connected, reading the past: earlier losses may follow</source>
         <translation>已连接，正在读取历史：可能还会出现更早的丢失</translation>
     </message>
+    <message>
+        <source>%1, %2 unreachable</source>
+        <comment>3 nodes, 1 unreachable</comment>
+        <translation>%1，%2 个不可达</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::StoryPanel</name>
@@ -16304,14 +16309,6 @@ This can&apos;t be undone.</source>
         </translation>
     </message>
     <message>
-        <source>1 node</source>
-        <translation>1 个节点</translation>
-    </message>
-    <message>
-        <source>%1 of %2 nodes</source>
-        <translation>%1 / %2 个节点</translation>
-    </message>
-    <message>
         <source>Showing services in full screen</source>
         <translation>正在全屏显示服务</translation>
     </message>
@@ -16326,10 +16323,6 @@ This can&apos;t be undone.</source>
     <message>
         <source>%1 finished</source>
         <translation>%1 个已结束</translation>
-    </message>
-    <message>
-        <source>%1 nodes reachable</source>
-        <translation>%1 个节点可访问</translation>
     </message>
 </context>
 <context>

@@ -2,8 +2,10 @@
 #include "etcdcluster.h"
 #include "gui/browser/nodespanel.h"
 #include "gui/widgets/tableview.h"
+#include "gui/window/statusline.h"
 #include "isolatedtest.h"
 #include "paintedtext.h"
+#include "testclock.h"
 #include "testmain.h"
 #include "testwindow.h"
 
@@ -102,6 +104,12 @@ private Q_SLOTS:
         const TestWindow window;
         QVERIFY(window.open(isNamed ? etcd.connectionString()
                                     : etcd.endpoints().constFirst().authority()));
+        const auto *status = window->findChild<StatusLine *>();
+        TRY_MATCHES(textIn(status), u" · 3 nodes, 1 unreachable · "_s);
+        window.trigger("present");
+        const auto *totals = window->findChild<QLabel *>(u"wallTotals"_s);
+        TRY_MATCHES(totals->text(), u"3 nodes, 1 unreachable"_s);
+        totals->window()->close();
         window.trigger("showNodes");
         TableView &table = *child<TableView>(window.page(), u"nodes"_s);
         TRY_MATCHES(paintedRow(table, 2), uR"(^node3 \S+ Unreachable for at least)"_s);
@@ -109,6 +117,24 @@ private Q_SLOTS:
 
         QVERIFY(etcd.restart(2));
         TRY_MATCHES(paintedRow(table, 2), uR"(^node3 \S+ (spare )?Follower)"_s);
+        TRY_MATCHES(textIn(status), u" · [23] nodes · "_s);
+    }
+
+    void forgetsAMemberThatWasRemoved()
+    {
+        EtcdCluster etcd({.members = 3, .v2 = false});
+        QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+        QVERIFY(etcd.leaderIndex() == 0 || etcd.moveLeader(etcd.leaderIndex(), 0));
+        QVERIFY(etcd.kill(2));
+        const TestWindow window;
+        QVERIFY(window.open(etcd.endpoints().constFirst().authority()));
+        const auto *status = window->findChild<StatusLine *>();
+        TRY_MATCHES(textIn(status), u" · 3 nodes, 1 unreachable · "_s);
+        const quint64 id = window->session()->firstMembers().at(2).id.toULongLong(nullptr, 16);
+        QCOMPARE(etcd.post(u"/v3/cluster/member/remove"_s, {{u"ID"_s, QString::number(id)}}).status,
+                 200);
+        advanceClock(std::chrono::minutes(1));
+        TRY_MATCHES(textIn(status), u" · 2 nodes · "_s);
     }
 
     void listsEveryMemberInAnOutage_data()

@@ -142,7 +142,8 @@ void TestWindowTexts::tellsSilence()
     QVERIFY(statusText(status, false, start + 1s).text.startsWith("Catching up: "_L1));
     QVERIFY(statusText(status, false, start + 5s)
                 .text.startsWith("Stale since 2026-01-02 12:00:00: "_L1));
-    QCOMPARE(clusterText(status, 3, start + 5s), u"Last response from a:2379 · 3 nodes"_s);
+    QCOMPARE(clusterText(status, QList<Node>(3), start + 5s),
+             u"Last response from a:2379 · 3 nodes"_s);
     QCOMPARE(farText(status, {}, false, 0, start + 5s).text,
              u"Connection lost: showing data from 2026-01-02 12:00:00"_s);
 }
@@ -151,12 +152,12 @@ void TestWindowTexts::tellsWhoAnswers()
 {
     LiveStatus status;
     status.heard = start;
-    QCOMPARE(clusterText(status, 1, start), u"1 node"_s);
+    QCOMPARE(clusterText(status, QList<Node>(1), start), u"1 node"_s);
     status.endpoint = u"http://node1:2379"_s;
-    QCOMPARE(clusterText(status, 3, start), u"Endpoint node1:2379 · 3 nodes"_s);
+    QCOMPARE(clusterText(status, QList<Node>(3), start), u"Endpoint node1:2379 · 3 nodes"_s);
     status.freshness = LiveStatus::Freshness::Stale;
     status.cluster = Cluster{.api = Api::V3, .version = u"3.5.9"_s};
-    QCOMPARE(clusterText(status, 3, start),
+    QCOMPARE(clusterText(status, QList<Node>(3), start),
              u"Last response from node1:2379 · 3 nodes · etcd 3.5.9 · v3 API"_s);
 }
 

@@ -90,7 +90,7 @@ private:
 NodesPanel::NodesPanel(Session &session, QWidget *parent)
     : QWidget(parent)
     , m_session(session)
-    , m_survey(session)
+    , m_survey(session.memberSurvey())
     , m_changes(session.journal())
     , m_title(new TitleLine(tr("Nodes")))
     , m_table(new TableView)

@@ -30,7 +30,7 @@ private:
     void showNodes();
 
     Session &m_session;
-    MemberSurvey m_survey;
+    MemberSurvey &m_survey;
     NodeModel m_model;
     NodeChangeModel m_changes;
     QTimer m_clock; ///< renews the durations of outages

@@ -141,16 +141,10 @@ void Wall::showCluster()
     const StatusText told =
         farText(m_session.status(), m_session.nodes(), m_session.isPaused(),
                 m_session.waitingChanges(), Session::Clock::now(), m_session.usesBothApis());
-    const QList<Node> &nodes = m_session.nodes();
-    const qsizetype reachable = std::ranges::count(nodes, true, &Node::reachable);
     const int services = int(m_session.services().size());
     QStringList totals{services == 1 ? tr("1 service") : tr("%Ln services", nullptr, services),
-                       instancesText(m_session.counts().total())};
-    // A member that was down before this app connected is not among the nodes.
-    if (reachable < nodes.size() || !m_session.isSilent())
-        totals += reachable < nodes.size() ? tr("%1 of %2 nodes").arg(reachable).arg(nodes.size())
-                  : reachable == 1         ? tr("1 node")
-                                           : tr("%1 nodes reachable").arg(reachable);
+                       instancesText(m_session.counts().total()),
+                       nodeCountText(m_session.memberSurvey().followedNodes())};
     if (told.sign == InstanceState::Alive && !m_session.knowsPast())
         totals = {pastLoadingText()};
     else if (told.sign == InstanceState::Expiring)

@@ -78,8 +78,10 @@ void StatusLine::show(const Session &session)
     // If no node is reachable, the bar above the table has the button.
     m_retry->setVisible(session.freshness() == Session::Freshness::Stale
                         && !isNoneThere(session.nodes()));
-    m_cluster->setText(plainText(
-        clusterText(session.status(), session.nodes().size(), now, session.usesBothApis()), 120));
+    m_cluster->setText(
+        plainText(clusterText(session.status(), session.memberSurvey().followedNodes(), now,
+                              session.usesBothApis()),
+                  120));
 }
 
 } // namespace EtcdRegistry

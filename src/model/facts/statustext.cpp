@@ -93,8 +93,21 @@ QString pausedText(int waiting)
                           : StatusTexts::tr("Paused: %Ln pending changes.", nullptr, waiting);
 }
 
-QString clusterText(const LiveStatus &status, qsizetype nodeCount, Instance::Clock::time_point now,
-                    bool usesBothApis)
+QString nodeCountText(const QList<Node> &nodes)
+{
+    const auto unreachable = std::ranges::count_if(
+        nodes, [](const Node &node) { return node.asked && !node.reachable; });
+    const QString count = nodes.size() == 1
+                              ? StatusTexts::tr("1 node")
+                              : StatusTexts::tr("%n nodes", nullptr, int(nodes.size()));
+    return unreachable == 0 ? count
+                            : StatusTexts::tr("%1, %2 unreachable", "3 nodes, 1 unreachable")
+                                  .arg(count)
+                                  .arg(unreachable);
+}
+
+QString clusterText(const LiveStatus &status, const QList<Node> &nodes,
+                    Instance::Clock::time_point now, bool usesBothApis)
 {
     QStringList parts;
     if (!status.endpoint.isEmpty()) {
@@ -103,8 +116,7 @@ QString clusterText(const LiveStatus &status, qsizetype nodeCount, Instance::Clo
                                        : StatusTexts::tr("Endpoint %1"))
                      .arg(QUrl(status.endpoint).authority());
     }
-    parts << (nodeCount == 1 ? StatusTexts::tr("1 node")
-                             : StatusTexts::tr("%n nodes", nullptr, int(nodeCount)));
+    parts << nodeCountText(nodes);
     if (status.cluster) {
         parts << StatusTexts::tr("etcd %1").arg(status.cluster->version);
         parts << (usesBothApis                     ? StatusTexts::tr("v2 and v3 APIs")

@@ -32,8 +32,9 @@ QString pausedText(int waiting);
 
 /// The node that answers, how many there are, and which etcd they run: "node1:2379 answers · 3
 /// nodes · etcd 3.5.9 · v3 store". Pure.
-QString clusterText(const LiveStatus &status, qsizetype nodeCount, Instance::Clock::time_point now,
-                    bool usesBothApis = false);
+QString clusterText(const LiveStatus &status, const QList<Node> &nodes,
+                    Instance::Clock::time_point now, bool usesBothApis = false);
+QString nodeCountText(const QList<Node> &nodes); ///< "3 nodes", or "3 nodes, 1 unreachable"
 
 /// Whether all nodes that were asked are away, but for those of other clusters. Pure.
 bool isNoneThere(const QList<Node> &nodes);

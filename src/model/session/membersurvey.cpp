@@ -22,6 +22,7 @@ static bool isSameMember(const Node &member, const Node &polled)
 MemberSurvey::MemberSurvey(Session &session)
     : m_session(session)
 {
+    m_sinceSurvey.start();
     connect(&session, &Session::nodesChanged, this, [this] {
         surveyIfDue();
         Q_EMIT nodesChanged();
@@ -54,6 +55,16 @@ QList<Node> MemberSurvey::nodes() const
     return nodes;
 }
 
+QList<Node> MemberSurvey::followedNodes() const
+{
+    QList<Node> followed = nodes();
+    followed.removeIf([this](const Node &node) {
+        const bool isDown = node.asked && !node.reachable && !node.isOutOfReach;
+        return !isPolled(node) && (!isDown || m_session.connection().namedHostsOnly);
+    });
+    return followed;
+}
+
 /// The polled members that respond, and their leaders.
 QStringList MemberSurvey::polledState() const
 {
@@ -70,24 +81,34 @@ bool MemberSurvey::isPolled(const Node &member) const
     return std::ranges::any_of(m_session.nodes(), std::bind_front(isSameMember, member));
 }
 
+bool MemberSurvey::isDue() const
+{
+    constexpr qint64 activeInterval = 10'000, idleInterval = 60'000; // ms
+    if (!m_isActive)
+        return m_sinceSurvey.hasExpired(idleInterval)
+               && followedNodes().size() > m_session.nodes().size();
+    if (!m_members || m_surveyedAt.isEmpty())
+        return true;
+    return std::ranges::any_of(*m_members, [this](const Node &member) {
+        return !isPolled(member)
+               && (polledState() != m_surveyedAt
+                   || (!member.isOutOfReach && m_sinceSurvey.hasExpired(activeInterval)));
+    });
+}
+
 void MemberSurvey::surveyIfDue()
 {
     const QStringList state = polledState();
-    const auto isOutdated = [&](const Node &member) {
-        return !isPolled(member)
-               && (state != m_surveyedAt || (!member.isOutOfReach && m_nextSurvey.hasExpired()));
-    };
-    if (!m_isActive || m_isSurveying || state.isEmpty()
-        || (m_members && !m_surveyedAt.isEmpty() && std::ranges::none_of(*m_members, isOutdated)))
+    if (m_isSurveying || state.isEmpty() || !isDue())
         return;
     m_isSurveying = true;
+    m_sinceSurvey.start();
     m_session.registry().members() | then(this, [this, state](const Result<QList<Node>> &members) {
         m_isSurveying = false;
-        m_surveyedAt.clear(); // if it stays so, the next poll tries again
+        m_surveyedAt.clear(); // if it stays so, it is tried again
         if (members ? std::ranges::any_of(*members, isIdentifiedMember)
                     : !members.error().retryable()) {
             m_surveyedAt = state;
-            m_nextSurvey.setRemainingTime(std::chrono::seconds(10));
             m_members = members ? *members : QList<Node>();
         }
         Q_EMIT nodesChanged();

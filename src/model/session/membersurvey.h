@@ -3,7 +3,7 @@
 
 #include "cluster/node.h"
 
-#include <QDeadlineTimer>
+#include <QElapsedTimer>
 #include <QObject>
 
 namespace EtcdRegistry {
@@ -11,9 +11,9 @@ namespace EtcdRegistry {
 class Session;
 
 /// Completes the nodes that a session polls with the cluster's other members, such as one that was
-/// down before it could become a spare. A survey queries every advertised address, so it runs only
-/// while this is active, and is repeated only if there are such members. Main thread; the session
-/// must outlive it.
+/// down before it could become a spare. A survey queries every advertised address, so it is only
+/// repeated for such members: every 10 s while this is active, and otherwise every minute while one
+/// is unreachable. Main thread; the session must outlive it.
 class MemberSurvey : public QObject
 {
     Q_OBJECT
@@ -23,6 +23,9 @@ public:
     void setActive(bool isActive);
     /// A member that is not polled counts as not asked if it was reachable in an outdated survey.
     QList<Node> nodes() const;
+    /// Those whose state is followed even while this is not active: the polled nodes, and the
+    /// unreachable members unless the connection is limited to its named hosts.
+    QList<Node> followedNodes() const;
 
 Q_SIGNALS:
     void nodesChanged();
@@ -30,12 +33,13 @@ Q_SIGNALS:
 private:
     QStringList polledState() const;
     bool isPolled(const Node &member) const;
+    bool isDue() const;
     void surveyIfDue();
 
     Session &m_session;
     std::optional<QList<Node>> m_members; ///< of the last survey
     QStringList m_surveyedAt;             ///< its polledState(); empty: it is outdated
-    QDeadlineTimer m_nextSurvey;
+    QElapsedTimer m_sinceSurvey;
     bool m_isActive = false;
     bool m_isSurveying = false;
 };

@@ -52,6 +52,7 @@ Session::Session(const ConnectionString &connection, QObject *parent)
     moveTo(m_journalThread, *m_historyStore);
     m_history = std::make_unique<History>(connection, *m_live, *m_historyStore);
     m_health = std::make_unique<SessionHealth>(*this, *m_keeper, *m_journal);
+    m_memberSurvey = std::make_unique<MemberSurvey>(*this);
     startLiveThread();
     connectModel();
     connectHistory();

@@ -5,6 +5,7 @@
 #include "model/edit/writeguard.h"
 #include "model/journal/journalmodel.h"
 #include "model/rows/row.h"
+#include "model/session/membersurvey.h"
 #include "model/session/registrylist.h"
 #include "model/session/registrymodel.h"
 #include "model/session/sessionhealth.h"
@@ -45,6 +46,7 @@ public:
     const QList<Node> &nodes() const { return m_model.client().nodes(); }
     /// All members, as they were when the cluster was identified; see MemberSurvey.
     const QList<Node> &firstMembers() const { return m_members; }
+    MemberSurvey &memberSurvey() const { return *m_memberSurvey; }
     const RowsUpdatePtr &update() const { return m_model.update(); } ///< the last update
     /// The registered instances; update() also has the last instances of down services.
     const Rows &rows() const { return update()->registered; }
@@ -146,6 +148,7 @@ private:
     RegistryModel m_model;
     std::unique_ptr<SessionEdits> m_edits;
     std::unique_ptr<SessionHealth> m_health;
+    std::unique_ptr<MemberSurvey> m_memberSurvey;
     std::unique_ptr<SharedReader> m_sharedReader; ///< null unless the history is recording
     QList<Node> m_members;                        ///< when the cluster was identified
     QString m_cacheFolder;                        ///< of the shared history; empty until then
