@@ -200,7 +200,8 @@ void TestEditWindow::drainsAHostInProduction()
         QTRY_VERIFY(selectHost());
         m_window->trigger(action);
         if (action == "drain"_ba) {
-            QTRY_VERIFY(shows(u"1 in go-zero"_s) && shows(u"The framework has no drain."_s));
+            QTRY_VERIFY(shows(u"1 of go-zero / orders.rpc"_s)
+                        && shows(u"The framework has no drain."_s));
             QVERIFY(shows(u"Drain 1 of the 2 instances on 127.0.0.2"_s));
             QVERIFY(shows(u"1 instance stays in traffic."_s));
         } else {

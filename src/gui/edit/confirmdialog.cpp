@@ -205,8 +205,7 @@ void ConfirmDialog::setContent(const Content &content)
         for (const QString &text : notes) {
             auto *note = new FieldMessage;
             note->setObjectName(u"note"_s);
-            m_ui->notesLayout->insertWidget(
-                plan.warnings.contains(text) ? m_ui->notesLayout->indexOf(m_ui->spared) : -1, note);
+            m_ui->notesLayout->insertWidget(m_ui->notesLayout->indexOf(m_ui->spared), note);
             note->say(plan.warnings.contains(text) ? FieldMessage::Kind::Warning
                                                    : FieldMessage::Kind::Help,
                       text);

@@ -113,12 +113,12 @@ static QString registryObstacleOf(const EditStep &step)
 
 QList<Obstacle> obstaclesOf(const QList<EditStep> &steps, const RegistryTitles &titles)
 {
-    constexpr qsizetype maxReasons = 10, maxGroups = 5;
+    constexpr qsizetype maxReasons = 10, maxGroups = 5, maxNamedServices = 2;
     struct Spared
     {
-        QMap<QString, int> counts; ///< by registry, or else by service
+        QMap<QString, int> byService;
+        QMap<QString, int> byRegistry; ///< empty: the reason is not that of a registry
         QStringList messages;
-        bool areRegistries = false;
     };
     QMap<QString, Spared> byReason;
     for (const EditStep &step : steps) {
@@ -127,24 +127,26 @@ QList<Obstacle> obstaclesOf(const QList<EditStep> &steps, const RegistryTitles &
         const QString brief = registryObstacleOf(step);
         const ServiceId service = ServiceId::of(step.edit.instance);
         Spared &spared = byReason[brief.isEmpty() ? step.message : brief];
-        spared.areRegistries = !brief.isEmpty();
-        ++spared.counts[brief.isEmpty() ? titles.placeAndName(service)
-                                        : titles.label(service.registry)];
+        ++spared.byService[titles.placeAndName(service)];
+        if (!brief.isEmpty())
+            ++spared.byRegistry[titles.label(service.registry)];
         if (!spared.messages.contains(step.message))
             spared.messages += step.message;
     }
     QList<Obstacle> obstacles;
     for (const auto &[reason, spared] : byReason.asKeyValueRange()) {
-        QStringList names = spared.counts.keys();
-        std::ranges::stable_sort(
-            names, std::greater(),
-            [&counts = spared.counts](const QString &name) { return counts.value(name); });
+        const bool areRegistries =
+            !spared.byRegistry.isEmpty() && spared.byService.size() > maxNamedServices;
+        const QMap<QString, int> &counts = areRegistries ? spared.byRegistry : spared.byService;
+        QStringList names = counts.keys();
+        std::ranges::stable_sort(names, std::greater(),
+                                 [&counts](const QString &name) { return counts.value(name); });
         Obstacle obstacle{.reason = reason, .details = spared.messages.join(u'\n')};
         for (QString &name : names) {
-            const int count = spared.counts.value(name);
+            const int count = counts.value(name);
             obstacle.count += count;
-            name = (spared.areRegistries ? EditText::tr("%1 in %2", "8 in a registry")
-                                         : EditText::tr("%1 of %2", "3 instances of a service"))
+            name = (areRegistries ? EditText::tr("%1 in %2", "8 in a registry")
+                                  : EditText::tr("%1 of %2", "3 instances of a service"))
                        .arg(QLocale().toString(count), plainLine(name));
         }
         if (names.size() > maxGroups)
