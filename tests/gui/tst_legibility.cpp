@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "everywindow.h"
+#include "gui/style/measures.h"
 #include "layoutfaults.h"
 #include "testmain.h"
 
@@ -45,6 +46,10 @@ private Q_SLOTS:
                 faults += u"is on another screen"_s;
             if (window.width() > look.room.width() || window.height() > look.room.height())
                 faults += u"needs %1x%2"_s.arg(window.width()).arg(window.height());
+            if (window.inherits("QDialog")
+                && window.geometry().top() - window.screen()->geometry().top()
+                       < Measures::titleBarHeight)
+                faults += u"has no room for its title bar"_s;
             for (const QString &fault : std::as_const(faults))
                 found += u"%1: %2"_s.arg(name, fault);
         });

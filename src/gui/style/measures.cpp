@@ -277,14 +277,26 @@ void fitDialog(QLayout &layout)
     layout.setSpacing(wideGap());
 }
 
+/// Qt puts a high dialog at the screen's very top, where its title bar is out of reach.
+static void keepDialogInSight(QWidget &dialog)
+{
+    const QRect room = dialog.screen()->availableGeometry();
+    QRect place = dialog.geometry();
+    place.moveBottom(std::min(place.bottom(), room.bottom()));
+    place.moveTop(std::max(place.top(), room.top() + titleBarHeight));
+    if (dialog.isVisible() && place != dialog.geometry())
+        dialog.setGeometry(place);
+}
+
 void resizeOnScreen(QWidget &window, const QSize &size)
 {
-    const QRect room = window.screen()->availableGeometry();
-    const QSize titleBar(0, window.inherits("QDialog") ? titleBarHeight : 0);
-    window.resize(size.boundedTo(room.size() - titleBar));
-    const int excess = window.geometry().bottom() - room.bottom();
-    if (window.isVisible() && excess > 0)
-        window.move(window.x(), window.y() - excess);
+    const bool isDialog = window.inherits("QDialog");
+    const QSize titleBar(0, isDialog ? titleBarHeight : 0);
+    window.resize(size.boundedTo(window.screen()->availableGeometry().size() - titleBar));
+    if (isDialog) // one that is not shown yet has no place
+        QMetaObject::invokeMethod(
+            &window, [&window] { keepDialogInSight(window); },
+            window.isVisible() ? Qt::DirectConnection : Qt::QueuedConnection);
 }
 
 void resizeOnScreen(QWidget &window, int charactersWide)

@@ -57,7 +57,7 @@ void refit(QWidget &widget, double before);
 /// Sets the margins and the spacing of a dialog's outermost layout.
 void fitDialog(QLayout &layout);
 QBoxLayout *withoutGaps(QBoxLayout *layout); ///< removes its margins and spacing, and returns it
-/// Gives the window this size, as far as the screen has room, and keeps its bottom in sight.
+/// Gives the window this size, as far as the screen has room, and keeps a dialog in sight.
 void resizeOnScreen(QWidget &window, const QSize &size);
 /// Makes the window as wide as that many characters, as far as the screen has room, and as high as
 /// its layout needs at that width.
