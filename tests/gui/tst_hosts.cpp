@@ -190,7 +190,8 @@ private Q_SLOTS:
         const Palette &empty = search(u"qqq zzz"_s);
         QCOMPARE_LT(one, many / 2);
         QCOMPARE_LT(empty.height(), one);
-        QCOMPARE(labelsIn(empty), QStringList{u"Nothing found. Try fewer words."_s});
+        QCOMPARE(labelsIn(empty),
+                 QStringList{u"Nothing found. Try fewer words, or search in Keys."_s});
     }
 
     void menusAreShortAndStay()

@@ -216,6 +216,11 @@ private Q_SLOTS:
         page.setBusy(false);
         page.setTyped(u"other"_s);
         QVERIFY(list->selectedItems().isEmpty());
+        button(page, u"New..."_s)->click();
+        QCOMPARE(child(page, u"address"_s)->text(), u"other"_s);
+        delete child(page, u"address"_s)->window();
+        page.activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(&page));
 
         click(1); // its password is asked for when the cluster wants it
         QTest::keyClick(list, Qt::Key_Return);

@@ -88,6 +88,7 @@ private Q_SLOTS:
     void isReadFromAfar_data();
     void isReadFromAfar();
     void showsTheCrowdedCluster();
+    void tellsOnlyHowLongAServiceIsDown();
     void tellsNamesakesApart();
     void countsTheRest();
     void tellsWhatHappens();
@@ -318,6 +319,15 @@ void TestWall::showsTheCrowdedCluster()
     QTRY_COMPARE(window.session().counts().downServices, 2);
     check({1024, 700});
     check({1920, 1080});
+}
+
+void TestWall::tellsOnlyHowLongAServiceIsDown()
+{
+    ServiceCounts down{.service = u"web"_s};
+    down.counts.downServices = 1;
+    down.lost = 10;
+    down.downSince = QDateTime::currentDateTimeUtc().addSecs(-150);
+    QCOMPARE(tileTexts(down).constFirst(), u"Down 2 min"_s);
 }
 
 void TestWall::tellsNamesakesApart()

@@ -161,9 +161,9 @@ const PaletteEntry *Palette::current() const
 void Palette::showHint()
 {
     const PaletteEntry *entry = current();
-    m_hint->setText(isWaiting()                 ? tr("Searching...")
-                    : !entry                    ? tr("Nothing found. Try fewer words.")
-                    : !entry->refusal.isEmpty() ? entry->refusal
+    m_hint->setText(isWaiting() ? tr("Searching...")
+                    : !entry    ? tr("Nothing found. Try fewer words, or search in Keys.")
+                    : !entry->refusal.isEmpty()                        ? entry->refusal
                     : std::holds_alternative<QAction *>(entry->target) ? tr("Enter runs it.")
                                                                        : tr("Enter opens it."));
     m_field->setAccessibleDescription(m_hint->text());

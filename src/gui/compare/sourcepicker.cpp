@@ -44,6 +44,7 @@ SourcePicker::SourcePicker(const QString &letter, QWidget *parent)
         each->setMinimumContentsLength(comboCharacters);
     }
     auto *place = new QHBoxLayout;
+    place->setSpacing(Measures::gap());
     place->addWidget(m_source, 1);
     place->addWidget(m_text, 1);
     place->addWidget(m_browse);

@@ -134,7 +134,8 @@ SavedConnections::SavedConnections(QWidget *parent, const QString &file)
     layout->addWidget(m_fault);
 
     connect(m_filter, &QLineEdit::textChanged, this, [this] { showRows(current()); });
-    connect(create, &QPushButton::clicked, this, [this] { edit({}); });
+    connect(create, &QPushButton::clicked, this,
+            [this] { edit({.connection = current() ? QString() : m_draft}); });
     connect(m_edit, &QPushButton::clicked, this, [this] {
         if (const auto profile = current())
             edit(*profile);
@@ -252,8 +253,9 @@ void SavedConnections::announce()
         Q_EMIT selected(*profile);
 }
 
-void SavedConnections::deselectUnless(const QString &connection)
+void SavedConnections::setDraft(const QString &connection)
 {
+    m_draft = connection;
     if (const auto profile = current(); profile && profile->connection != connection)
         m_list->setCurrentItem(nullptr);
     updateButtons();

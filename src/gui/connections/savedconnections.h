@@ -24,7 +24,8 @@ public:
                               const QString &file = Profiles::defaultFile());
 
     void setRecent(const QStringList &connections);
-    void deselectUnless(const QString &connection);
+    /// What the user has typed. Another selected row is deselected, and New starts from it.
+    void setDraft(const QString &connection);
     /// Opens the editor, for a new saved connection unless one has this name.
     void edit(const Profile &profile);
     const std::shared_ptr<TypedSecrets> &typedSecrets() const { return m_typed; }
@@ -58,6 +59,7 @@ private:
 
     Profiles m_profiles;
     QStringList m_recent;
+    QString m_draft;
     const std::shared_ptr<TypedSecrets> m_typed = std::make_shared<TypedSecrets>();
     QLineEdit *m_filter;
     QPushButton *m_edit;

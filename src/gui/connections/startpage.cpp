@@ -86,7 +86,7 @@ StartPage::StartPage(QWidget *parent)
 
     connect(m_ui->connectionField, &QLineEdit::textChanged, this, [this](const QString &text) {
         m_profile = {};
-        m_ui->saved->deselectUnless(text);
+        m_ui->saved->setDraft(text);
         refresh();
     });
     connect(m_ui->saveButton, &QPushButton::clicked, this, [this] { save(typed().trimmed()); });
