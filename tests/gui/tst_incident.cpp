@@ -172,7 +172,8 @@ void TestIncident::seesACrashAndTheRecovery()
     child<QAction>(*m_window, u"presentAction"_s)->trigger();
     QTRY_VERIFY(
         std::ranges::any_of(m_window->findChildren<WallTile *>(), [&](const WallTile *tile) {
-            return tile->text().contains(outage) && tile->content().state == InstanceState::Down;
+            return tile->text().contains(QRegularExpression(uR"(payment.*Down \d)"_s))
+                   && tile->content().state == InstanceState::Down;
         }));
 
     for (const qsizetype i : std::as_const(victims))

@@ -186,7 +186,7 @@ private Q_SLOTS:
         QVERIFY(revokeLease(etcd, joinElsewhere(etcd, u"job"_s, 2))
                 && joinElsewhere(etcd, u"web"_s, 2));
         QTRY_VERIFY(sharedEventsIn(etcd, nativeLayout().id(Api::V3)).size() >= 4);
-        QCOMPARE(returning.run(u"status"_s), 0);
+        QVERIFY2(returning.run(u"status"_s) == 0, returning.printed.constData());
 
         const QString data = etcd.member(0).folder() + "/data"_L1;
         const QString peer = etcd.member(0).peerUrl().toString();
