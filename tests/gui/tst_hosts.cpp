@@ -141,7 +141,8 @@ private Q_SLOTS:
         auto *fold = child<QAbstractButton>(*dialog, u"details"_s);
         fold->click();
         QTRY_VERIFY(dialog->height() > halfway);
-        QCOMPARE_LE(dialog->geometry().bottom(), dialog->screen()->availableGeometry().bottom());
+        QTRY_COMPARE_LE(dialog->geometry().bottom(),
+                        dialog->screen()->availableGeometry().bottom());
         fold->click();
         QTRY_VERIFY(dialog->height() < halfway);
 

@@ -293,10 +293,9 @@ void resizeOnScreen(QWidget &window, const QSize &size)
     const bool isDialog = window.inherits("QDialog");
     const QSize titleBar(0, isDialog ? titleBarHeight : 0);
     window.resize(size.boundedTo(window.screen()->availableGeometry().size() - titleBar));
-    if (isDialog) // one that is not shown yet has no place
+    if (isDialog) // later, as a dialog that is being shown has no place yet
         QMetaObject::invokeMethod(
-            &window, [&window] { keepDialogInSight(window); },
-            window.isVisible() ? Qt::DirectConnection : Qt::QueuedConnection);
+            &window, [&window] { keepDialogInSight(window); }, Qt::QueuedConnection);
 }
 
 void resizeOnScreen(QWidget &window, int charactersWide)
