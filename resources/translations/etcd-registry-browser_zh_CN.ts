@@ -11411,6 +11411,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>spare</source>
         <translation>备用</translation>
     </message>
+    <message>
+        <source>Added, but not started</source>
+        <translation>已添加，但尚未启动</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::NodesPanel</name>

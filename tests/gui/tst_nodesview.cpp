@@ -11,6 +11,8 @@
 
 #include <QFileDialog>
 #include <QHeaderView>
+#include <QJsonArray>
+#include <QTcpServer>
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
@@ -135,6 +137,45 @@ private Q_SLOTS:
                  200);
         advanceClock(std::chrono::minutes(1));
         TRY_MATCHES(textIn(status), u" · 2 nodes · "_s);
+    }
+
+    void keepsTheMembersIfASurveyIsRefused()
+    {
+        EtcdCluster etcd({.members = 3, .v2 = false});
+        QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+        QVERIFY(etcd.leaderIndex() == 0 || etcd.moveLeader(etcd.leaderIndex(), 0));
+        QVERIFY(etcd.enableAuth(Api::V3, u"ops"_s, u"pw"_s) && etcd.kill(2));
+        const TestWindow window;
+        QVERIFY(window.open(u"ops:pw@%1?refresh=false"_s.arg(etcd.endpoints().at(0).authority())));
+        window.trigger("showNodes");
+        TableView &table = *child<TableView>(window.page(), u"nodes"_s);
+        TRY_MATCHES(paintedRow(table, 1), uR"(^node2 \S+ Follower)"_s);
+
+        const QJsonObject user{{u"name"_s, u"ops"_s}, {u"password"_s, u"new"_s}};
+        QCOMPARE(etcd.post(u"/v3/auth/user/changepw"_s, user).status, 200);
+        advanceClock(std::chrono::minutes(1));
+        TRY_MATCHES(paintedRow(table, 1), uR"(^node2 \S+ Checking...$)"_s);
+        TRY_MATCHES(paintedRow(table, 2), uR"(^node3 \S+ Unreachable for)"_s);
+    }
+
+    void showsAMemberThatHasNotStarted()
+    {
+        EtcdCluster etcd({.v2 = false});
+        QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+        QTcpServer peer; // reserves the address, and never responds
+        QVERIFY(peer.listen(QHostAddress::LocalHost));
+        const QJsonObject learner{
+            {u"peerURLs"_s, QJsonArray{u"http://127.0.0.1:%1"_s.arg(peer.serverPort())}},
+            {u"isLearner"_s, true}};
+        QCOMPARE(etcd.post(u"/v3/cluster/member/add"_s, learner).status, 200);
+        const TestWindow window;
+        QVERIFY(window.open(etcd.connectionString()));
+        window.trigger("showNodes");
+        TableView &table = *child<TableView>(window.page(), u"nodes"_s);
+        QTRY_COMPARE(table.model()->rowCount(), 2);
+        TRY_MATCHES(QString(paintedRow(table, 0) + paintedRow(table, 1)),
+                    u"Added, but not started"_s);
+        TRY_MATCHES(textIn(window->findChild<StatusLine *>()), u" · 1 node · "_s);
     }
 
     void listsEveryMemberInAnOutage_data()

@@ -68,7 +68,7 @@ void StatusLine::setScenarioRunning(bool isRunning)
     m_stop->setVisible(isRunning);
 }
 
-void StatusLine::show(const Session &session)
+void StatusLine::show(Session &session)
 {
     const auto now = Session::Clock::now();
     const StatusText told = statusText(session.status(), session.isPaused(), now, session.nodes());

@@ -19,7 +19,7 @@ class StatusLine : public QStatusBar
 public:
     explicit StatusLine(QWidget *parent = nullptr);
 
-    void show(const Session &session);
+    void show(Session &session);
     void tell(const QString &message);       ///< for a few seconds, beside the state
     void setScenarioRunning(bool isRunning); ///< whether to offer to stop it
 

@@ -58,6 +58,8 @@ QString nodeWarning(const Node &node)
 
 QString nodeStatus(const Node &node)
 {
+    if (!node.asked && node.endpoint.isEmpty())
+        return NodeModel::tr("Added, but not started");
     if (node.isOutOfReach || !node.asked)
         return node.isOutOfReach ? NodeModel::tr("Not reachable from here")
                                  : NodeModel::tr("Checking...");

@@ -38,7 +38,8 @@ void MemberSurvey::setActive(bool isActive)
 
 QList<Node> MemberSurvey::nodes() const
 {
-    const bool isCurrent = !m_surveyedAt.isEmpty() && m_surveyedAt == polledState();
+    const bool isCurrent =
+        !m_wasRefused && !m_surveyedAt.isEmpty() && m_surveyedAt == polledState();
     QList<Node> nodes = m_session.nodes();
     for (const QList<Node> members = m_members.value_or(m_session.firstMembers());
          const Node &member : members) {
@@ -109,7 +110,8 @@ void MemberSurvey::surveyIfDue()
         if (members ? std::ranges::any_of(*members, isIdentifiedMember)
                     : !members.error().retryable()) {
             m_surveyedAt = state;
-            m_members = members ? *members : QList<Node>();
+            m_wasRefused = !members;
+            m_members = members ? *members : m_members.value_or(m_session.firstMembers());
         }
         Q_EMIT nodesChanged();
     });

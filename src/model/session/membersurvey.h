@@ -37,11 +37,12 @@ private:
     void surveyIfDue();
 
     Session &m_session;
-    std::optional<QList<Node>> m_members; ///< of the last survey
+    std::optional<QList<Node>> m_members; ///< of the last survey that succeeded
     QStringList m_surveyedAt;             ///< its polledState(); empty: it is outdated
     QElapsedTimer m_sinceSurvey;
     bool m_isActive = false;
     bool m_isSurveying = false;
+    bool m_wasRefused = false; ///< the last survey failed, and retrying at once would not help
 };
 
 } // namespace EtcdRegistry

@@ -52,7 +52,6 @@ Session::Session(const ConnectionString &connection, QObject *parent)
     moveTo(m_journalThread, *m_historyStore);
     m_history = std::make_unique<History>(connection, *m_live, *m_historyStore);
     m_health = std::make_unique<SessionHealth>(*this, *m_keeper, *m_journal);
-    m_memberSurvey = std::make_unique<MemberSurvey>(*this);
     startLiveThread();
     connectModel();
     connectHistory();
@@ -187,6 +186,13 @@ Session::~Session()
 Session::Clock::time_point Session::now() const
 {
     return m_paused ? m_pausedAt : status().time(Clock::now());
+}
+
+MemberSurvey &Session::memberSurvey()
+{
+    if (!m_memberSurvey)
+        m_memberSurvey = std::make_unique<MemberSurvey>(*this);
+    return *m_memberSurvey;
 }
 
 bool Session::usesBothApis() const

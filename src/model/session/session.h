@@ -46,7 +46,7 @@ public:
     const QList<Node> &nodes() const { return m_model.client().nodes(); }
     /// All members, as they were when the cluster was identified; see MemberSurvey.
     const QList<Node> &firstMembers() const { return m_members; }
-    MemberSurvey &memberSurvey() const { return *m_memberSurvey; }
+    MemberSurvey &memberSurvey(); ///< created on first use, so that commands never survey
     const RowsUpdatePtr &update() const { return m_model.update(); } ///< the last update
     /// The registered instances; update() also has the last instances of down services.
     const Rows &rows() const { return update()->registered; }
