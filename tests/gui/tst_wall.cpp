@@ -330,6 +330,8 @@ void TestWall::tellsOnlyHowLongAServiceIsDown()
     down.lost = 10;
     down.downSince = QDateTime::currentDateTimeUtc().addSecs(-150);
     QCOMPARE(tileTexts(down).constFirst(), u"Down 2 min"_s);
+    down.reasons = Reason::Stopped;
+    QCOMPARE(tileTexts(down).constFirst(), u"Stopped 2 min ago, was 10"_s);
 }
 
 void TestWall::tellsNamesakesApart()
