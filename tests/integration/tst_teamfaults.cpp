@@ -183,8 +183,10 @@ private Q_SLOTS:
         };
         QVERIFY(etcdctl({u"--endpoints"_s, etcd.endpoints().constFirst().toString(), u"snapshot"_s,
                          u"save"_s, snapshot}));
-        QVERIFY(revokeLease(etcd, joinElsewhere(etcd, u"job"_s, 2))
-                && joinElsewhere(etcd, u"web"_s, 2));
+        // If the job ended before the recorder checked its lease, it might as well have expired.
+        const qint64 job = joinElsewhere(etcd, u"job"_s, 2);
+        QTRY_COMPARE(server.metric("service_state", {R"(service="job")", R"(state="healthy")"}), 1);
+        QVERIFY(revokeLease(etcd, job) && joinElsewhere(etcd, u"web"_s, 2));
         QTRY_VERIFY(sharedEventsIn(etcd, nativeLayout().id(Api::V3)).size() >= 4);
         QVERIFY2(returning.run(u"status"_s) == 0, returning.printed.constData());
 

@@ -10,6 +10,8 @@
 #include <QJsonDocument>
 #include <QTemporaryDir>
 
+#include <algorithm>
+
 namespace EtcdRegistry {
 
 constexpr auto sharingLog = "Sharing the history";
@@ -68,13 +70,18 @@ struct TeamMachine
         startRecorder();
         return awaitLog(sharingLog) && stopRecorder() == 0;
     }
-    /// Of the recorder; -1: it has none.
-    int metric(const QByteArray &name) const
+    /// The recorder's first series that has all of these `labels`; -1: it has none.
+    int metric(const QByteArray &name, const QByteArrayList &labels = {}) const
     {
         QFile file(home.filePath(QStringLiteral("metrics.prom")));
         const QByteArray text = file.open(QFile::ReadOnly) ? file.readAll() : QByteArray();
-        const qsizetype line = text.indexOf("\netcd_registry_" + name + '{');
-        return line < 0 ? -1 : text.at(text.indexOf('\n', line + 1) - 1) - '0';
+        for (const QByteArrayList lines = text.split('\n'); const QByteArray &line : lines) {
+            const auto isInLine = [&line](const QByteArray &label) { return line.contains(label); };
+            if (line.startsWith("etcd_registry_" + name + '{')
+                && std::ranges::all_of(labels, isInLine))
+                return line.back() - '0';
+        }
+        return -1;
     }
 
     /// The services that are not healthy, with all their fields.
