@@ -47,7 +47,6 @@ JoinDialog::JoinDialog(const ConnectionString &connection, QWidget *parent)
     m_ui->form->setMaximumWidth(std::max(m_ui->form->maximumWidth(), needed));
     m_ui->form->setMinimumWidth(std::max(m_ui->form->minimumWidth(), needed));
     auto *view = new ScrollView(m_ui->columns, 0);
-    view->setFocusPolicy(Qt::NoFocus); // it follows the focus
     m_ui->outer->insertWidget(1, view, 1);
     m_ui->footer->setAlignment(m_ui->buttons, Qt::AlignRight);
     setAttribute(Qt::WA_DeleteOnClose);

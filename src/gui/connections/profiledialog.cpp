@@ -133,9 +133,7 @@ void ProfileDialog::setUpLayout()
         });
     }
     auto *view = new ScrollView(ui.form, 84);
-    view->setFocusPolicy(Qt::NoFocus); // it follows the focus of its fields
     ui.column->insertWidget(1, view, 1);
-    ui.form->setAutoFillBackground(false);
     ui.form->installEventFilter(this);
     QSizePolicy kept = ui.detailsButton->sizePolicy();
     kept.setRetainSizeWhenHidden(true); // a test does not move the buttons

@@ -74,7 +74,6 @@ StartPage::StartPage(QWidget *parent)
     auto *content = new QWidget;
     content->setLayout(layout());
     auto *view = new ScrollView(content, 0);
-    view->setFocusPolicy(Qt::NoFocus); // it follows the focus
     auto *outer = Measures::withoutGaps(new QVBoxLayout(this));
     outer->addWidget(view);
     m_ui->purpose->setForegroundRole(QPalette::PlaceholderText);

@@ -42,7 +42,6 @@ DetailsPanel::DetailsPanel(Session &session, QWidget *parent)
     m_ui->setupUi(content);
     Measures::fit(*content);
     auto *scroll = new ScrollView(content, 0);
-    scroll->setFocusPolicy(Qt::NoFocus);
     Measures::withoutGaps(new QVBoxLayout(this))->addWidget(scroll);
 
     m_ui->closeDetails->setIcon(Theme::icon("close"_L1));

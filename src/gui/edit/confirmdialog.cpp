@@ -39,6 +39,7 @@ ConfirmDialog::ConfirmDialog(const QString &title, const WriteGuard &guard, QWid
     const int place = m_ui->column->indexOf(m_ui->notes);
     m_notes = new ScrollView(m_ui->notes, notesWidth);
     m_notes->setAccessibleName(tr("Warnings"));
+    m_notes->setFocusPolicy(Qt::StrongFocus);
     m_notes->setMinimumHeight(Measures::rowHeight());
     m_ui->column->insertWidget(place, m_notes);
     m_ui->traffic->setHeaderLabels({tr("Service"), QString(), tr("In traffic"), QString()});

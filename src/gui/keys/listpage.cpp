@@ -48,7 +48,6 @@ QWidget *ListPage::makeDetailsPane(QWidget *details)
             list->clearSelection();
     });
     auto *pane = new ScrollView(content, 0);
-    pane->setFocusPolicy(Qt::NoFocus);
     content->setBackgroundRole(QPalette::Base);
     return pane;
 }

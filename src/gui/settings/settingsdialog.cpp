@@ -66,9 +66,7 @@ SettingsDialog::SettingsDialog(const Actions &actions, Settings &settings, QWidg
     connect(m_ui->closeButton, &QPushButton::clicked, this, &QDialog::reject);
 
     auto *view = new ScrollView(m_ui->form, 112); // for a high zoom on a small screen
-    view->setFocusPolicy(Qt::NoFocus);            // it follows the focus
     m_ui->column->insertWidget(0, view, 1);
-    m_ui->form->setAutoFillBackground(false);
     m_ui->language->setFocus();
     fit();
 }

@@ -14,6 +14,7 @@ ScrollView::ScrollView(QWidget *content, int charactersWide)
     setFrameShape(NoFrame);
     setWidgetResizable(true);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    setFocusPolicy(Qt::NoFocus); // it follows the focus of its content
     setWidget(content);
     viewport()->setAutoFillBackground(false); // the ground is that of the dialog or view
     content->setAutoFillBackground(false);

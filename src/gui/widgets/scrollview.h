@@ -6,6 +6,7 @@
 namespace EtcdRegistry {
 
 /// Shows the content of a dialog as a whole, and lets it scroll where the screen is too low for it.
+/// It takes no focus: give it a policy if the content has no controls.
 class ScrollView : public QScrollArea
 {
     Q_OBJECT

@@ -73,6 +73,7 @@ SignsDialog::SignsDialog(QWidget *parent)
 
     auto *view = new ScrollView(page, 88);
     view->setAccessibleName(windowTitle());
+    view->setFocusPolicy(Qt::StrongFocus);
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Close);
     buttons->button(QDialogButtonBox::Close)->setText(tr("&Close"));
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
