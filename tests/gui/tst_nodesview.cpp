@@ -178,6 +178,19 @@ private Q_SLOTS:
         TRY_MATCHES(textIn(window->findChild<StatusLine *>()), u" · 1 node · "_s);
     }
 
+    void tellsMembersThatHaveNotStartedApart()
+    {
+        NodeModel model;
+        model.setNodes({Node{.id = u"a1"_s}});
+        model.setNodes({Node{.id = u"a1"_s}, Node{.id = u"b2"_s}});
+        QCOMPARE(model.rowCount(), 2);
+        const auto titleOf = [&model](int row) {
+            return model.index(row, NodeModel::Endpoint).data(NodeModel::ShownRole).toString();
+        };
+        QCOMPARE(titleOf(0), u"a1"_s);
+        QCOMPARE(titleOf(1), u"b2"_s);
+    }
+
     void listsEveryMemberInAnOutage_data()
     {
         QTest::addColumn<int>("killed");

@@ -31,7 +31,9 @@ QString nodeAddress(const Node &node)
 
 QString nodeTitle(const Node &node)
 {
-    return node.name.isEmpty() ? nodeAddress(node) : node.name;
+    if (!node.name.isEmpty())
+        return node.name;
+    return node.endpoint.isEmpty() ? node.id : nodeAddress(node);
 }
 
 bool isLeaderless(const Node &node)
@@ -243,7 +245,7 @@ QStringList NodeModel::prepareExport(std::vector<int> &columns) const
 
 NodeModel::NodeModel()
     : ColumnModel(columns(this), [](const Node &node) {
-        return node.isOutOfReach ? node.id : node.endpoint.toString();
+        return node.isOutOfReach || node.endpoint.isEmpty() ? node.id : node.endpoint.toString();
     })
 {}
 
