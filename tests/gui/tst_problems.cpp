@@ -111,6 +111,7 @@ void TestProblems::incidentOnTheReferenceCluster()
     TRY_SHOWS(view, u"Late heartbeats (1)");
     TRY_SHOWS(view, u"9 up, was 10");
     TRY_SHOWS(view, u"Services down (1)");
+    TRY_SHOWS(view, u"Broken documents (1)");
     auto *table = child<TableView>(view, u"problems"_s);
     QCOMPARE(rowWith(*table, u"Services down"_s).row(), 0);
     const auto openFirstOf = [table](const QString &group) {

@@ -400,14 +400,14 @@ private Q_SLOTS:
         button(*line->parentWidget(), u"Show"_s)->click();
         auto *problems = window.findChild<QTreeView *>(u"problems"_s);
         QTRY_VERIFY(problems->isVisible());
-        const auto subject = [problems](int row) {
-            return problems->model()->index(row, 0).data().toString();
+        const auto subjects = [model = problems->model()] {
+            QStringList all;
+            for (int row = 0; row < model->rowCount(); ++row)
+                all += model->index(row, 0).data().toString();
+            return all.join(u", ");
         };
-        QTRY_COMPARE(subject(0), u"Was this intended? (2)"_s);
-        QVERIFY2(subject(1).startsWith(u"cart") && subject(2).startsWith(u"account"),
-                 qPrintable(subject(1) + subject(2)));
-        QCOMPARE(subject(3), u"Notes (1)"_s);
-        QCOMPARE(problems->model()->rowCount(), 4); // they are folded
+        // The notes are folded. "Not checked" can outlast its reason until the next refresh.
+        QTRY_COMPARE(subjects(), u"Was this intended? (2), cart, account, Notes (1)"_s);
         photograph(window, u"changes"_s);
         problems->selectAll();
         button(window, u"Accept as normal..."_s)->click();
