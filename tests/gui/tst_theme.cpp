@@ -5,13 +5,16 @@
 #include "gui/style/theme.h"
 #include "isolatedtest.h"
 #include "testmain.h"
+#include "waiting.h"
 
 #include <QApplication>
+#include <QDialog>
 #include <QDir>
 #include <QMenu>
 #include <QPainter>
 #include <QPushButton>
 #include <QTest>
+#include <QVBoxLayout>
 
 #include <cmath>
 
@@ -65,6 +68,8 @@ private Q_SLOTS:
     void separatesMenuArrowFromText();
     void menusStandOut_data() { canBeRead_data(); }
     void menusStandOut();
+    void buttonsStayLegible_data() { canBeRead_data(); }
+    void buttonsStayLegible();
 };
 
 void TestTheme::canBeRead_data()
@@ -201,6 +206,58 @@ void TestTheme::separatesMenuArrowFromText()
         QVERIFY(arrow.isValid() && text.isValid());
         QCOMPARE_GE(arrow.left() - text.right(), 3);
     }
+}
+
+/// The contrast of a button's text with what is painted behind it.
+static double textContrast(QPushButton &button)
+{
+    const auto paintedWith = [&button](const QString &text) {
+        button.setText(text);
+        return button.window()->grab(button.geometry()).toImage();
+    };
+    const QImage ground = paintedWith({}), text = paintedWith(u"HH"_s);
+    double best = 1;
+    for (int y = 0; y < text.height(); ++y) {
+        for (int x = 0; x < text.width(); ++x)
+            best = std::max(best, contrast(text.pixelColor(x, y), ground.pixelColor(x, y)));
+    }
+    return best;
+}
+
+/// In a dialog, any button is filled while it has the focus, because Enter then presses it.
+void TestTheme::buttonsStayLegible()
+{
+    QFETCH(Theme::Scheme, scheme);
+    Theme::apply(*qApp, scheme);
+    QStringList faint;
+    for (const char *kind : {"plain", "link", "flat", "primary", "destructive"}) {
+        QDialog dialog;
+        auto *layout = new QVBoxLayout(&dialog);
+        auto *accept = new QPushButton(u"OK"_s), *button = new QPushButton;
+        layout->addWidget(accept);
+        layout->addWidget(button);
+        accept->setDefault(true);
+        button->setProperty(kind, true);
+        QFont large = button->font();
+        large.setPixelSize(30); // so that the strokes cover whole pixels
+        button->setFont(large);
+        button->setFixedSize(120, 60);
+        dialog.show();
+        dialog.activateWindow();
+        QTRY_VERIFY(dialog.isActiveWindow());
+        QTest::mouseMove(dialog.windowHandle(), QPoint(1, 1)); // the first move hovers no child
+        for (QPushButton *focused : {accept, button}) {
+            for (const QPushButton *hovered : {accept, button}) {
+                focused->setFocus(Qt::TabFocusReason);
+                QTest::mouseMove(dialog.windowHandle(), hovered->geometry().center());
+                QTRY_VERIFY(focused->isDefault() && hovered->underMouse());
+                if (textContrast(*button) < 3) // the minimum for large text
+                    faint += QLatin1StringView(kind) + (focused == button ? u" focused"_s : u""_s)
+                             + (hovered == button ? u" hovered"_s : u""_s);
+            }
+        }
+    }
+    QCOMPARE(faint.join(u", "), QString());
 }
 
 QTEST_MAIN(TestTheme)

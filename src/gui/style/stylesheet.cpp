@@ -63,9 +63,9 @@ QDialog QPushButton[destructive="true"]:!default:enabled { color: $error; }
 QPushButton[destructive="true"]:default:enabled { background: $error; border-color: $error; }
 QPushButton[primary="true"][focusMark="true"]:focus:enabled, QPushButton[focusMark="true"]:default:focus:enabled { border-color: $text; }
 QPushButton[flat="true"] { background: transparent; border-color: transparent; }
-QPushButton[flat="true"]:hover { background: $selection; }
+QPushButton[flat="true"]:!default:hover { background: $selection; }
 QPushButton[link="true"] { background: transparent; border-color: transparent; padding: 1u 4u; }
-QPushButton[link="true"]:enabled { color: $accent; }
+QPushButton[link="true"]:!default:enabled { color: $accent; }
 QFrame[card="true"] { background: $base; border: 1px solid $line; border-radius: 6u; }
 #paletteCard { border-color: $dim; }
 QPlainTextEdit[card="true"] { background: $window; padding: 3u; }
