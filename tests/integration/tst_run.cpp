@@ -8,6 +8,7 @@
 #include "waiting.h"
 
 #include <QFile>
+#include <QRegularExpression>
 #include <QStandardPaths>
 #include <QTcpServer>
 #include <QTemporaryDir>
@@ -78,6 +79,15 @@ wait
 bool isInstalled(const QString &program)
 {
     return !QStandardPaths::findExecutable(program).isEmpty();
+}
+
+/// On a busy machine a server can take so long to listen that join says so, and later says that it
+/// is registered. Returns its other messages.
+QByteArray withoutSlowStart(const QByteArray &error)
+{
+    static const QRegularExpression notices(
+        u"^.* is not registered yet: .*\\n(.* is registered\\.\\n)?"_s);
+    return QString::fromUtf8(error).remove(notices).toUtf8();
 }
 
 } // namespace
@@ -242,7 +252,7 @@ void TestRun::life()
     Cli cli(join(store, {u"--wait"_s, u"3000"_s}, command));
     cli.start();
     QTRY_VERIFY(isRegistered(store) || cli.state() == QProcess::NotRunning);
-    QVERIFY2(cli.state() != QProcess::NotRunning, cli.readAllStandardError());
+    QVERIFY2(cli.state() != QProcess::NotRunning, cli.errorSoFar());
     QVERIFY2(loggedAt("listens") != 0, log());
 
     const qint64 told = QDateTime::currentMSecsSinceEpoch();
@@ -252,7 +262,7 @@ void TestRun::life()
     QCOMPARE(cli.end().status(), 7);
     QVERIFY2(loggedAt("SIGTERM") >= told + 3000, log());
     QCOMPARE(cli.output, QByteArray());
-    QCOMPARE(cli.error, QByteArray());
+    QCOMPARE(withoutSlowStart(cli.error), QByteArray());
 }
 
 void TestRun::listensOnOneAddress_data()
@@ -274,16 +284,14 @@ void TestRun::listensOnOneAddress()
     Cli cli(join(u"v3"_s, options, command));
     cli.start();
     qunsetenv("ADDRESS");
-    cli.setReadChannel(QProcess::StandardError);
-    QVERIFY(cli.waitForReadyRead(hangLimit));
-    QVERIFY(cli.readLine().endsWith(" is registered.\n"));
-    if (QHostAddress(address).isLoopback() && !QHostAddress(localAddress()).isLoopback()) {
-        QVERIFY(cli.canReadLine() || cli.waitForReadyRead(hangLimit));
-        QVERIFY(cli.readLine().contains("unreachable from other hosts"));
-    }
+    const bool isUnreachable =
+        QHostAddress(address).isLoopback() && !QHostAddress(localAddress()).isLoopback();
+    QTRY_VERIFY(cli.errorSoFar().contains(" is registered.\n"));
+    QTRY_COMPARE(cli.errorSoFar().contains("unreachable from other hosts"), isUnreachable);
     ::kill(pid_t(cli.processId()), SIGINT);
     QCOMPARE(cli.end().status(), 7);
-    QCOMPARE(cli.error, QByteArray());
+    const bool wasSlow = withoutSlowStart(cli.error) != cli.error;
+    QVERIFY2(cli.error.count('\n') == 1 + int(wasSlow) + int(isUnreachable), cli.error);
 }
 
 void TestRun::interrupt()
@@ -418,18 +426,17 @@ void TestRun::diesWhileLeaving()
 {
     REQUIRE_SERVER(command, u"python"_s);
     Cli cli(join(u"v3"_s, {u"--check"_s}, command));
-    cli.setReadChannel(QProcess::StandardError);
     cli.start();
     QTRY_VERIFY(isRegistered(u"v3"_s));
     m_etcd.suspend(0);
     ::kill(serverPid(), SIGUSR1);
-    const bool told = cli.waitForReadyRead(hangLimit);
+    const bool told = eventually([&cli] { return cli.errorSoFar().contains("Deregistering "); });
     ::kill(serverPid(), SIGKILL);
     const bool ended = cli.waitForFinished(500);
     m_etcd.resume(0);
     QVERIFY(told && !ended);
     QCOMPARE(cli.end().status(), 128 + SIGKILL);
-    QVERIFY2(cli.error.count('\n') == 1, cli.error); // that it is left
+    QVERIFY2(withoutSlowStart(cli.error).count('\n') == 1, cli.error); // that it is left
     QVERIFY(!isRegistered(u"v3"_s));
 }
 
@@ -472,11 +479,8 @@ void TestRun::registryIsDown()
     QVERIFY(etcd.kill(0));
     const auto options = u"/run?api=%1&timeout=500&deadline=1000"_s.arg(store);
     Cli cli(join(store, {u"-e"_s, etcd.connectionString(options)}, command));
-    cli.setReadChannel(QProcess::StandardError);
     cli.start();
-    QVERIFY(cli.waitForReadyRead(hangLimit));
-    const QByteArray told = cli.readAll();
-    QVERIFY2(told.contains("could not be registered"), told);
+    QTRY_VERIFY2(cli.errorSoFar().contains("could not be registered"), cli.errorSoFar());
     QVERIFY2(etcd.restart(0), qPrintable(etcd.error()));
     QTRY_VERIFY_WITH_TIMEOUT(isRegistered(store, &etcd), 60000);
     QTRY_VERIFY(cli.errorSoFar().contains("is registered"));
