@@ -327,7 +327,7 @@ void TestMainWindow::livesALife()
     drainEvents(); // the panel unfolds
     heldTable->setCurrentIndex(heldTable->model()->index(0, 0));
     heldTable->actions().constFirst()->trigger();
-    QTRY_COMPARE(heldTable->model()->index(0, 0).data().toString(), u"Paused"_s);
+    QTRY_COMPARE(heldTable->model()->index(0, 0).data().toString(), u"Paused, expired"_s);
     QTRY_COMPARE(the<InstancePanel>()->model().expiredCount(), 1);
     QTRY_VERIFY(textIn(inspector).contains(u"Expired."_s, Qt::CaseInsensitive));
     QCOMPARE(the<InstancePanel>()->selectedRows().constFirst().instance->key(), first);
