@@ -117,6 +117,12 @@ set(test_slots
     tst_clistatus=4 tst_clistatus_long=4 # each command logs in to three nodes
     tst_clidiff=3 tst_clilanguage=3 tst_referencecli=3 # these too, with default timeouts
     tst_editwindow=2 tst_keysview=2 tst_problems=2 # windows on the reference cluster
+    tst_crowded=3 tst_crowdedactions=3 tst_hosts=3 # each function detects the crowded cluster anew
+    tst_inspect=2 tst_wall=2 tst_connections=2 tst_manyrows=2
+    tst_installed=4 # compilers
+    tst_savedlayouts=3 # status gives up on the past after 30 s
+    tst_team=3 # in v2, etcd hashes the password for every request
+    tst_doctor=2 tst_releasedcommands=2 tst_releasedstores=2 # one command after another
     tst_demobuttons=4 # three nodes with an election timeout of 0.5 s
     tst_hostilemodels=1 tst_hostiletexts_long=1 tst_simulation=1) # at a low priority
 # These count failed calls and late heartbeats, to which other tests' load would add.

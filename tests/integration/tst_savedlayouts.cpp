@@ -214,7 +214,9 @@ private Q_SLOTS:
                 written += Json::object(fields).left(300) + '\n';
             }
             const QString after = verdict();
-            QVERIFY2(after == before, written + before.toUtf8() + '\n' + after.toUtf8());
+            if (after != before) // too long for a failure's message
+                qWarning().noquote() << written << before << after << m_text;
+            QCOMPARE(after, before);
         }
     }
 

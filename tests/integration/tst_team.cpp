@@ -222,7 +222,8 @@ private Q_SLOTS:
         QVERIFY(isShared());
 
         QVERIFY(etcd.enableAuth(Api::V2, u"ann"_s, u"pw"_s));
-        TeamMachine server(withLogin(etcd, u"root:root"_s));
+        // Each request costs etcd a password hash, so retries would only add to its queue.
+        TeamMachine server(withLogin(etcd, u"root:root"_s, u"?timeout=30s&deadline=60s"_s));
         QVERIFY(server.shareOnce());
         QVERIFY2(server.printed.contains("needs a login in v2"), server.printed.constData());
         QVERIFY(!isShared());
