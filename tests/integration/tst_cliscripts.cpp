@@ -485,7 +485,7 @@ void TestCliScripts::watchReportsOrReplaysAGap()
     }
     QTRY_VERIFY(bounded.errorSoFar().contains("Gap in the native registry, revisions 3 to 55"));
     QCOMPARE(bounded.output.count("brief"), 0);
-    QCOMPARE(full.output.count("brief"), 2);
+    QVERIFY2(full.output.count("brief") == 2, full.output + full.errorSoFar());
     QVERIFY2(!full.errorSoFar().contains("Gap"), full.errorSoFar());
 }
 
