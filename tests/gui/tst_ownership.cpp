@@ -9,6 +9,7 @@
 #include "gui/window/mainwindow.h"
 #include "gui/window/pagetabs.h"
 #include "isolatedtest.h"
+#include "leasekeeper.h"
 #include "model/history/history.h"
 #include "model/join/joinlike.h"
 #include "model/rows/servicestate.h"
@@ -29,7 +30,6 @@
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QTest>
-#include <QTimer>
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
@@ -50,7 +50,7 @@ class TestOwnership : public IsolatedTest
     std::optional<MainWindow> m_window;
     std::optional<NpmPeer> m_npm;
     qint64 m_ownersLease = 0;
-    QTimer m_renewals; ///< of that lease
+    std::optional<LeaseKeeper> m_renewals; ///< of that lease
     Api m_api = Api::V2;
 
     Session &session() { return *m_window->session(); }
@@ -117,7 +117,8 @@ class TestOwnership : public IsolatedTest
     {
         if (m_api == Api::V3) {
             m_ownersLease = RawKeys::grant(*m_etcd, 8);
-            m_renewals.start(500ms);
+            m_renewals.emplace(m_etcd->endpoints(), QSslConfiguration(), QString(), QString())
+                .keep(m_ownersLease, 1500ms); // renewed far more often than its TTL needs
             return RawKeys::put(*m_etcd, key.key.toUtf8(), key.document, m_ownersLease);
         }
         const QJsonObject fields{{u"hostname"_s, u"127.7.0.1"_s}, {u"port"_s, ownersPort}};
@@ -131,7 +132,7 @@ class TestOwnership : public IsolatedTest
         if (m_api == Api::V2)
             m_npm->kill();
         else
-            m_renewals.stop();
+            m_renewals.reset();
         return eventually([&] { return !m_etcd->get(m_api, key.key); });
     }
     /// With the exit status.
@@ -183,13 +184,6 @@ private Q_SLOTS:
         QTest::newRow("kitex") << false;
     }
 
-    void initTestCase()
-    {
-        connect(&m_renewals, &QTimer::timeout, this, [this] {
-            m_etcd->post(u"/v3/lease/keepalive"_s, {{u"ID"_s, QString::number(m_ownersLease)}});
-        });
-    }
-
     void init()
     {
         IsolatedTest::init();
@@ -212,7 +206,7 @@ private Q_SLOTS:
 
     void cleanup()
     {
-        m_renewals.stop();
+        m_renewals.reset();
         m_window.reset();
         m_npm.reset();
     }
