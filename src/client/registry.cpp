@@ -62,6 +62,7 @@ public:
     }
 
     void forwardSignals();
+    void noteRequest();
     Api api() const { return connection.text().api.value_or(connection.cluster().api); }
     Registry *otherFor(const Service &service);
     Registry *otherWith(qint64 id) const;
@@ -78,6 +79,7 @@ public:
     Members members{connection};
     Holding holding;
     std::shared_ptr<Workers> decoders;
+    std::optional<BootClock::time_point> firstRequest;
     QSet<QUrl> strangers; ///< nodes for which strangerFound() was emitted
     /// Clients of the cluster's other registries, for services that name one; made when needed.
     std::vector<std::unique_ptr<Registry>> others;
@@ -171,6 +173,16 @@ void Registry::Private::forwardSignals()
                     Q_EMIT q->strangerFound(error);
                 }
             });
+}
+
+/// A client that still sends requests after this time is no one-shot command.
+void Registry::Private::noteRequest()
+{
+    constexpr auto oneShotTime = 10s;
+    if (!firstRequest)
+        firstRequest = BootClock::now();
+    else if (since(*firstRequest) > oneShotTime)
+        nodes->learnSpares();
 }
 
 Registry::~Registry() = default;
@@ -460,6 +472,7 @@ QFuture<Result<Registry::WrittenOnce>> Registry::write(const Service &service)
     const Result<Service> checked = withCheckedAddress(service, layoutOf(connection()));
     if (!checked)
         return d->connection.transport().later(Result<WrittenOnce>(checked.error()));
+    d->noteRequest();
     return writeOnce(d->connection, *checked, this);
 }
 
@@ -499,6 +512,7 @@ QFuture<Result<Snapshot>> Registry::list(const QString &name)
 {
     if (const auto error = threadError())
         return refusal<Snapshot>(*error);
+    d->noteRequest();
     return d->list(name, {}, {});
 }
 

@@ -105,6 +105,11 @@ QFuture<Result<void>> Connection::choosePorts()
     return m_shared->choosePorts();
 }
 
+QFuture<bool> Connection::isBehindGrpcProxy()
+{
+    return m_shared->isBehindGrpcProxy();
+}
+
 void Connection::close()
 {
     m_store = nullptr;

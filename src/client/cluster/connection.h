@@ -49,6 +49,7 @@ public:
     QFuture<Result<void>> reach();
     /// A part of reach(): completes the hosts that have no port. Fails if no host is reachable.
     QFuture<Result<void>> choosePorts();
+    QFuture<bool> isBehindGrpcProxy(); ///< see SharedConnection
 
     /// Cancels what is under way and waits for the store's threads. To be called last. A borrowed
     /// transport stays open.

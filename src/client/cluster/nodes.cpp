@@ -301,14 +301,24 @@ void Nodes::followMembership()
                 m_membershipTimer.stop(); // as behind etcd's gRPC proxy
             return;
         }
-        const QList<Member> before = std::exchange(m_membership, *members);
-        if (!before.isEmpty() && before != m_membership)
-            expectChange();
-        if (!m_learnsSpares)
-            return adopt(*members);
-        m_following = false;
-        m_spares.update(*members);
+        m_connection.isBehindGrpcProxy() | then(this, [this, members](bool isBehindProxy) {
+            if (!isBehindProxy)
+                return useMembers(*members);
+            m_following = false;
+            m_membershipTimer.stop();
+        });
     });
+}
+
+void Nodes::useMembers(const QList<Member> &members)
+{
+    const QList<Member> before = std::exchange(m_membership, members);
+    if (!before.isEmpty() && before != m_membership)
+        expectChange();
+    if (!m_learnsSpares)
+        return adopt(members);
+    m_following = false;
+    m_spares.update(members);
 }
 
 /// Tells the pool which members to use. Advertised addresses may be out of reach from here, speak

@@ -23,7 +23,8 @@ class Transport;
 /// The members are listed every 10 s, and every second for a while after a node has failed or the
 /// membership has changed, as nodes are replaced one after the other. With refresh=true, new nodes
 /// are adopted only if they respond and belong to this cluster, and only over https if all known
-/// nodes use that. The hosts of the connection string stay as a fallback.
+/// nodes use that. The hosts of the connection string stay as a fallback. Behind etcd's gRPC proxy
+/// no other address is used, because the proxy may add a key prefix.
 /// Transport::cancelAll() has to be called before this object is destroyed.
 class Nodes : public QObject
 {
@@ -58,6 +59,7 @@ private:
     void followLeader(const Node &leader, bool asksFormer);
     QFuture<Result<QList<Member>>> listMembers();
     void askNames();
+    void useMembers(const QList<Member> &members);
     void adopt(const QList<Member> &members);
     Node &node(const QUrl &endpoint);
     void failed(Node &node, const Error &error);

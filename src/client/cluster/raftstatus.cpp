@@ -36,6 +36,7 @@ RaftStatus statusIn(const Answer &answer, bool isStatus)
     if (isStatus) {
         status.leaderId = QString::number(answer.id(ApiV3::Status::leader), 16);
         status.raftIndex = answer.integer(ApiV3::Status::raftIndex);
+        status.isLearner = answer.integer(ApiV3::Status::isLearner) != 0;
     }
     return status;
 }
@@ -46,14 +47,9 @@ QFuture<Result<RaftStatus>> statusByWatch(Transport &transport, const QUrl &endp
 {
     HttpRequest request = anonymousCall(
         ApiV3::watch, {{ApiV3::Watch::create, Message{{ApiV3::Watch::key, "services/"_ba}}}});
-    request.header += "\r\nGrpc-Timeout: 200m"; // or the gateway would keep the response open
+    request.endsAtFirstLine = true; // the gateway keeps the response open
     const auto read = [](const Result<HttpReply> &reply) -> Result<RaftStatus> {
-        if (!reply)
-            return reply.error();
-        HttpReply first = *reply;
-        if (!first.grpcStatus)
-            first.body = first.body.split('\n').constFirst();
-        const Result<Answer> answer = Answer::of(first);
+        const Result<Answer> answer = Answer::of(reply);
         if (!answer)
             return answer.error();
         return statusIn(*answer, false);
@@ -81,7 +77,8 @@ QFuture<Result<RaftStatus>> statusByMetrics(Transport &transport, const QUrl &en
                           .memberId = node.id,
                           .leaderId = QJsonDocument::fromJson(leader.body)["id"_L1].toString(),
                           .raftIndex = node.committedIndex,
-                          .revision = node.revision};
+                          .revision = node.revision,
+                          .isLearner = node.learner};
     };
     const QList replies{
         transport.ask(endpoint, {.path = "/metrics", .withLogin = false}),

@@ -21,6 +21,7 @@ struct RaftStatus
     qint64 term = 0;
     qint64 raftIndex = 0; ///< committed
     qint64 revision = 0;  ///< of the v3 store
+    bool isLearner = false; ///< which the member list of v2 does not show
 
     /// Whether both name the same cluster, and agree on the leader and the term as far as they
     /// report them. False if they have neither in common.

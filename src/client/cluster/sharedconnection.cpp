@@ -222,6 +222,7 @@ QFuture<Result<Cluster>> SharedConnection::readVersion(std::optional<Api> api,
                                            .detail = tr("the server is not etcd")}));
     }
     m_version = quotable(text, 40);
+    m_isBehindGrpcProxy = false;
     m_gatewayPath = version >= QVersionNumber(3, 4) ? "/v3" : "/v3beta";
     return chooseApi(api, versionReply->endpoint);
 }
@@ -264,9 +265,30 @@ QFuture<Result<Cluster>> SharedConnection::openByGrpc(const Error &error)
                      Answer::of(reply); // some versions tell it to root only
                  m_version = answer ? quotable(answer->text(ApiV3::Status::version), 40) : u"3"_s;
                  const Cluster cluster = useV3();
-                 if (error.httpStatus == 404) // a node has /version wherever it serves HTTP
-                     m_v3->setBehindProxy();
+                 noteVersionStatus(error.httpStatus);
                  return cluster;
+             });
+}
+
+/// A node has /version wherever it serves HTTP.
+void SharedConnection::noteVersionStatus(int httpStatus)
+{
+    if (httpStatus != 404)
+        return;
+    m_isBehindGrpcProxy = true;
+    m_v3->setBehindProxy();
+}
+
+QFuture<bool> SharedConnection::isBehindGrpcProxy()
+{
+    if (m_isBehindGrpcProxy)
+        return ready(*m_isBehindGrpcProxy);
+    // A proxy that was just starting has refused the first request, as a gRPC-only port does.
+    return m_transport.ask(m_transport.lastAnswered(), {.path = "/version", .withLogin = false})
+           | then(this, [this](const Result<HttpReply> &reply) {
+                 m_isBehindGrpcProxy = false;
+                 noteVersionStatus(reply ? reply->status : 0);
+                 return *m_isBehindGrpcProxy;
              });
 }
 

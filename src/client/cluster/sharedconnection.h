@@ -32,6 +32,9 @@ public:
     QFuture<Result<Cluster>> open(std::optional<Api> api);
     QFuture<Result<void>> reach(); ///< see Connection::reach()
     QFuture<Result<void>> choosePorts();
+    /// Whether the hosts are etcd's gRPC proxy, which may add a key prefix that the members behind
+    /// it know nothing of. Precondition: a store is open.
+    QFuture<bool> isBehindGrpcProxy();
     void close();
     void setFault(const Error &error) { m_fault = error; } ///< open() fails with it from now on
 
@@ -56,6 +59,7 @@ private:
     QFuture<Result<void>> chooseCluster(); ///< that of the first host, if there are several
     QFuture<Result<void>> servesV2(const QUrl &first, QDeadlineTimer deadline);
     QFuture<Result<Cluster>> openByGrpc(const Error &error);
+    void noteVersionStatus(int httpStatus);
     QFuture<Result<Cluster>> readVersion(std::optional<Api> api,
                                          const Result<HttpReply> &versionReply);
     QFuture<Result<Cluster>> chooseApi(std::optional<Api> api, const QUrl &first);
@@ -72,6 +76,7 @@ private:
     QByteArray m_gatewayPath = "/v3";
     QString m_version;
     bool m_hasPorts;
+    std::optional<bool> m_isBehindGrpcProxy;
     std::optional<Error> m_fault;
     Waiters<Result<void>> m_clusterWaiters;
     std::map<std::optional<Api>, Waiters<Result<Cluster>>> m_waiters;

@@ -6,6 +6,7 @@
 #include "cluster/connection.h"
 
 #include <algorithm>
+#include <array>
 
 using namespace std::chrono_literals;
 
@@ -13,12 +14,12 @@ namespace EtcdRegistry {
 
 namespace {
 
-constexpr auto retryInterval = 3min;
+/// After each failed check in a row. A sidecar, DNS or the member itself may be starting, and once
+/// the named hosts are gone no address can be verified any more.
+constexpr std::array retryPauses{1s, 2s, 4s, 8s, 8s, 8s, 8s, 8s, 8s, 8s, 16s, 32s, 64s, 180s};
 constexpr auto recheckInterval = 10min; ///< of an accepted address
 /// Each of two members has to reach within this time what the other had.
 constexpr auto maxLag = 300ms;
-constexpr int retriesOfKnownMember = 1;
-constexpr int retriesOfNewMember = 4;
 
 } // namespace
 
@@ -54,7 +55,6 @@ QMap<QUrl, QString> Spares::candidatesAmong(const QList<Member> &members,
 void Spares::update(const QList<Member> &members)
 {
     if (members != m_members) {
-        const int retries = m_members.isEmpty() ? retriesOfKnownMember : retriesOfNewMember;
         const QMap<QUrl, QString> before = accepted();
         const QMap<QUrl, Candidate> known = std::exchange(m_candidates, {});
         m_members = members;
@@ -63,7 +63,7 @@ void Spares::update(const QList<Member> &members)
         for (const auto &[address, memberId] : listed.asKeyValueRange()) {
             Candidate candidate = known.value(address);
             if (candidate.memberId != memberId)
-                candidate = {.memberId = memberId, .retries = retries};
+                candidate = {.memberId = memberId};
             candidate.due = {};
             m_candidates.insert(address, candidate);
         }
@@ -138,7 +138,7 @@ void Spares::check(const QUrl &address, const QFuture<Result<RaftStatus>> &trust
         m_connection.transport().pool().noteProgress(isV2 ? now.trusted.raftIndex : 0,
                                                      isV2 ? 0 : now.trusted.revision);
         if (now.spare.clusterId != now.trusted.clusterId
-            || now.spare.memberId != m_candidates.value(address).memberId)
+            || now.spare.memberId != m_candidates.value(address).memberId || now.spare.isLearner)
             return conclude(address, Verdict::Rejected);
         const Sample then = earlier.value_or(now);
         if (now.spare.hasLeaderOf(now.trusted) && now.spare.hasReached(then.trusted)
@@ -167,12 +167,11 @@ void Spares::conclude(const QUrl &address, Verdict verdict)
     if (isAccepted) {
         candidate->due = BootClock::now() + recheckInterval;
         candidate->failures = 0;
-    } else if (candidate->failures < candidate->retries) {
-        const std::chrono::seconds pause(1 << candidate->failures++);
-        candidate->due = BootClock::now() + pause;
-        QTimer::singleShot(pause + 10ms, Qt::PreciseTimer, this, &Spares::checkDue);
     } else {
-        candidate->due = BootClock::now() + retryInterval;
+        const auto pause = retryPauses.at(std::min(candidate->failures++, retryPauses.size() - 1));
+        candidate->due = BootClock::now() + pause;
+        if (pause < retryPauses.back()) // else a regular member list starts the check
+            QTimer::singleShot(pause + 10ms, Qt::PreciseTimer, this, &Spares::checkDue);
     }
     if (std::exchange(candidate->isAccepted, isAccepted) != isAccepted) {
         qCInfo(logTransport) << address << (isAccepted ? "is a spare" : "is no longer a spare");

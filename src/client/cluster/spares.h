@@ -18,7 +18,8 @@ class Connection;
 ///
 /// Clusters that were deployed alike share their IDs, so an address is accepted only if it reports
 /// the same leader and term as a host in use, and keeps pace with its raft index and revision. No
-/// credentials are sent for that. A rejected address is retried every few minutes.
+/// credentials are sent for that. A rejected address is retried often in the first minute, and then
+/// every few minutes.
 class Spares : public QObject
 {
     Q_OBJECT
@@ -45,8 +46,7 @@ private:
     struct Candidate
     {
         QString memberId;
-        int retries = 0; ///< soon, because it may be starting or catching up
-        int failures = 0;
+        size_t failures = 0; ///< in a row
         BootClock::time_point due{};
         bool isAccepted = false;
         bool isBeingChecked = false;

@@ -95,6 +95,10 @@ void Attempt::read()
     if (std::max<qint64>(m_body.size(), m_exchange->length()) > longest()) {
         m_tooLong = true;
         abort();
+    } else if (m_endsAtFirstLine && !m_exchange->isGrpc() && m_body.contains('\n')) {
+        m_hasFirstLine = true;
+        m_body.truncate(m_body.indexOf('\n'));
+        abort();
     } else if (m_isLarge && m_longest.hasExpired()) {
         abortTimedOut();
     } else if (m_isLarge && m_body.size() - m_counted >= slowest) {
@@ -133,7 +137,7 @@ void Attempt::timeOut()
 
 void Attempt::finish()
 {
-    const bool isGivenUp = m_timedOut || m_tooLong;
+    const bool isGivenUp = m_timedOut || m_tooLong || m_hasFirstLine;
     m_isUncertain |= m_exchange->isUncertain();
     if (!isGivenUp && m_exchange->isUntouched() && m_sends < sendsAtMost) {
         m_exchange->disconnect(this);
@@ -166,7 +170,7 @@ Result<HttpReply> Attempt::outcome()
                              .arg(m_timeout.count());
         return failure;
     }
-    if (const std::optional<Error> error = m_exchange->failure()) {
+    if (const std::optional<Error> error = m_exchange->failure(); error && !m_hasFirstLine) {
         failure.code = error->code;
         failure.httpStatus = error->httpStatus;
         failure.detail = error->detail;

@@ -46,6 +46,7 @@ public:
     ~Attempt() override;
 
     void setLimit(Limit limit) { m_limit = std::move(limit); }
+    void endAtFirstLine() { m_endsAtFirstLine = true; } ///< see HttpRequest
     /// For a request that is slow by design: the attempt lasts until `deadline` while the node
     /// gives signs of life. It asks for the first after half its timeout.
     void waitWhileAlive(QDeadlineTimer deadline, IsAlive isAlive);
@@ -88,6 +89,8 @@ private:
     bool m_isUncertain = false; ///< see HttpReply
     bool m_timedOut = false;
     bool m_tooLong = false;
+    bool m_endsAtFirstLine = false;
+    bool m_hasFirstLine = false;
 };
 
 } // namespace EtcdRegistry

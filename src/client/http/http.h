@@ -53,6 +53,9 @@ struct HttpRequest
     /// The read needs a leader, and its caller falls back to a serializable read on NoLeader. It
     /// waits for an election, but not for the deadline.
     bool hasFallback = false;
+    /// Over HTTP/1.1 the response is a stream of lines, of which only the first is wanted. Only for
+    /// Transport::ask().
+    bool endsAtFirstLine = false;
 
     /// The API whose credentials the request carries.
     Api api() const { return grpcMethod.isEmpty() ? Api::V2 : Api::V3; }

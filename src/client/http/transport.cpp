@@ -148,6 +148,8 @@ QFuture<Result<HttpReply>> Transport::ask(const QUrl &endpoint, const HttpReques
     const auto send = [=, this](const HttpRequest &sent) { return m_channels.ask(endpoint, sent); };
     auto *attempt = new Attempt([=] { return send(request); }, endpoint, limit(), take, this);
     attempt->setLimit(limit);
+    if (request.endsAtFirstLine)
+        attempt->endAtFirstLine();
     if (request.large)
         beLarge(*attempt, endpoint, QDeadlineTimer(largeDeadline));
     else if (request.effect == Effect::Login)
