@@ -13,6 +13,7 @@ etcd_registry_library(client
         base/credentials.h
         base/duration.cpp base/duration.h
         base/error.cpp base/error.h
+        base/errordetails.h
         base/exithook.cpp base/exithook.h
         base/json.cpp base/json.h
         base/jsonedit.cpp base/jsonedit.h
@@ -174,6 +175,7 @@ etcd_registry_library(client
         cluster/sparefailover.cpp cluster/sparefailover.h
         cluster/spares.cpp cluster/spares.h
         cluster/statusqueries.cpp cluster/statusqueries.h
+        cluster/v2shutdown.cpp cluster/v2shutdown.h
         cluster/valuesampler.cpp cluster/valuesampler.h
         holding/heartbeat.cpp holding/heartbeat.h
         holding/heartbeatlease.cpp holding/heartbeatlease.h

@@ -11,6 +11,7 @@
 #include "cluster/elsewhere.h"
 #include "cluster/keyscope.h"
 #include "cluster/nodes.h"
+#include "cluster/v2shutdown.h"
 #include "holding/holding.h"
 #include "layout/decodedpages.h"
 #include "layout/editrules.h"
@@ -63,6 +64,7 @@ public:
 
     void forwardSignals();
     void noteRequest();
+    void moveToV3();
     Api api() const { return connection.text().api.value_or(connection.cluster().api); }
     Registry *otherFor(const Service &service);
     Registry *otherWith(qint64 id) const;
@@ -77,6 +79,8 @@ public:
     Connection connection;
     std::shared_ptr<Nodes> nodes;
     Members members{connection};
+    std::unique_ptr<V2Shutdown> v2Shutdown =
+        connection.isBorrowed() ? nullptr : std::make_unique<V2Shutdown>(connection);
     Holding holding;
     std::shared_ptr<Workers> decoders;
     std::optional<BootClock::time_point> firstRequest;
@@ -163,6 +167,7 @@ void Registry::Private::forwardSignals()
     connect(&holding, &Holding::removed, q, &Registry::registrationRemoved);
     connect(&holding, &Holding::leftAgain, q, &Registry::leftAgain);
     connect(&connection, &Connection::hostPassedOver, q, &Registry::strangerFound);
+    connect(&connection, &Connection::movedToV3, &holding, [this] { moveToV3(); });
     const Transport *transport = &connection.transport();
     connect(transport, &Transport::clusterReplaced, &holding, &Holding::beatNow);
     connect(transport, &Transport::clusterReplaced, q, &Registry::clusterReplaced);
@@ -246,6 +251,32 @@ Registry *Registry::Private::otherWith(qint64 id) const
     const auto found = std::ranges::find_if(
         others, [id](const auto &other) { return other->d->holding.table().contains(id); });
     return found == others.end() ? nullptr : found->get();
+}
+
+/// The client of a v2 registry beside this one hands its registrations over, but keeps its store:
+/// an edit of a v2 key must never reach v3.
+void Registry::Private::moveToV3()
+{
+    if (!connection.text().api)
+        holding.moveToV3(holding);
+    for (size_t i = 0, count = others.size(); i < count; ++i) {
+        Private &from = *others[i]->d;
+        ConnectionString text = from.connection.text();
+        const LayoutDescription *about = descriptionOf(text);
+        if (text.api != Api::V2 || (about && about->api == Api::V2) || !from.connection.isBorrowed()
+            || from.holding.table().isEmpty())
+            continue;
+        text.api = Api::V3;
+        Private &to = *q->beside(text).d;
+        to.connection.open() | then(&to.holding, [&from, &to](const Result<Cluster> &opened) {
+            if (opened)
+                from.holding.moveToV3(to.holding);
+        });
+    }
+    if (!connection.isBorrowed()) {
+        qCWarning(logRegistry).noquote() << V2Shutdown::announcement();
+        Q_EMIT q->movedToV3();
+    }
 }
 
 QFuture<Result<Registration>> Registry::join(const Service &service)

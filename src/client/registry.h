@@ -206,6 +206,9 @@ Q_SIGNALS:
     /// Progress of listWithTtls(): so many of its leases have been queried.
     void leasesQueried(qsizetype done, qsizetype total);
     void listedPartially(); ///< see Snapshot::isPartial
+    /// With api=auto, at most once: every voting member has turned off v2. This client uses v3 from
+    /// now on, and writes its registrations there. Since 1.5.0.
+    void movedToV3();
 
 private:
     friend struct RegistryAccess;

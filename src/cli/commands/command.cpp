@@ -11,6 +11,7 @@
 #include "cli/output/registrationreporter.h"
 #include "cluster/elsewhere.h"
 #include "cluster/servicescan.h"
+#include "cluster/v2shutdown.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
 #include "layout/servicenames.h"
@@ -42,6 +43,7 @@ Command::Command(Options options)
         complain(tr("The cluster ID has changed: the cluster was rebuilt. Any registrations of "
                     "this process will be written again."));
     });
+    connect(&m_registry, &Registry::movedToV3, this, [] { complain(V2Shutdown::announcement()); });
     connect(&m_registry, &Registry::listedPartially, this, [this] {
         if (!std::exchange(m_isPartial, true))
             complain(partialViewNote());

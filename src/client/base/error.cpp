@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "base/error.h"
 
+#include "base/errordetails.h"
 #include "base/plaintext.h"
 #include "base/sentence.h"
 
@@ -173,6 +174,13 @@ QString Error::message() const
         if (detail.contains("for learner"_L1))
             return ErrorText::tr("%1 is a learner%2. Connect to a voting member.")
                 .arg(where, because);
+        if (detail.startsWith(ErrorDetail::v2IsOffOnNode))
+            return ErrorText::tr("%1 no longer serves the v2 API. If this lasts, restart this "
+                                 "program so that it uses v3, or enable v2 in etcd again.")
+                .arg(where);
+        if (detail.startsWith(ErrorDetail::v2IsOffInCluster))
+            return ErrorText::tr("The cluster no longer serves the v2 API. Services that use only "
+                                 "v2, such as npm's, can't register until it is enabled again.");
         return ErrorText::tr("%1 does not serve this API%2. Use api=auto and wire=auto, or enable "
                              "the API in etcd (v2 was removed in 3.6).")
             .arg(where, because);

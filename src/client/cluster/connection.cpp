@@ -60,6 +60,11 @@ Connection::Connection(const ConnectionString &text, Connection *first)
     if (checkWritable(m_text) || !trafficKeysOf(m_text).isEmpty())
         transport().allowWrites();
     connect(m_shared, &SharedConnection::hostPassedOver, this, &Connection::hostPassedOver);
+    connect(m_shared, &SharedConnection::movedToV3, this, [this] {
+        if (m_store && !m_text.api)
+            use(Api::V3);
+        Q_EMIT movedToV3();
+    });
 }
 
 Connection::~Connection() = default;
@@ -80,19 +85,26 @@ QFuture<Result<Cluster>> Connection::open()
         return transport().later(Result<Cluster>(cluster()));
     if (const Result<void> known = checkLayout(m_text); !known)
         return transport().later(Result<Cluster>(known.error()));
-    const auto use = [this](const Result<Cluster> &opened) {
-        if (!opened || m_store)
-            return opened;
-        m_api = opened->api;
-        m_store = m_shared->store(m_api);
-        if (const Result<void> writable = checkWritable(m_text); m_store && !writable) {
-            m_readOnlyStore = std::make_unique<ReadOnlyStore>(
-                transport(), *m_store, writable.error(), trafficKeysOf(m_text));
-            m_store = m_readOnlyStore.get();
-        }
-        return opened;
-    };
-    return m_shared->open(m_text.api) | then(this, use);
+    return m_shared->open(m_text.api) | then(this, [this](const Result<Cluster> &opened) {
+               if (opened && !m_store)
+                   use(opened->api);
+               return opened;
+           });
+}
+
+void Connection::use(Api api)
+{
+    m_api = api;
+    m_store = m_shared->store(api);
+    if (const Result<void> writable = checkWritable(m_text); m_store && !writable) {
+        m_store = new ReadOnlyStore(transport(), *m_store, writable.error(), trafficKeysOf(m_text));
+        m_readOnlyStores.emplace_back(m_store);
+    }
+}
+
+void Connection::moveToV3()
+{
+    m_shared->moveToV3();
 }
 
 QFuture<Result<void>> Connection::reach()
@@ -113,7 +125,7 @@ QFuture<bool> Connection::isBehindGrpcProxy()
 void Connection::close()
 {
     m_store = nullptr;
-    m_readOnlyStore.reset();
+    m_readOnlyStores.clear();
     if (m_owned)
         m_owned->close();
 }

@@ -11,6 +11,7 @@
 #include <QFuture>
 
 #include <memory>
+#include <vector>
 
 namespace EtcdRegistry {
 
@@ -50,6 +51,9 @@ public:
     /// A part of reach(): completes the hosts that have no port. Fails if no host is reachable.
     QFuture<Result<void>> choosePorts();
     QFuture<bool> isBehindGrpcProxy(); ///< see SharedConnection
+    /// The cluster has turned v2 off. All connections that share this one's sockets emit
+    /// movedToV3(), and those with api=auto use the v3 store from then on. The v2 store stays valid.
+    void moveToV3();
 
     /// Cancels what is under way and waits for the store's threads. To be called last. A borrowed
     /// transport stays open.
@@ -79,14 +83,17 @@ public:
 Q_SIGNALS:
     /// A host did not answer, and the cluster of another one, which is used, does not know it.
     void hostPassedOver(const EtcdRegistry::Error &error);
+    void movedToV3();
 
 private:
     Connection(const ConnectionString &text, Connection *first);
 
+    void use(Api api);
+
     ConnectionString m_text;
     std::unique_ptr<SharedConnection> m_owned;
     SharedConnection *m_shared;
-    std::unique_ptr<Store> m_readOnlyStore;
+    std::vector<std::unique_ptr<Store>> m_readOnlyStores; ///< two after moveToV3()
     Store *m_store = nullptr;
     Api m_api = Api::V3;
 };

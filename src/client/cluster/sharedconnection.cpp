@@ -57,13 +57,21 @@ QFuture<Result<Cluster>> SharedConnection::open(std::optional<Api> api)
 {
     if (m_fault)
         return m_transport.later(Result<Cluster>(*m_fault));
-    if (const Api preferred = api.value_or(Api::V2); store(preferred))
+    const bool hasMoved = m_transport.v2State() == Transport::V2State::TurnedOff;
+    if (const Api preferred = api.value_or(hasMoved ? Api::V3 : Api::V2); store(preferred))
         return m_transport.later(Result<Cluster>(Cluster{preferred, m_version}));
     return m_waiters[api].wait([this, api] {
         (m_v2 || m_v3 ? chooseApi(api, m_transport.pool().first()) : openFirst(api))
             | then(this,
                    [this, api](const Result<Cluster> &cluster) { m_waiters[api].tell(cluster); });
     });
+}
+
+void SharedConnection::moveToV3()
+{
+    m_transport.setV2State(Transport::V2State::TurnedOff);
+    useV3();
+    Q_EMIT movedToV3();
 }
 
 QFuture<Result<Cluster>> SharedConnection::openFirst(std::optional<Api> api)
@@ -352,6 +360,8 @@ QFuture<Result<Cluster>> SharedConnection::useV2()
     }
     if (!m_v3)
         m_transport.setIdentification(askForMembers);
+    if (!m_text.api && m_transport.v2State() == Transport::V2State::NotChosen)
+        m_transport.setV2State(Transport::V2State::Chosen);
     return ready(Result<Cluster>(Cluster{Api::V2, m_version}));
 }
 
@@ -362,10 +372,10 @@ Cluster SharedConnection::useV3()
         m_v3 = std::make_unique<StoreV3>(m_transport, m_gatewayPath, m_text);
         m_pastBudget = std::make_unique<PastBudget>(*m_v3);
     }
-    if (!m_v2) {
+    if (!m_v2)
         m_transport.setAuthorization(Api::V2, {}); // or each ping would carry the password
+    if (!m_v2 || m_transport.v2State() == Transport::V2State::TurnedOff)
         m_transport.setIdentification(ApiV3::requestOf(ApiV3::memberList, {}, m_gatewayPath));
-    }
     return {Api::V3, m_version};
 }
 

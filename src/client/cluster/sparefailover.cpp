@@ -86,33 +86,42 @@ QFuture<std::optional<SpareFailover::Vote>> SpareFailover::voteOf(const QUrl &ad
             const bool isLeaderless = status.error().code == Error::Code::NoLeader;
             return ready(isLeaderless ? std::optional(Vote{address, memberId}) : std::nullopt);
         }
-        const bool isSame =
-            status->clusterId == m_transport.pool().clusterId() && status->memberId == memberId;
-        return (isSame ? hasPeers(address) : ready(false))
-               | then(this, [=, this](bool isOurs) -> std::optional<Vote> {
-                     if (isOurs)
-                         return Vote{address, memberId, *status, status->hasReached(seen)};
-                     m_spares.reject(address);
-                     return {};
+        if (status->clusterId != m_transport.pool().clusterId() || status->memberId != memberId) {
+            m_spares.reject(address);
+            return ready(std::optional<Vote>());
+        }
+        return membersAt(address)
+               | then(this, [=, this](const Result<QList<Member>> &listed) -> std::optional<Vote> {
+                     // --force-new-cluster keeps the IDs and the data. A refusal proves nothing,
+                     // and the peers may all have been replaced since our last member list.
+                     if (listed && listed->size() == 1) {
+                         m_spares.reject(address);
+                         return {};
+                     }
+                     return Vote{address, memberId, *status,
+                                 status->hasReached(seen) && !lacksV2(listed)};
                  });
     };
     return queryRaftStatus(m_transport, address, m_connection.cluster().api, this)
            | then(this, judge);
 }
 
-/// False after --force-new-cluster, which keeps the IDs and the data. A refusal proves nothing.
-/// The peers need not be known: they may all have been replaced since our last member list.
-QFuture<bool> SpareFailover::hasPeers(const QUrl &address)
+QFuture<Result<QList<Member>>> SpareFailover::membersAt(const QUrl &address)
 {
     const Api api = m_connection.cluster().api;
     // Later etcds want the token, which a verified address may have. v2 would send the password.
     const HttpRequest request = api == Api::V3
                                     ? ApiV3::requestOf(ApiV3::memberList)
                                     : HttpRequest{.path = "/v2/members", .withLogin = false};
-    return m_transport.ask(address, request) | then(this, [api](const Result<HttpReply> &reply) {
-               const Result<QList<Member>> listed = membersIn(reply, api);
-               return !listed || listed->size() > 1;
-           });
+    return m_transport.ask(address, request)
+           | then(this, [api](const Result<HttpReply> &reply) { return membersIn(reply, api); });
+}
+
+/// During a rolling upgrade, a healthy member may be of no use to a v2 client.
+bool SpareFailover::lacksV2(const Result<QList<Member>> &listed) const
+{
+    return m_connection.cluster().api == Api::V2 && !listed
+           && listed.error().code == Error::Code::NotServed;
 }
 
 void SpareFailover::decide(Poll &poll)
@@ -168,17 +177,29 @@ void SpareFailover::checkNamedHosts()
     for (const QList<QUrl> hosts = pool.namedHosts(); const QUrl &host : hosts) {
         if (pool.isDoubted(host)) // pings find out when it responds again
             continue;
-        const auto take = [this, host, seen = lastSeen()](const Result<RaftStatus> &status) {
-            if (!m_returnTimer.isActive() || !status
-                || status->clusterId != m_transport.pool().clusterId() || !status->hasReached(seen))
-                return;
-            qCInfo(logTransport) << "returning to" << host;
-            m_returnTimer.stop();
-            m_returned = BootClock::now();
-            m_transport.returnTo(host);
+        const auto isUsable = [this, host, seen = lastSeen()](const Result<RaftStatus> &status) {
+            const bool isCurrent = status && status->clusterId == m_transport.pool().clusterId()
+                                   && status->hasReached(seen);
+            if (!isCurrent || m_connection.cluster().api != Api::V2)
+                return ready(isCurrent);
+            return membersAt(host) | then(this, [this](const Result<QList<Member>> &listed) {
+                       return !lacksV2(listed);
+                   });
         };
-        queryRaftStatus(m_transport, host, m_connection.cluster().api, this) | then(this, take);
+        queryRaftStatus(m_transport, host, m_connection.cluster().api, this) | then(this, isUsable)
+            | then(this, [this, host](bool isBack) {
+                  if (isBack && m_returnTimer.isActive())
+                      returnTo(host);
+              });
     }
+}
+
+void SpareFailover::returnTo(const QUrl &host)
+{
+    qCInfo(logTransport) << "returning to" << host;
+    m_returnTimer.stop();
+    m_returned = BootClock::now();
+    m_transport.returnTo(host);
 }
 
 } // namespace EtcdRegistry

@@ -29,17 +29,19 @@ private:
         QUrl address;
         QString memberId;
         std::optional<RaftStatus> status{}; ///< no value: it has no leader
-        bool isCurrent = false;
+        bool isCurrent = false; ///< and serves our API
     };
     struct Poll;
 
     void search();
     void poll();
     QFuture<std::optional<Vote>> voteOf(const QUrl &address, const QString &memberId);
-    QFuture<bool> hasPeers(const QUrl &address);
+    QFuture<Result<QList<Member>>> membersAt(const QUrl &address);
+    bool lacksV2(const Result<QList<Member>> &listed) const;
     void decide(Poll &poll);
     void use(const QUrl &spare);
     void checkNamedHosts();
+    void returnTo(const QUrl &host);
     RaftStatus lastSeen() const;
 
     Connection &m_connection;

@@ -32,6 +32,13 @@ QFuture<Result<void>> Heartbeat::hold(const QString &key, const Kept &own, WhenT
     return write(key, whenThere);
 }
 
+void Heartbeat::holdMissing(const QString &key, const Kept &own)
+{
+    m_keys.insert(key, own);
+    m_keyList.clear();
+    m_missing.insert(key);
+}
+
 bool Heartbeat::change(const QString &key, const QByteArray &value)
 {
     m_keys[key].value = value;
@@ -187,7 +194,7 @@ void Heartbeat::beat()
         return putExpired();
     m_changedInBeat = m_changed;
     if (!hasLease())
-        return putAgain({});
+        return putAgain(m_missing.values());
     // Some keys are on the former lease as long as they can't be written, for want of room, say.
     if (const auto former = formerLease(); former && !m_changed.isEmpty() && *former != lease())
         m_store.keepAlive(*former, {}, [](const auto &) {});

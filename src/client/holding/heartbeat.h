@@ -36,6 +36,9 @@ public:
     QFuture<Result<void>> hold(const QString &key, const Kept &own,
                                WhenThere whenThere = WhenThere::Replace);
 
+    /// Like hold(), but leaves the write to the next beat, which reports it as rejoined().
+    void holdMissing(const QString &key, const Kept &own);
+
     /// Changes the value of a held key. Returns false if it is too early to write it by hold(), as
     /// the heartbeat is paused or the key is being written; a later beat writes the value then.
     bool change(const QString &key, const QByteArray &value);

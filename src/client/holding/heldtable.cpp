@@ -24,21 +24,30 @@ bool HeldRegistration::happen(RegistrationEvent what, Registration::Cause cause)
 Registration HeldTable::add(const Service &service, const QString &key, const QByteArray &document)
 {
     static std::atomic<qint64> lastId = 0; // of all tables: a window may show several registries
-    const qint64 id = ++lastId;
-    HeldRegistration &added = m_held[id];
-    added.registration = {.id = id, .service = service, .key = key, .document = document};
-    m_byKey.insert(key, &added);
-    return added.registration;
+    return insert({.id = ++lastId, .service = service, .key = key, .document = document})
+        .registration;
+}
+
+HeldRegistration &HeldTable::insert(const Registration &registration)
+{
+    HeldRegistration &added = m_held[registration.id];
+    added.registration = registration;
+    m_byKey.insert(registration.key, &added);
+    return added;
+}
+
+void HeldTable::erase(qint64 id)
+{
+    m_byKey.remove(find(id)->registration.key);
+    m_held.erase(id);
 }
 
 void HeldTable::forget(const QList<qint64> &ids)
 {
     for (const qint64 id : ids) {
-        const HeldRegistration *held = find(id);
-        if (!held)
+        if (!contains(id))
             continue;
-        m_byKey.remove(held->registration.key);
-        m_held.erase(id);
+        erase(id);
         Q_EMIT removed(id);
     }
 }

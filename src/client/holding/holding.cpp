@@ -35,6 +35,51 @@ void Holding::close()
     m_table.clear();
 }
 
+void Holding::moveToV3(Holding &target)
+{
+    using State = Registration::State;
+    QList<Registration> moved;
+    for (const QList<qint64> ids = m_table.ids(); const qint64 id : ids) {
+        HeldRegistration &held = *m_table.find(id);
+        Registration registration = held.registration;
+        const auto record = layoutOf(target.m_connection.text()).encode(registration.service);
+        if (registration.state == State::Joining || registration.state == State::Leaving || !record
+            || target.m_table.idOf(record->key).value_or(id) != id)
+            continue;
+        const bool isWithheld = held.heartbeat->isWithheld(registration.key);
+        m_keepAlive.release(held);
+        m_table.erase(id);
+        registration.key = record->key; // a layout may have a leading slash only in v3
+        moved += target.adopt(registration, isWithheld);
+    }
+    reportCount();
+    target.beatNow();
+    if (!moved.isEmpty())
+        Q_EMIT target.m_table.changed(moved);
+}
+
+Registration Holding::adopt(Registration registration, bool isWithheld)
+{
+    registration.service.api = Api::V3;
+    registration.service.abandonedRevision = 0;
+    registration.createRevision = 0;
+    const Service &service = registration.service;
+    const bool isPaused = registration.state == Registration::State::Paused;
+    const std::shared_ptr<Heartbeat> heartbeat =
+        isPaused ? m_keepAlive.newHeartbeat(service) : m_keepAlive.heartbeatFor(service);
+    m_table.insert(registration).heartbeat = heartbeat;
+    heartbeat->holdMissing(registration.key, {.value = registration.document,
+                                              .mode = heldMode(service),
+                                              .yields = service.yieldsToOwner});
+    if (isWithheld)
+        heartbeat->withhold(registration.key);
+    heartbeat->setPaused(isPaused);
+    if (!isPaused)
+        m_keepAlive.begin(*heartbeat);
+    m_keepAlive.startReviews();
+    return registration;
+}
+
 Error Holding::notHeld()
 {
     return {.code = Error::Code::NotFound,

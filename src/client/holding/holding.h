@@ -29,6 +29,10 @@ public:
     QFuture<Result<Swapped>> swap(const Swap &swap);
     Leaving::Ended leave(const QList<qint64> &ids) { return m_leaving.leave(ids); }
     Leaving::Ended shutDown(const QTimer &limit) { return m_leaving.shutDown(limit); }
+    /// Hands the v2 registrations over to `target`, which may be this one, and whose connection is
+    /// open and uses v3. They keep their IDs, documents and states, and the next heartbeat writes
+    /// them. One stays here if `target` has its key already.
+    void moveToV3(Holding &target);
     void beatNow() { m_keepAlive.beatAllNow(); }
     void pause(qint64 id) { m_pausing.pause(id); }
     void resume(qint64 id) { m_pausing.resume(id); }
@@ -44,6 +48,7 @@ Q_SIGNALS:
 
 private:
     void reportCount();
+    Registration adopt(Registration registration, bool isWithheld);
 
     Connection &m_connection;
     HeldTable m_table;

@@ -2,6 +2,7 @@
 #include "holding/joining.h"
 
 #include "base/continuation.h"
+#include "base/errordetails.h"
 #include "base/log.h"
 #include "cluster/deniedkeys.h"
 #include "layout/layouts.h"
@@ -106,7 +107,8 @@ bool Joining::retry(Waiting &join, const Error &error)
     // Until etcd has responded, a 404 may be from a proxy that has no route to it yet.
     const bool mayPass =
         error.retryable()
-        || (error.code == Error::Code::NotServed && m_connection.cluster().version.isEmpty());
+        || (error.code == Error::Code::NotServed && m_connection.cluster().version.isEmpty())
+        || (!m_connection.text().api && ErrorDetail::saysV2IsOff(error.detail));
     if (join.whenUnavailable == WhenUnavailable::Fail || !mayPass || !held
         || held->registration.state != Registration::State::Joining)
         return false;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "http/transport.h"
 
+#include "base/errordetails.h"
 #include "base/log.h"
 #include "http/exchange.h"
 #include "http/stream.h"
@@ -203,7 +204,10 @@ std::unique_ptr<Stream> Transport::stream(const QUrl &endpoint, const HttpReques
     const Time started = BootClock::now();
     const auto send = [=, this] { return m_channels.stream(endpoint, request); };
     auto stream = std::make_unique<Stream>(
-        send, endpoint, timeout(endpoint), m_judge.classifier().errorOf,
+        send, endpoint, timeout(endpoint),
+        [this, request](const HttpReply &reply) {
+            return noteRefusal(request, m_judge.classifier().errorOf(reply));
+        },
         [this, endpoint](quint64 clusterId) { return m_judge.objection(endpoint, clusterId); });
     stream->setLimit([this, endpoint] { return timeout(endpoint); });
     connect(stream.get(), &Stream::opened, this, [this, endpoint] {
@@ -212,7 +216,8 @@ std::unique_ptr<Stream> Transport::stream(const QUrl &endpoint, const HttpReques
     });
     connect(stream.get(), &Stream::ended, this, [this, endpoint, started](const Error &error) {
         qCInfo(logTransport) << "stream from" << error.endpoint << "ended:" << error.detail;
-        m_pool.failed(endpoint, error);
+        if (error.detail != ErrorDetail::v2IsOffInCluster)
+            m_pool.failed(endpoint, error);
         if (error.code == Error::Code::Timeout)
             m_streamTimeouts[endpoint] = std::min(m_streamTimeouts[endpoint] + 1, maxProbeRetries);
         if (error.code == Error::Code::Timeout || error.code == Error::Code::NoLeader) {

@@ -137,6 +137,15 @@ public:
     void returnTo(const QUrl &namedHost); ///< drops the spare
     const QUrl &lastAnswered() const { return m_lastAnswered; }
 
+    /// What it means if a node does not serve v2.
+    enum class V2State : quint8 {
+        NotChosen, ///< the node is unfit
+        Chosen,    ///< with api=auto: it is unfit, and v2Refused() is emitted
+        TurnedOff, ///< nothing, because none does: the request fails at once
+    };
+    V2State v2State() const { return m_v2State; }
+    void setV2State(V2State state) { m_v2State = state; }
+
 Q_SIGNALS:
     void failedOver(const QUrl &endpoint, const EtcdRegistry::Error &error);
     /// A node belongs to another cluster. One that belonged to this cluster is reported only after
@@ -146,6 +155,7 @@ Q_SIGNALS:
     void spareRequested();  ///< see SpareFailover
     void spareSearchEnded();
     void namedHostReturned();
+    void v2Refused(); ///< see V2State
 
 private:
     using Time = BootClock::time_point;
@@ -177,6 +187,7 @@ private:
                   Result<HttpReply> result);
     void answered(const Run &run, const std::shared_ptr<Operation> &operation, HttpReply reply);
     void failed(const Run &run, const std::shared_ptr<Operation> &operation, const Error &error);
+    Error noteRefusal(const HttpRequest &request, Error error);
     bool awaitsSpare(Operation &operation, const Error &error);
     bool lacksLeader() const;
     void noteNoLeader(Operation &operation);
@@ -199,6 +210,7 @@ private:
     std::optional<Time> m_lastNoLeader;
     QHash<QUrl, int> m_streamTimeouts; ///< in a row
     QHash<QUrl, Error> m_defectors;    ///< see strangerFound()
+    V2State m_v2State = V2State::NotChosen;
     bool m_isSearchingSpare = false;
     int m_spareSearches = 0; ///< that have ended
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 // The part of Transport that decides, when an attempt ends, to answer, retry or give up.
+#include "base/errordetails.h"
 #include "base/log.h"
 #include "http/grpc.h"
 #include "http/transport.h"
@@ -72,12 +73,33 @@ void Transport::finished(const QUrl &endpoint, const std::shared_ptr<Operation> 
         return failed(run, operation, result.error());
     if (needsGrpc(endpoint, *operation, *result))
         return resend(endpoint, operation);
-    if (const auto objection = m_judge.objection(operation->request, *result)) {
-        if (objection->isDoubt)
-            operation->doubtful = *result;
-        return failed(run, operation, objection->error);
-    }
-    answered(run, operation, std::move(result).value());
+    const auto objection = m_judge.objection(operation->request, *result);
+    if (!objection)
+        return answered(run, operation, std::move(result).value());
+    if (objection->isDoubt)
+        operation->doubtful = *result;
+    const Error error = noteRefusal(operation->request, objection->error);
+    if (error.detail != ErrorDetail::v2IsOffInCluster)
+        return failed(run, operation, error);
+    operation->failures.add(error);
+    if (!operation->running.empty())
+        return;
+    m_running.remove(operation);
+    dispatch();
+    giveUp(*operation);
+}
+
+/// Returns the error, with another detail if it means that v2 was turned off.
+Error Transport::noteRefusal(const HttpRequest &request, Error error)
+{
+    if (error.code != Error::Code::NotServed || !request.path.startsWith("/v2/")
+        || m_v2State == V2State::NotChosen)
+        return error;
+    const bool isKnown = m_v2State == V2State::TurnedOff;
+    error.detail = isKnown ? ErrorDetail::v2IsOffInCluster : ErrorDetail::v2IsOffOnNode;
+    if (!isKnown)
+        Q_EMIT v2Refused();
+    return error;
 }
 
 /// Whether to send the request again, once, because the gateway has refused the client's

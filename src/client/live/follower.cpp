@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "live/follower.h"
 
+#include "base/errordetails.h"
 #include "cluster/pastbudget.h"
 
 using namespace std::chrono_literals;
@@ -206,7 +207,8 @@ void Follower::outdated(const Error &error)
 void Follower::awaitSpareOrGiveUp()
 {
     Transport &transport = m_connection.transport();
-    if (std::exchange(m_attempts.hasAwaitedSpare, true))
+    if (std::exchange(m_attempts.hasAwaitedSpare, true)
+        || (m_attempts.last && m_attempts.last->detail == ErrorDetail::v2IsOffInCluster))
         return giveUp();
     if (!m_attempts.silent) // else a listing shows whether the node hangs, or only its watches
         transport.requestSpare();

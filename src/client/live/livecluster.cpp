@@ -2,6 +2,7 @@
 #include "live/livecluster.h"
 
 #include "cluster/nodes.h"
+#include "cluster/v2shutdown.h"
 #include "layout/layouts.h"
 #include "live/leasechecker.h"
 #include "live/livedetection.h"
@@ -49,6 +50,7 @@ struct LiveCluster::Private::Running
     std::shared_ptr<PasswordGuard> password;
     Connection connection;
     Nodes nodes{connection}; ///< follows the membership
+    std::unique_ptr<V2Shutdown> v2Shutdown;
     PulseSource pulses;
     std::map<RegistryId, std::unique_ptr<LiveSync>> syncs;
     std::vector<std::unique_ptr<LiveSync>> unfollowed; ///< until their signals have returned
@@ -230,6 +232,14 @@ void LiveCluster::learnSpares()
     d->learnsSpares = true;
     if (d->hasListed)
         d->running->nodes.learnSpares();
+}
+
+void LiveCluster::detectV2Shutdown()
+{
+    Connection &connection = d->running->connection;
+    d->running->v2Shutdown = std::make_unique<V2Shutdown>(connection);
+    connect(&connection, &Connection::movedToV3, this,
+            [this, &connection] { Q_EMIT movedToV3(layoutOf(connection.text()).id(Api::V3)); });
 }
 
 void LiveCluster::setCheckInterval(std::chrono::milliseconds interval)

@@ -37,6 +37,7 @@ public:
     void refresh(); ///< lists and detects now, or tries to connect now
     /// For a client that stays connected: learns spare members once a registry is listed.
     void learnSpares();
+    void detectV2Shutdown(); ///< after start(); see movedToV3()
 
     /// For registries that are followed from now on: see LiveRegistry::setCheckInterval().
     void setCheckInterval(std::chrono::milliseconds interval);
@@ -64,6 +65,9 @@ Q_SIGNALS:
     void openFailed(const EtcdRegistry::Error &error);
     /// Once. `own` is the registry that the connection names.
     void opened(EtcdRegistry::RegistryId own, const EtcdRegistry::Cluster &cluster);
+    /// The cluster has turned off v2, so the connection now names `own`. The v2 registries that are
+    /// followed stay as they were last seen.
+    void movedToV3(EtcdRegistry::RegistryId own);
     /// After the first search, and after each later one. A registry may be missing from a later
     /// result although it still exists.
     void detected(const EtcdRegistry::Detection::Found &found);

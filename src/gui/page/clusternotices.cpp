@@ -2,6 +2,7 @@
 #include "gui/page/clusternotices.h"
 
 #include "base/plaintext.h"
+#include "cluster/v2shutdown.h"
 #include "layout/layouts.h"
 #include "model/facts/statustext.h"
 #include "model/session/session.h"
@@ -23,6 +24,10 @@ ClusterNotices::ClusterNotices(Session &session, NoticeBar *bar, QObject *parent
         m_bar->show(tr("The cluster was rebuilt: its nodes report a new cluster ID. Your instances "
                        "are re-registered automatically."),
                     tr("Show the &journal"), [this] { Q_EMIT journalRequested(); });
+    });
+    connect(&session.registry(), &Registry::movedToV3, this, [this] {
+        m_bar->show(V2Shutdown::announcement(), tr("Show the &journal"),
+                    [this] { Q_EMIT journalRequested(); });
     });
     lookAtNodes();
 }

@@ -59,6 +59,11 @@ RegistryList::RegistryList(const ConnectionString &connection, LiveCluster &live
         Q_EMIT changed();
     });
     connect(&live, &LiveCluster::opened, this, &RegistryList::opened);
+    connect(&live, &LiveCluster::movedToV3, this, [this](RegistryId own) {
+        m_own = own;
+        follow(own);
+        summarize();
+    });
     using Faults = const QList<LayoutFault> *;
     connect(&m_layoutsTimer, &QTimer::timeout, this, [this, faults = Faults()]() mutable {
         reloadChangedLayouts();
@@ -109,6 +114,7 @@ void RegistryList::start(const Choices &choices)
             live->follow(own);
     });
     QMetaObject::invokeMethod(&m_live, &LiveCluster::start);
+    QMetaObject::invokeMethod(&m_live, &LiveCluster::detectV2Shutdown);
 }
 
 void RegistryList::opened(RegistryId own)
