@@ -223,8 +223,12 @@ etcd_registry_library(client
         live/renewals.cpp live/renewals.h
         live/replay.cpp live/replay.h
         live/replaylane.cpp live/replaylane.h
-        live/servicewatch.cpp live/servicewatch.h
         live/storecheck.cpp live/storecheck.h
+        resolving/layouthint.cpp resolving/layouthint.h
+        resolving/prefixwatch.cpp resolving/prefixwatch.h
+        resolving/resolverconnection.cpp resolving/resolverconnection.h
+        resolving/servicewatch.cpp resolving/servicewatch.h
+        resolving/watchrouter.cpp resolving/watchrouter.h
         debugoutput.cpp
         leaveonquit.cpp
         registry.cpp registry.h

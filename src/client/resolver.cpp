@@ -4,12 +4,13 @@
 #include "base/exithook.h"
 #include "base/log.h"
 #include "base/published.h"
+#include "layout/layouts.h"
 #include "layout/weightedchoice.h"
-#include "live/servicewatch.h"
+#include "resolving/servicewatch.h"
 
+#include <QAbstractEventDispatcher>
+#include <QCoreApplication>
 #include <QRandomGenerator>
-
-#include <algorithm>
 
 using namespace std::chrono_literals;
 
@@ -29,9 +30,9 @@ quint64 nextRandom(std::atomic<quint64> &state)
     return bits ^ (bits >> 31);
 }
 
-bool isSameEntry(const Instance &a, const Instance &b)
+Error misuse(const QString &detail)
 {
-    return a.key == b.key && a.document == b.document && a.siblings == b.siblings;
+    return {.code = Error::Code::InvalidArgument, .detail = detail};
 }
 
 } // namespace
@@ -58,8 +59,10 @@ public:
         });
     }
 
+    void startSoon(const Result<ConnectionString> &connection);
     void start(const Result<ConnectionString> &connection);
-    void takeStatus(const LiveStatus &status);
+    void close();
+    void takeStatus(LiveStatus::Freshness freshness, const std::optional<Error> &error);
     bool publishInstances();
     bool publishStaleness();
     void update();
@@ -76,24 +79,56 @@ public:
     QTimer updateTimer; ///< merges changes, and keeps our signals off the watch's stack
     QTimer failoverTimer;
     std::unique_ptr<ServiceWatch> watch;
-    ExitHook exitHook{[this] {
-        updateTimer.stop();
-        failoverTimer.stop();
-        watch.reset();
-        staleness.publish({});
-    }};
+    bool isClosed = false;
+    ExitHook exitHook{[this] { close(); }};
 };
+
+/// Timers can start only once the thread has an event dispatcher. A static resolver may be created
+/// before the application, or by a std::thread that never gets one.
+void Resolver::Private::startSoon(const Result<ConnectionString> &connection)
+{
+    if (QAbstractEventDispatcher::instance())
+        return start(connection);
+    const Error error = misuse(Resolver::tr("The resolver of %1 was created in a thread without an "
+                                            "event loop. Create it in the main thread.")
+                                   .arg(service));
+    staleness.publish({.error = error});
+    if (QCoreApplication::instance())
+        qCWarning(logRegistry).noquote() << error.message();
+    const auto startNow = [this, connection] {
+        if (isClosed)
+            return;
+        staleness.publish({});
+        start(connection);
+    };
+    QMetaObject::invokeMethod(this, startNow, Qt::QueuedConnection);
+}
+
+void Resolver::Private::close()
+{
+    isClosed = true;
+    updateTimer.stop();
+    failoverTimer.stop();
+    if (!watch && staleness.current().error) // that says more
+        return;
+    watch.reset();
+    staleness.publish({.error = misuse(Resolver::tr(
+                           "This Resolver is closed, because its thread or the application has "
+                           "ended."))});
+}
 
 void Resolver::Private::start(const Result<ConnectionString> &connection)
 {
-    if (!connection || service.isEmpty()) {
-        latest.error = !connection ? connection.error()
-                                   : Error{.code = Error::Code::InvalidArgument,
-                                           .detail = Resolver::tr("A service name is required.")};
+    const Result<void> valid = !connection ? connection.error()
+                               : service.isEmpty()
+                                   ? misuse(Resolver::tr("A service name is required."))
+                                   : checkLayout(withLayout(*connection));
+    if (!valid) {
+        latest.error = valid.error();
         return updateTimer.start(0ms);
     }
     watch = std::make_unique<ServiceWatch>(*connection, service);
-    connect(watch.get(), &ServiceWatch::statusChanged, this, &Private::takeStatus);
+    connect(watch.get(), &ServiceWatch::freshnessChanged, this, &Private::takeStatus);
     connect(watch.get(), &ServiceWatch::changed, this, [this] {
         if (!std::exchange(hasChanges, true))
             updateTimer.start(0ms);
@@ -102,17 +137,18 @@ void Resolver::Private::start(const Result<ConnectionString> &connection)
     });
 }
 
-void Resolver::Private::takeStatus(const LiveStatus &status)
+void Resolver::Private::takeStatus(LiveStatus::Freshness freshness,
+                                   const std::optional<Error> &error)
 {
-    if (status.freshness == LiveStatus::Freshness::CatchingUp) {
-        latest.error = status.error ? status.error : latest.error;
-        latest.isStale |= status.error && !hasListed; // a first listing without a leader
+    if (freshness == LiveStatus::Freshness::CatchingUp) {
+        latest.error = error ? error : latest.error;
+        latest.isStale |= error && !hasListed; // a first listing without a leader
         if (!failoverTimer.isActive())
             failoverTimer.start(maxFailoverTime);
         return;
     }
     failoverTimer.stop();
-    latest = {status.freshness != LiveStatus::Freshness::Live, status.error};
+    latest = {freshness != LiveStatus::Freshness::Live, error};
     if (!updateTimer.isActive())
         updateTimer.start(0ms);
 }
@@ -121,11 +157,8 @@ bool Resolver::Private::publishInstances()
 {
     if (!std::exchange(hasChanges, false))
         return false;
-    const QList<Instance> instances = watch->candidates();
-    if (std::exchange(hasListed, true)
-        && std::ranges::equal(instances, choice.current().instances(), isSameEntry))
-        return false;
-    choice.publish(WeightedChoice(instances));
+    hasListed = true;
+    choice.publish(WeightedChoice(watch->candidates()));
     return true;
 }
 
@@ -164,7 +197,7 @@ Resolver::Resolver(const ConnectionString &connection, QAnyStringView service, Q
     : QObject(parent)
     , d(std::make_unique<Private>(this, service.toString()))
 {
-    d->start(connection);
+    d->startSoon(connection);
 }
 
 Resolver::Resolver(QObject *parent, const Result<ConnectionString> &parsed, QAnyStringView service)
@@ -173,7 +206,7 @@ Resolver::Resolver(QObject *parent, const Result<ConnectionString> &parsed, QAny
 {
     for (const QString &warning : parsed ? parsed->warnings : QStringList())
         qCWarning(logRegistry).noquote() << warning;
-    d->start(parsed);
+    d->startSoon(parsed);
 }
 
 Resolver::~Resolver() = default;

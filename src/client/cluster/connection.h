@@ -52,7 +52,8 @@ public:
     QFuture<Result<void>> choosePorts();
     QFuture<bool> isBehindGrpcProxy(); ///< see SharedConnection
     /// The cluster has turned v2 off. All connections that share this one's sockets emit
-    /// movedToV3(), and those with api=auto use the v3 store from then on. The v2 store stays valid.
+    /// movedToV3(), and those with api=auto use the v3 store from then on. The v2 store stays
+    /// valid.
     void moveToV3();
 
     /// Cancels what is under way and waits for the store's threads. To be called last. A borrowed

@@ -99,6 +99,12 @@ bool KeyScope::mayRead(const QString &key) const
     return !isPartial() || !intersected(m_permitted, rangeOfKey(key)).isEmpty();
 }
 
+bool KeyScope::mayReadAllBelow(const QString &prefix) const
+{
+    const KeyRange range = rangeOf(prefix);
+    return !isPartial() || intersected(m_permitted, range) == intersected({range}, range);
+}
+
 bool KeyScope::needsSearch() const
 {
     return isRootless(m_prefix) && m_connection.storeV3() && descriptionOf(m_connection.text());
@@ -149,7 +155,7 @@ QFuture<Result<void>> KeyScope::resolve()
                      if (!readable && readable.error().retryable())
                          return ready(Result<void>(readable.error()));
                      const auto ranges = readable ? intersected(*readable, all) : QList<KeyRange>();
-                     if (ranges.isEmpty())
+                     if (ranges.isEmpty() || ranges.size() > m_maxPermittedRanges)
                          return ready(failure);
                      m_permitted = ranges;
                      m_permissionsTimer.start(permissionsInterval);

@@ -8,6 +8,7 @@
 
 #include <QTimer>
 
+#include <limits>
 #include <memory>
 
 namespace EtcdRegistry {
@@ -31,10 +32,14 @@ public:
     /// v2 does not tell users their permissions. Limits the scope to a longer prefix; false: it is
     /// no longer than the current one.
     bool narrowTo(const QString &prefix);
+    /// v3: if the user may read only parts of the prefix, and these are more than `count` ranges,
+    /// listing fails with PermissionDenied. Each range costs a watch.
+    void setMaxPermittedRanges(qsizetype count) { m_maxPermittedRanges = count; }
     bool isPartial() const { return !m_permitted.isEmpty(); } ///< v3: some keys may not be read
     const QString &prefix() const { return m_prefix; }
     const QList<KeyRange> &ranges() const { return m_ranges; } ///< v3: those that are read
     bool mayRead(const QString &key) const;
+    bool mayReadAllBelow(const QString &prefix) const;
     /// v3: ranges(), and where a rootless registry had further keys at a past revision.
     QFuture<Result<QList<KeyRange>>> rangesAt(qint64 revision);
     qint64 pastSurveyCost() const { return m_pastSurveyCost; } ///< of all those; see surveyCost()
@@ -72,7 +77,8 @@ private:
     Connection &m_connection;
     QString m_prefix;
     QList<KeyRange> m_permitted; ///< empty: all keys below the prefix
-    QList<KeyRange> m_ranges;    ///< never empty
+    qsizetype m_maxPermittedRanges = std::numeric_limits<qsizetype>::max();
+    QList<KeyRange> m_ranges; ///< never empty
     /// By range, the last revision that a watch has reported since the last listing; or 0.
     std::shared_ptr<QList<qint64>> m_reached;
     QPointer<Watch> m_watch;

@@ -19,8 +19,8 @@ struct RaftStatus
     QString memberId{};
     QString leaderId{};
     qint64 term = 0;
-    qint64 raftIndex = 0; ///< committed
-    qint64 revision = 0;  ///< of the v3 store
+    qint64 raftIndex = 0;   ///< committed
+    qint64 revision = 0;    ///< of the v3 store
     bool isLearner = false; ///< which the member list of v2 does not show
 
     /// Whether both name the same cluster, and agree on the leader and the term as far as they

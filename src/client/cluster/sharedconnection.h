@@ -30,7 +30,7 @@ public:
 
     /// Opens a store. Without `api`, that is v2 if the cluster serves it, else v3.
     QFuture<Result<Cluster>> open(std::optional<Api> api);
-    void moveToV3(); ///< see Connection
+    void moveToV3();               ///< see Connection
     QFuture<Result<void>> reach(); ///< see Connection::reach()
     QFuture<Result<void>> choosePorts();
     /// Whether the hosts are etcd's gRPC proxy, which may add a key prefix that the members behind

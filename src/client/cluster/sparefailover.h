@@ -29,7 +29,7 @@ private:
         QUrl address;
         QString memberId;
         std::optional<RaftStatus> status{}; ///< no value: it has no leader
-        bool isCurrent = false; ///< and serves our API
+        bool isCurrent = false;             ///< and serves our API
     };
     struct Poll;
 

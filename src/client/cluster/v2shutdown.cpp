@@ -99,7 +99,8 @@ QFuture<V2Shutdown::Verdict> V2Shutdown::identify(const QList<QUrl> &refusing,
             if (status && status->clusterId == transport.pool().clusterId())
                 ids += status->memberId;
         }
-        return std::ranges::all_of(voters, [&](const Member &each) { return ids.contains(each.id); })
+        return std::ranges::all_of(voters,
+                                   [&](const Member &each) { return ids.contains(each.id); })
                    ? Verdict::TurnedOff
                    : Verdict::Unknown;
     };

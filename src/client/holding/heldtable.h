@@ -37,7 +37,7 @@ public:
     Registration add(const Service &service, const QString &key, const QByteArray &document);
     /// Takes over a registration of another table. Precondition: as for add().
     HeldRegistration &insert(const Registration &registration);
-    void erase(qint64 id); ///< without removed(): another table takes it over
+    void erase(qint64 id);                 ///< without removed(): another table takes it over
     void forget(const QList<qint64> &ids); ///< no longer holds them, and emits removed()
     void clear();                          ///< without removed(): the client goes away
 

@@ -5,9 +5,11 @@
 #include "base/bootclock.h"
 #include "layout/registryid.h"
 
+#include <QAnyStringView>
 #include <QByteArray>
 #include <QDebug>
 #include <QString>
+#include <QUrl>
 
 #include <chrono>
 #include <memory>
@@ -68,6 +70,12 @@ struct Instance
     /// The values of keys beside its own that belong to it, such as a Traefik server's weight, as a
     /// JSON object; usually empty.
     QByteArray siblings;
+
+    /// The instance's first usable address for a protocol, such as "http" or "grpc". `url` is only
+    /// the first of any protocol. "http" also finds https, and "grpc" also grpcs and Dubbo's tri;
+    /// any other name must be the URL's scheme. An HTTP URL always has a port. Empty if there is
+    /// none. It parses the document on each call. Since 1.5.0.
+    QUrl endpoint(QAnyStringView protocol) const;
 
     InstanceId id() const { return {registry, key}; }
 

@@ -66,11 +66,20 @@ bool hasIgnoredKey(const PackedInstance &instance)
     return about && !about->allowsLeadingSlash && instance.key().startsWith(u'/');
 }
 
-QUrl endpointFor(const Instance &instance, EndpointKind kind)
+static bool speaks(const QUrl &url, const QString &protocol)
+{
+    const QString scheme = url.scheme();
+    return scheme == protocol || (protocol == "http"_L1 && scheme == "https"_L1)
+           || (protocol == "grpc"_L1 // "tri" is Dubbo's Triple
+               && (scheme.startsWith("grpc"_L1) || scheme == "tri"_L1));
+}
+
+/// `withHttpField`: the address in the layout's `http` field comes first.
+static QList<QUrl> usableEndpoints(const Instance &instance, bool withHttpField)
 {
     QStringList all = endpointsOf(instance) << instance.host;
     if (const LayoutDescription *about = descriptionOf(instance.registry);
-        about && kind == EndpointKind::Http && instance.problem == Instance::Problem::None
+        about && withHttpField && instance.problem == Instance::Problem::None
         && (about->http.field >= 0 || about->http.part >= 0 || !about->http.constant.isEmpty())) {
         const QString http = EntryReader(*about, instance).text(about->http);
         bool isPort = false;
@@ -78,22 +87,40 @@ QUrl endpointFor(const Instance &instance, EndpointKind kind)
         const QString address = isPort ? Layout::addressOf(instance.hostname, http) : http;
         all.prepend(address.contains("://"_L1) ? address : "http://"_L1 + address);
     }
-    QUrl first;
+    QList<QUrl> urls;
     for (const QString &each : std::as_const(all)) {
         QUrl url(each.contains("://"_L1) ? each : "//"_L1 + each);
         if (!url.isValid() || url.host().isEmpty() || !isDialable(each))
             continue;
-        const QString scheme = url.scheme();
-        const bool isHttp = scheme == "http"_L1 || scheme == "https"_L1;
-        const bool isGrpc = scheme.startsWith("grpc"_L1) || scheme == "tri"_L1; // Dubbo's Triple
-        if (isHttp)
-            url.setPort(url.port(scheme == "http"_L1 ? 80 : 443));
-        if (kind == EndpointKind::First || (kind == EndpointKind::Http ? isHttp : isGrpc))
-            return url;
-        if (first.isEmpty())
-            first = url;
+        if (speaks(url, u"http"_s))
+            url.setPort(url.port(url.scheme() == "http"_L1 ? 80 : 443));
+        urls += url;
     }
-    return first;
+    return urls;
+}
+
+static std::optional<QUrl> firstSpeaking(const QList<QUrl> &urls, const QString &protocol)
+{
+    const auto found =
+        std::ranges::find_if(urls, [&](const QUrl &url) { return speaks(url, protocol); });
+    return found == urls.end() ? std::nullopt : std::optional(*found);
+}
+
+QUrl endpointFor(const Instance &instance, EndpointKind kind)
+{
+    const QList<QUrl> urls = usableEndpoints(instance, kind == EndpointKind::Http);
+    if (kind == EndpointKind::First)
+        return urls.value(0);
+    return firstSpeaking(urls, kind == EndpointKind::Http ? u"http"_s : u"grpc"_s)
+        .value_or(urls.value(0));
+}
+
+QUrl Instance::endpoint(QAnyStringView protocol) const
+{
+    const QString name = protocol.toString().toLower();
+    if (name.isEmpty())
+        return {};
+    return firstSpeaking(usableEndpoints(*this, name.startsWith("http"_L1)), name).value_or(QUrl());
 }
 
 SelfReport selfReportOf(const PackedInstance &instance)

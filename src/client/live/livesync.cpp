@@ -69,14 +69,15 @@ LiveSync::LiveSync(const ConnectionString &connection, Connection &first, PulseS
     connect(&m_retryTimer, &QTimer::timeout, this, &LiveSync::retry);
 }
 
-void LiveSync::followOnly(const QString &service)
+void LiveSync::followQuietly(const QString &service)
 {
     const ConnectionString &text = m_connection.text();
     m_scope.narrowTo(layoutOf(text).prefix(text.nameSpace, service));
     m_fallbackService = service;
     m_isQuiet = true;
     m_pulse.beQuiet();
-    m_storeCheck.beQuiet();
+    m_storeCheck.beQuiet(service.isEmpty() ? StoreCheck::Scope::Registry
+                                           : StoreCheck::Scope::Service);
 }
 
 void LiveSync::start()
@@ -182,6 +183,8 @@ void LiveSync::cutOff(const Error &error)
     m_retryTimer.begin(error.code == Error::Code::NoLeader ? std::optional(longestWait)
                                                            : std::nullopt);
     m_retryTimer.lengthen();
+    if (isDenial(error) && m_denialPause)
+        m_retryTimer.start(std::max(m_retryTimer.intervalAsDuration(), m_denialPause()));
 }
 
 void LiveSync::retry()

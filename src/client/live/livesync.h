@@ -28,10 +28,17 @@ public:
     LiveSync(const ConnectionString &connection, Connection &first, PulseSource &pulses,
              std::chrono::milliseconds checkInterval);
 
-    /// Before start(): follows only the keys of this service, and not its heartbeats. While all is
-    /// well it then sends no request, so the caller has to call check() regularly.
-    void followOnly(const QString &service);
-    void check() { m_storeCheck.check(); }
+    /// Before start(): follows no heartbeats, and only the keys of this service unless the name is
+    /// empty. While all is well it then sends no request, so the caller has to call check()
+    /// regularly.
+    void followQuietly(const QString &service);
+    void check() { m_storeCheck.checkIfRested(); }
+    /// After etcd has denied access, the next attempt waits for at least the time that this
+    /// returns.
+    void setDenialPause(std::function<std::chrono::milliseconds()> pause)
+    {
+        m_denialPause = std::move(pause);
+    }
     void start();
     void setReplaysAll(bool replaysAll) { m_follower.setReplaysAll(replaysAll); }
     void setFallbackService(const QString &name) { m_fallbackService = name; } ///< see LiveCluster
@@ -43,9 +50,12 @@ public:
         return m_report.hasBegun() && !m_report.isStale()
                && m_pulse.leader() != Pulse::Leader::Missing;
     }
+    /// Whether the watch is open over HTTP/1.1, and so has a socket to itself.
+    bool occupiesSocket() const { return m_follower.isOpen() && !m_follower.detectsSilence(); }
     LiveTable &table() { return m_table; }
     const LiveReport &report() const { return m_report; }
     KeyScope &scope() { return m_scope; }
+    const KeyScope &scope() const { return m_scope; }
     qint64 revision() const { return m_observed; } ///< of the last Observation
     bool isCurrent() const;                        ///< see Observation
 
@@ -113,7 +123,8 @@ private:
     LiveReport m_report;
 
     QString m_fallbackService;
-    bool m_isQuiet = false; ///< see followOnly()
+    std::function<std::chrono::milliseconds()> m_denialPause;
+    bool m_isQuiet = false; ///< see followQuietly()
     int m_recentNews = 0;   ///< v2, if it is quiet: within the current second
     qint64 m_observed = 0;
     qint64 m_latestEvent = 0;

@@ -21,6 +21,7 @@ constexpr auto recentSignOfLife = 1s;
 /// etcd reports a quiet watch's progress every 10 to 11 minutes. If it does not, a proxy that
 /// responds on our connection may have lost its own.
 constexpr auto progressOverdue = 12min;
+constexpr int restFactor = 50; ///< the pause after a check, in multiples of the time that it took
 constexpr auto pollInterval = 2000ms;
 
 StoreCheck::StoreCheck(Connection &connection, KeyScope &scope, LiveTable &table, Lister &lister,
@@ -35,8 +36,11 @@ StoreCheck::StoreCheck(Connection &connection, KeyScope &scope, LiveTable &table
     connect(&m_timer, &QTimer::timeout, this, &StoreCheck::check);
     connect(&follower, &Follower::events, this,
             [this](const QList<Event> &events) { m_hadEvents |= !events.isEmpty(); });
-    connect(&lister, &Lister::listed, this,
-            [this] { m_searched = m_agreed = 0; }); // it may be another store
+    connect(&lister, &Lister::listed, this, [this](const Result<Listing> &listing) {
+        m_searched = m_agreed = 0; // it may be another store
+        if (!listing && m_isQuiet && !m_isSmall)
+            Q_EMIT unanswered();
+    });
 }
 
 void StoreCheck::start(bool byPolling)
@@ -50,13 +54,21 @@ void StoreCheck::schedule()
     if (m_isQuiet && !m_byPolling)
         return m_timer.stop();
     // Where the watch cannot notice that it is dead, the check has to do so in time.
-    const milliseconds paced =
-        m_follower.detectsSilence()
-            ? std::clamp<milliseconds>(50 * m_took, usualCheckInterval, longestCheckInterval)
-            : usualCheckInterval;
+    const milliseconds paced = m_follower.detectsSilence() ? std::clamp<milliseconds>(
+                                   restFactor * m_took, usualCheckInterval, longestCheckInterval)
+                                                           : usualCheckInterval;
     m_timer.start(m_byPolling        ? std::max<milliseconds>(pollInterval, 4 * m_lister.took())
                   : m_interval > 0ms ? m_interval
                                      : paced);
+}
+
+void StoreCheck::checkIfRested()
+{
+    const milliseconds took = isV2() ? m_lister.took() : m_took;
+    if (!m_isSmall && since(m_lastCheck) < std::min(restFactor * took, longestCheckInterval))
+        return;
+    m_lastCheck = BootClock::now();
+    check();
 }
 
 void StoreCheck::check()
@@ -64,8 +76,10 @@ void StoreCheck::check()
     if (!m_report.hasBegun() || m_report.isStale() || m_lister.isListing()
         || std::exchange(m_isChecking, true))
         return;
-    if (m_isQuiet && isV2() && !m_byPolling)
-        return compareListing();
+    if (m_isQuiet && isV2() && !m_byPolling) {
+        m_isChecking = m_isSmall;
+        return m_isSmall ? compareListing() : m_lister.list();
+    }
     const auto take = [this, from = m_table.revision(),
                        asked = BootClock::now()](const Result<Fingerprint> &fingerprint) {
         m_isChecking = false;
@@ -83,7 +97,7 @@ void StoreCheck::check()
         else // pulses and listings will say what is wrong
             m_timer.start(LostEvents::grace);
     };
-    if (m_isQuiet) {
+    if (m_isSmall) {
         m_scope.fingerprint(m_table.revision(), true) | then(this, take);
         return;
     }

@@ -24,13 +24,21 @@ public:
                const Follower &follower, const LiveReport &report);
 
     void setInterval(std::chrono::milliseconds interval) { m_interval = interval; } ///< 0: default
-    /// From now on, each check is one request that reads all values, and follows only check()
-    /// unless something is wrong. For a scope of one service.
-    void beQuiet() { m_isQuiet = true; }
+    enum class Scope : quint8 {
+        Service,  ///< few keys: each check is one request that reads all values
+        Registry, ///< any number of keys
+    };
+    /// From now on, checks follow only check() unless something is wrong.
+    void beQuiet(Scope scope)
+    {
+        m_isQuiet = true;
+        m_isSmall = scope == Scope::Service;
+    }
     void start(bool byPolling);
     bool isPolling() const { return m_byPolling; }
     qint64 agreedRevision() const { return m_agreed; } ///< v3, since the last listing; 0: none
-    void check(); ///< now, unless something else is about to tell what is there
+    void check();         ///< now, unless something else is about to tell what is there
+    void checkIfRested(); ///< the same, but spares etcd after a slow check of a whole registry
 
 Q_SIGNALS:
     void agrees(const EtcdRegistry::Fingerprint &fingerprint); ///< by polling only
@@ -54,7 +62,9 @@ private:
     const LiveReport &m_report;
     std::chrono::milliseconds m_interval{0};
     std::chrono::milliseconds m_took{0};
+    BootClock::time_point m_lastCheck; ///< by checkIfRested()
     bool m_isQuiet = false;
+    bool m_isSmall = false;
     bool m_byPolling = false;
     bool m_isChecking = false;
     bool m_isSuspicious = false; ///< the last check did not agree

@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: MIT
+#include "resolving/servicewatch.h"
+
+#include "base/log.h"
+#include "base/plaintext.h"
+#include "layout/layouts.h"
+#include "layout/servicenames.h"
+#include "resolving/resolverconnection.h"
+#include "resolving/watchrouter.h"
+
+#include <algorithm>
+
+using namespace std::chrono_literals;
+
+namespace EtcdRegistry {
+
+static bool isSameList(const QList<Instance> &a, const QList<Instance> &b)
+{
+    return std::ranges::equal(a, b, [](const Instance &x, const Instance &y) {
+        return x.key == y.key && x.document == y.document && x.siblings == y.siblings
+               && x.api == y.api;
+    });
+}
+
+ServiceWatch::ServiceWatch(const ConnectionString &connection, QString name)
+    : m_registry(withLayout(connection))
+    , m_name(std::move(name))
+    , m_prefix(layoutOf(m_registry).prefix(m_registry.nameSpace, m_name))
+    , m_connection(ResolverConnection::of(m_registry))
+    , m_router(m_connection->routerFor(m_registry))
+    , m_mayLackLayout(!descriptionOf(m_registry) && !m_registry.isNativeOnly
+                      && m_registry.api != Api::V2)
+{
+    m_timer.setSingleShot(true);
+    connect(&m_timer, &QTimer::timeout, this, &ServiceWatch::update);
+    connect(m_connection.get(), &ResolverConnection::changed, this, &ServiceWatch::statusChanged);
+    m_router->add(*this);
+    if (m_connection->openError())
+        m_timer.start();
+}
+
+ServiceWatch::~ServiceWatch()
+{
+    m_router->remove(*this);
+    for (const std::shared_ptr<PrefixWatch> &watch : {m_source, m_next}) {
+        if (watch)
+            watch->unsubscribe(*this);
+    }
+}
+
+void ServiceWatch::replace(std::shared_ptr<PrefixWatch> &held, std::shared_ptr<PrefixWatch> watch)
+{
+    if (held)
+        held->unsubscribe(*this);
+    held = std::move(watch);
+    if (held)
+        held->subscribe(*this);
+}
+
+void ServiceWatch::follow(const std::shared_ptr<PrefixWatch> &watch)
+{
+    if (watch == (m_next ? m_next : m_source))
+        return;
+    replace(m_next, watch == m_source ? nullptr : watch);
+    instancesChanged();
+}
+
+void ServiceWatch::instancesChanged()
+{
+    m_hasChanges = true;
+    if (!m_timer.isActive())
+        m_timer.start();
+}
+
+QList<Instance> ServiceWatch::candidatesIn(PrefixWatch &watch) const
+{
+    QList<Instance> instances = watch.instancesBelow(m_prefix);
+    instances.removeIf(
+        [this](const Instance &each) { return !isListedAs(each, m_registry.nameSpace, m_name); });
+    return lookupCandidates(instances, m_name);
+}
+
+bool ServiceWatch::isNextReady()
+{
+    if (!m_next || !m_next->covers(m_prefix))
+        return false;
+    if (!m_source || !m_source->hasBegun())
+        return !m_hasListed || m_next->isLive() || m_next->status().error;
+    if (m_source->api() != m_next->api()) // npm's services cannot move, and may still be running
+        return m_next->isLive() && !candidatesIn(*m_next).isEmpty();
+    if (!m_source->covers(m_prefix))
+        return m_next->isLive() || m_next->status().error;
+    // If both are live and differ, one of them is about to receive an event.
+    return m_next->isLive()
+           && (!m_source->isLive() || isSameList(candidatesIn(*m_source), candidatesIn(*m_next)));
+}
+
+void ServiceWatch::update()
+{
+    using enum LiveStatus::Freshness;
+    if (isNextReady()) {
+        const std::shared_ptr<PrefixWatch> next = m_next;
+        replace(m_next, nullptr);
+        replace(m_source, next);
+        m_hasChanges = true;
+    }
+    if (!m_source)
+        return report(Connecting, m_connection->openError());
+    if (!m_source->covers(m_prefix)) // the router is about to find another watch
+        return m_hasListed && m_reported.first == Live ? report(CatchingUp, {}) : void();
+    if (m_source->hasBegun() && std::exchange(m_hasChanges, false)) {
+        QList<Instance> candidates = candidatesIn(*m_source);
+        m_mayLackLayout &= candidates.isEmpty();
+        if (!m_hasListed && m_mayLackLayout)
+            suspectMissingLayout();
+        if (!std::exchange(m_hasListed, true) || !isSameList(candidates, m_candidates)) {
+            m_candidates = std::move(candidates);
+            Q_EMIT changed();
+        }
+    }
+    report(m_source->status().freshness, m_source->status().error);
+}
+
+void ServiceWatch::report(LiveStatus::Freshness freshness, std::optional<Error> error)
+{
+    if (error)
+        error->nameSpace = m_registry.nameSpace; // the connection serves all
+    const std::pair now(freshness, error);
+    if (std::exchange(m_reported, now) != now)
+        Q_EMIT freshnessChanged(freshness, error);
+}
+
+void ServiceWatch::suspectMissingLayout()
+{
+    const auto warn = [this](const std::optional<FoundRegistry> &other) {
+        if (!other || !std::exchange(m_mayLackLayout, false))
+            return;
+        qCWarning(logRegistry).noquote()
+            << tr("%1 has no instances in the native layout, but is registered with %2. To resolve "
+                  "those, add %3 to the connection string.")
+                   .arg(m_name, plainLine(other->title), plainLine(other->options()));
+    };
+    // The service may start just after its consumer, or much later.
+    for (const std::chrono::seconds delay : {2s, 2s + LayoutHint::cacheTime + 10s}) {
+        QTimer::singleShot(delay, this, [this, warn] {
+            if (m_mayLackLayout)
+                m_connection->layoutHint().registryWith(m_name) | then(this, warn);
+        });
+    }
+}
+
+} // namespace EtcdRegistry

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "resolving/prefixwatch.h"
+
+namespace EtcdRegistry {
+
+class ResolverConnection;
+class WatchRouter;
+
+/// Keeps the instances of one service up to date, from a PrefixWatch that it may share with others.
+/// A change to another watch is invisible: no instance is lost or repeated, and no outage reported.
+/// Lives in the thread that made it, and emits its signals from the event loop.
+class ServiceWatch : public QObject, private PrefixWatch::Subscriber
+{
+    Q_OBJECT
+public:
+    ServiceWatch(const ConnectionString &connection, QString name); ///< starts it
+    ~ServiceWatch() override;
+
+    const QString &name() const { return m_name; }
+    const QString &prefix() const override { return m_prefix; }
+    const QList<Instance> &candidates() const { return m_candidates; } ///< see lookupCandidates()
+
+    void follow(const std::shared_ptr<PrefixWatch> &watch); ///< as soon as that is ready
+
+Q_SIGNALS:
+    void changed(); ///< after the first listing too
+    void freshnessChanged(EtcdRegistry::LiveStatus::Freshness freshness,
+                          const std::optional<EtcdRegistry::Error> &error);
+
+private:
+    void instancesChanged() override;
+    void statusChanged() override { m_timer.start(); }
+
+    void update();
+    bool isNextReady();
+    void replace(std::shared_ptr<PrefixWatch> &held, std::shared_ptr<PrefixWatch> watch);
+    QList<Instance> candidatesIn(PrefixWatch &watch) const;
+    void report(LiveStatus::Freshness freshness, std::optional<Error> error);
+    void suspectMissingLayout();
+
+    const ConnectionString m_registry;
+    const QString m_name;
+    const QString m_prefix;
+    const std::shared_ptr<ResolverConnection> m_connection;
+    const std::shared_ptr<WatchRouter> m_router;
+    std::shared_ptr<PrefixWatch> m_source;
+    std::shared_ptr<PrefixWatch> m_next; ///< it will replace the source
+    QList<Instance> m_candidates;
+    std::pair<LiveStatus::Freshness, std::optional<Error>> m_reported{};
+    bool m_hasListed = false;
+    bool m_hasChanges = false;
+    bool m_mayLackLayout; ///< it names none, and has neither found an instance nor warned
+    QTimer m_timer;
+};
+
+} // namespace EtcdRegistry
