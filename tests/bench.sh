@@ -12,6 +12,10 @@
 #   resolver       100 instances: pick() against 1,000 times our lookup() and npm's, and the calls of an
 #                  idle resolver against one in 5 s. With BASELINE_COMMAND, also the requests of
 #                  one-shot commands against that one's
+#   resolvers-1k   1, 100 and 1,000 resolvers on three nodes with a password, with 1,024 open files:
+#                  one login, 20 sockets, 20 threads, 1 % of a core when idle, and 1,000 current in 12
+#                  times the time of 100. BASELINE_PROBE may name tests/bench/resolverprobe.cpp built
+#                  with another commit, to compare the requests of one resolver
 #   list-100k      100,000 instances, v2 and v3: until all are in the window's model, against a raw
 #                  read of the same bytes, by HTTP or gRPC
 #   list-1m        1,000,000 instances against `etcdctl get --prefix`, with the server's CPU time
@@ -97,7 +101,7 @@ cd "$(dirname "$0")/.."
 names=("$@")
 [ $# -gt 0 ] || names=(
     list list-100k list-kratos watch-burst watch-behind beats-10k idle start filter-100k expand-100k
-    compare-20k undrain-1k recorder-20k lookup-miss resolver
+    compare-20k undrain-1k recorder-20k lookup-miss resolver resolvers-1k
     select-100k palette-100k places-100k hold-10k-v3 hold-5k-v2 failover-list failover-write leases-10k
     status-follower first-verdict compacted-verdict distant-verdict no-quorum doctor-hung
     ten-clusters overview-5k idle-guest keys-1m history-1m history-start history-backfill list-1m
@@ -171,6 +175,10 @@ for name in "${names[@]}"; do
     resolver)
         build bench_resolver
         build/ci/bin/bench_resolver
+        ;;
+    resolvers-1k)
+        build bench_gateway
+        build/ci/bin/bench_gateway
         ;;
     recorder-20k)
         build bench_recorder

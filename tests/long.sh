@@ -22,10 +22,12 @@ step_sanitizers() {
     tests/peers.sh
     CI=true DEMO_PAUSE_MS=4000 tests/run.sh asan -L .
 }
-# Only work in a thread pool or under a mutex: Qt is not instrumented, so the sanitizer understands
-# neither queued signals nor child processes.
+# Only resolvers, and work in a thread pool or under a mutex: Qt is not instrumented, so the
+# sanitizer does not understand queued signals.
 step_threads() {
     local program=build/tsan/bin/thread_tests classes class status=0
+    local -A functions=([tst_live]=listsAgainAfterACompaction [tst_liveproof]=findsARestoredStore
+        [tst_secure]=tokenIsRenewed)
     installer/setup.sh --sanitizers
     cmake -S . -B build/tsan -G Ninja -DCMAKE_BUILD_TYPE=Debug -DCMAKE_CXX_COMPILER=clang++ \
         -DETCD_REGISTRY_GUI=OFF -DCMAKE_CXX_FLAGS="-fsanitize=thread -DTHREAD_SANITIZED -O1 -g1" \
@@ -34,7 +36,8 @@ step_threads() {
     export TSAN_OPTIONS="ignore_noninstrumented_modules=1 suppressions=$PWD/tests/tsan.supp"
     classes=$($program 2>&1 | grep -o 'tst_.*' || true) # its usage lists them
     for class in ${classes:?"$program names no test class"}; do
-        $program "$class" -silent || status=1
+        # shellcheck disable=SC2086 # no function means all
+        $program "$class" ${functions[$class]-} -silent || status=1
     done
     return $status
 }

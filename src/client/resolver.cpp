@@ -80,15 +80,19 @@ public:
     QTimer failoverTimer;
     std::unique_ptr<ServiceWatch> watch;
     bool isClosed = false;
-    ExitHook exitHook{[this] { close(); }};
+    std::optional<ExitHook> exitHook{std::in_place, [this] { close(); }};
 };
 
 /// Timers can start only once the thread has an event dispatcher. A static resolver may be created
 /// before the application, or by a std::thread that never gets one.
 void Resolver::Private::startSoon(const Result<ConnectionString> &connection)
 {
-    if (QAbstractEventDispatcher::instance())
-        return start(connection);
+    if (QAbstractEventDispatcher::instance()) {
+        if (!ExitHook::isTooLate())
+            return start(connection);
+        exitHook.reset(); // another thread may still create resolvers during the exit
+        return close();
+    }
     const Error error = misuse(Resolver::tr("The resolver of %1 was created in a thread without an "
                                             "event loop. Create it in the main thread.")
                                    .arg(service));

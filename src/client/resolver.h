@@ -20,7 +20,11 @@ namespace EtcdRegistry {
 ///         connectTo(instance->url);
 ///
 /// It starts from the event loop, and reconnects until it is destroyed. During an outage it keeps
-/// the last list, and isStale() is true. While nothing changes, it sends etcd one request in 6 s.
+/// the last list, and isStale() is true. Just after etcd has stalled for longer than the TTL, the
+/// list can be empty and current until the instances have registered again.
+///
+/// Resolvers in one thread with the same hosts, options and credentials share one connection and
+/// login. While nothing changes, a lone one sends etcd one request in 6 s.
 ///
 /// It lives in the thread that created it, which needs an event loop; moveToThread() is not
 /// supported. Any thread may call its const functions for as long as it exists. It may be static,

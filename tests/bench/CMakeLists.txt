@@ -39,6 +39,12 @@ add_executable(bench_resolver bench_resolver.cpp)
 target_link_libraries(bench_resolver PRIVATE measure testsupport)
 add_dependencies(bench_resolver etcd-registry)
 
+add_executable(resolverprobe resolverprobe.cpp)
+target_link_libraries(resolverprobe PRIVATE EtcdRegistry::Client)
+add_executable(bench_gateway bench_gateway.cpp)
+target_link_libraries(bench_gateway PRIVATE measure testsupport)
+add_dependencies(bench_gateway resolverprobe)
+
 add_executable(bench_recorder bench_recorder.cpp)
 target_link_libraries(bench_recorder PRIVATE measure testsupport)
 add_dependencies(bench_recorder etcd-registry)

@@ -10,6 +10,7 @@
 #include "sparelog.h"
 #include "testmain.h"
 #include "testwindow.h"
+#include "v2switch.h"
 
 #include <QTest>
 
@@ -83,6 +84,27 @@ private Q_SLOTS:
 
         QVERIFY(etcd.kill(0));
         QTRY_VERIFY2(troubleIn(window).startsWith(u"Quorum lost"), qPrintable(troubleIn(window)));
+    }
+
+    void movesItsRegistrationsToV3_data() { onlyV2(); }
+    void movesItsRegistrationsToV3()
+    {
+        const V2Switch v2;
+        EtcdCluster etcd({.members = 3, .program = v2.program()});
+        QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+        const TestWindow window;
+        QVERIFY(window.open(etcd.endpoints().constFirst().authority()));
+        Session &session = *window->session();
+        const Result<Registration> joined = await(session.registry().join("web", {{u"port"_s, 1}}));
+        QVERIFY(joined);
+        for (int member = 0; member < 3; ++member)
+            QVERIFY(v2.restartWithoutV2(etcd, member));
+        QTRY_VERIFY(etcd.get(Api::V3, joined->key));
+        QTRY_VERIFY2(textIn(&window.page()).contains(u"now use v3"),
+                     qPrintable(textIn(&window.page())));
+        QTRY_COMPARE(session.freshness(), Session::Freshness::Live);
+        QVERIFY(await(session.registry().leave(joined->id)));
+        QVERIFY(!etcd.get(Api::V3, joined->key));
     }
 
     void outlivesAllMembers_data() { stores(); }

@@ -107,11 +107,13 @@ etcd_registry_tests(integration
         savedlayouts
         team
         teamfaults
+        manyresolvers
+        upgrade
 )
 
 etcd_registry_label(peers gopeer) # it needs what tests/peers.sh installs
 etcd_registry_label(debian installed)
 # tests/lateretcds.sh repeats these with each later etcd
 etcd_registry_label(etcds
-    authchanges cli doctor drains goodguest history holding holdingfaults keyreads keywrites live liveproof members
+    authchanges cli doctor drains goodguest history holding holdingfaults keyreads keywrites live liveproof manyresolvers members
     moves pastdetection registry replace replay resolver restore rewrites secure sharedstore spares team wires wrongnodes)

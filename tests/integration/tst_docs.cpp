@@ -104,30 +104,18 @@ void TestDocs::indexListsEveryPage()
     }
 }
 
-/// tst_installed builds the example and runs it against etcd.
+/// tst_installed compiles each block as it is printed, and runs the examples against etcd.
 void TestDocs::libraryExampleIsRealCode()
 {
-    const QString program = sourceText(u"examples/service/main.cpp"_s).simplified();
-    for (const QString &file :
-         {u"README.md"_s, u"README.zh-CN.md"_s, u"docs/development/library.md"_s}) {
-        const QString excerpt =
-            DocPage(file).code.value(u"cpp"_s).section(u"return app.exec();"_s, 0, 0).simplified();
-        QVERIFY2(excerpt.contains(".join("_L1) && excerpt.contains(".lookup("_L1),
-                 qPrintable(file));
-        QVERIFY2(program.contains(excerpt), qPrintable(file));
-    }
-    const QString body = sourceText(u"examples/service/main.cpp"_s)
-                             .section(u"app(argc, argv);\n"_s, 1)
-                             .section(u"    return app.exec();"_s, 0, 0);
-    QVERIFY2(body.count(u'\n') <= 8, qPrintable(body));
-    QVERIFY(DocPage(u"README.md"_s).code.value(u"cpp"_s).simplified().contains(body.simplified()));
-    const QString consumer =
-        sourceText(u"examples/consumer/main.cpp"_s).section(u"\n{\n"_s, 1).section(u"\n}"_s, 0, 0);
-    QVERIFY2(consumer.count(u'\n') < 10, qPrintable(consumer));
-    QVERIFY(DocPage(u"docs/development/library.md"_s)
-                .code.value(u"cpp"_s)
-                .simplified()
-                .contains(consumer.simplified()));
+    const auto shows = [](const QString &page, const QString &example) {
+        const QString program = sourceText(u"examples/%1/main.cpp"_s.arg(example));
+        return DocPage(page).code.value(u"cpp"_s).simplified().contains(
+            program.sliced(program.indexOf("#include"_L1)).simplified());
+    };
+    const QString manual = u"docs/development/library.md"_s;
+    for (const QString &page : {u"README.md"_s, u"README.zh-CN.md"_s, manual})
+        QVERIFY2(shows(page, u"service"_s), qPrintable(page));
+    QVERIFY(shows(manual, u"consumer"_s));
 }
 
 void TestDocs::sourceFolders()

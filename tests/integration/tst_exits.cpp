@@ -52,7 +52,7 @@ static QString firstFailure(const QString &connection, const QString &way, int r
     return {};
 }
 
-/// A program ends cleanly even if it does not delete its Registry first. STRESS_EXITS sets the
+/// A program ends cleanly even if it does not delete its clients first. STRESS_EXITS sets the
 /// number of exits for each row of duringLookups().
 class TestExits : public QObject
 {
@@ -109,6 +109,7 @@ private Q_SLOTS:
         QTest::newRow("a static context waits for whenAll()") << u"whenall"_s << 1;
         if (QSslSocket::activeBackend() == "openssl"_L1)
             QTest::newRow("OpenSSL outlives the last thread") << u"openssl"_s << 1;
+        QTest::newRow("a resolver is older than the application") << u"early"_s << 1;
         QTest::newRow("its thread is blocked") << u"blocked"_s << 1;
         QTest::newRow("in a forked child") << u"fork"_s << 1;
     }

@@ -32,18 +32,35 @@ class TestInstalled : public QObject
         return done ? QString() : program + ": "_L1 + QString::fromLocal8Bit(process.readAll());
     }
 
+    /// Each distinct C++ block of the documentation, exactly as it is printed.
+    bool writeManualExamples()
+    {
+        for (const QList<DocPage> pages = DocPage::all(); const DocPage &page : pages)
+            m_examples += capturesOf(sourceText(page.path), u"(?s)^```cpp\n(.*?)^```"_s);
+        m_examples.removeDuplicates();
+        for (qsizetype i = 0; i < m_examples.size(); ++i) {
+            QFile file(m_folder.filePath(u"manual%1.cpp"_s.arg(i)));
+            if (!file.open(QIODevice::WriteOnly) || file.write(m_examples[i].toUtf8()) <= 0)
+                return false;
+        }
+        return true;
+    }
+
     QTemporaryDir m_folder;
+    QStringList m_examples;
 
 private Q_SLOTS:
     void initTestCase()
     {
         QVERIFY(m_folder.isValid());
         const QString prefix = m_folder.filePath(u"usr"_s), build = m_folder.filePath(u"build"_s);
+        QVERIFY(writeManualExamples());
         for (const QStringList &arguments :
              {QStringList{u"--install"_s, buildPath(), u"--prefix"_s, prefix, u"--component"_s,
                           u"dev"_s},
               QStringList{u"-S"_s, sourcePath("tests/compat/library"), u"-B"_s, build, u"-G"_s,
                           u"Ninja"_s, u"-DCMAKE_PREFIX_PATH="_s + prefix,
+                          u"-DMANUAL_EXAMPLES="_s + m_folder.path(),
                           u"-DCMAKE_CXX_FLAGS=-Wall -Wextra -Werror"_s},
               QStringList{u"--build"_s, build}}) {
             const QString failure = failureOf(u"cmake"_s, arguments);
@@ -83,6 +100,13 @@ private Q_SLOTS:
         for (const DocPage &page : pages)
             broken += page.brokenLinks();
         QVERIFY2(broken.isEmpty(), qPrintable(broken.join(u'\n')));
+    }
+
+    void manualExamplesAreWholePrograms()
+    {
+        QCOMPARE_GE(m_examples.size(), 3);
+        for (qsizetype i = 0; i < m_examples.size(); ++i)
+            QVERIFY(QFileInfo(m_folder.filePath(u"build/manual%1"_s.arg(i))).isExecutable());
     }
 
     void runsAProgramOfTheLastRelease()

@@ -8,6 +8,7 @@
 #include "plainhttp.h"
 #include "process/freeport.h"
 #include "registry.h"
+#include "resolvercrowd.h"
 #include "seen.h"
 #include "testclock.h"
 #include "testmain.h"
@@ -284,11 +285,14 @@ void TestLive::listsAgainAfterACompaction()
 {
     const QString goes = keyOf(u"goes"_s, 1), comes = keyOf(u"comes"_s, 1);
     QVERIFY(m_etcd.put(Api::V3, goes, "{}"));
-    Seen seen(m_etcd.endpoints().constFirst().toString() + suffix(Api::V3)
-              + "&refresh=false"_L1); // no spares
-    QVERIFY(seen.start());
+    const QString connection = m_etcd.endpoints().constFirst().toString() + suffix(Api::V3)
+                               + "&refresh=false"_L1; // no spares
+    Seen seen(connection);
+    const ResolverCrowd crowd(connection, {u"goes"_s, u"comes"_s});
+    QVERIFY(seen.start() && crowd.waitForKeys({goes}));
     QVERIFY(m_etcd.kill(0));
     QTRY_COMPARE(seen.status.freshness, Freshness::Stale);
+    QTRY_VERIFY(crowd.isStale());
     QVERIFY(m_etcd.waitForLeader(0) >= 0);
     const auto post = [this](const QByteArray &method, const QByteArray &body) {
         return m_etcd.request(Api::V3, "POST", u"/v3/kv/"_s + QLatin1StringView(method), body, 1);
@@ -302,8 +306,10 @@ void TestLive::listsAgainAfterACompaction()
     QVERIFY(m_etcd.restart(0));
     QTRY_COMPARE(seen.status.freshness, Freshness::Live);
     QTRY_COMPARE(seen.keys(), QStringList{comes});
+    QVERIFY(crowd.waitForKeys({comes}));
     QVERIFY(m_etcd.remove(Api::V3, comes));
     QTRY_VERIFY(seen.now.empty());
+    QVERIFY(crowd.waitForKeys({}));
 }
 
 /// A machine that was asleep: whatever its connections were, it does not wait for them.

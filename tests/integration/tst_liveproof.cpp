@@ -2,6 +2,7 @@
 #include "apitest.h"
 #include "conditions.h"
 #include "etcdcluster.h"
+#include "resolvercrowd.h"
 #include "seen.h"
 #include "silencingrelay.h"
 #include "testmain.h"
@@ -105,30 +106,36 @@ void TestLiveProof::findsARestoredStore()
     QFETCH(QString, options);
     EtcdCluster etcd;
     QVERIFY2(etcd.start(), qPrintable(etcd.error()));
-    QVERIFY(etcd.put(api, web("old"), "1") && etcd.put(api, web("reverted"), "backup"));
+    const QByteArray backup = R"({"from":"backup"})", lost = R"({"from":"lost"})",
+                     later = R"({"from":"later"})";
+    QVERIFY(etcd.put(api, web("old"), "{}") && etcd.put(api, web("reverted"), backup));
     QVERIFY(copyData(etcd, u"data"_s, u"backup"_s));
-    QVERIFY(etcd.put(api, web("rewritten"), "lost") && etcd.put(api, web("reverted"), "lost"));
-    QVERIFY(etcd.remove(api, web("old")) && etcd.put(api, web("new"), "1"));
+    QVERIFY(etcd.put(api, web("rewritten"), lost) && etcd.put(api, web("reverted"), lost));
+    QVERIFY(etcd.remove(api, web("old")) && etcd.put(api, web("new"), "{}"));
     SilencingRelay relay(etcd.endpoints().constFirst());
     Seen seen(relay.host() + options);
     seen.live.setCheckInterval(1h);
-    QVERIFY(seen.start());
+    const ResolverCrowd crowd(relay.host() + options, {u"web"_s});
+    QVERIFY(seen.start() && crowd.waitForKeys({web("new"), web("reverted"), web("rewritten")}));
 
     relay.setBlocked(true);
     QTRY_COMPARE(seen.status.freshness, Freshness::Stale);
+    QTRY_VERIFY(crowd.isStale());
     QVERIFY(copyData(etcd, u"backup"_s, u"data"_s));
-    QVERIFY(etcd.put(api, web("rewritten"), "later")); // at the revision of the lost value
+    QVERIFY(etcd.put(api, web("rewritten"), later)); // at the revision of the lost value
     for (int i = 0; i < 10; ++i)
         QVERIFY(etcd.put(api, u"other/%1"_s.arg(i), "x"));
     relay.setBlocked(false);
     QTRY_COMPARE(seen.status.freshness, Freshness::Live);
     QCOMPARE(seen.keys(), (QStringList{web("old"), web("reverted"), web("rewritten")}));
-    QCOMPARE(seen.now[web("reverted")].instance->document, "backup"_ba);
-    QCOMPARE(seen.now[web("rewritten")].instance->document, "later"_ba);
+    QCOMPARE(seen.now[web("reverted")].instance->document, backup);
+    QCOMPARE(seen.now[web("rewritten")].instance->document, later);
     QCOMPARE(seen.changes.size(), 4);
+    QVERIFY(crowd.waitForDocuments({"{}", backup, later}));
 
     QVERIFY(etcd.remove(api, web("old")));
     QTRY_VERIFY(!seen.now.contains(web("old")));
+    QVERIFY(crowd.waitForDocuments({backup, later}));
 }
 
 /// etcd sends up to 1,000 missed revisions in one message.

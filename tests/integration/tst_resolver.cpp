@@ -252,6 +252,28 @@ private Q_SLOTS:
         QVERIFY(callsOf(fixture.etcd, "MemberList") <= 3); // it has no pulse
     }
 
+    void warnsOfAMissingLayout()
+    {
+        CommandFixture fixture;
+        QVERIFY(fixture.etcd.start() && fixture.putService("web", 1));
+        static QStringList warnings;
+        const QtMessageHandler testLog = qInstallMessageHandler(
+            [](QtMsgType, const QMessageLogContext &, const QString &text) { warnings += text; });
+        const auto restore = qScopeGuard([testLog] { qInstallMessageHandler(testLog); });
+        const Resolver unknown(fixture.etcd.connectionString(), "db");
+        const Resolver deliberate(fixture.etcd.connectionString(u"?layout=native"_s), "web");
+        QTRY_VERIFY(!unknown.isStale() && !deliberate.isStale());
+        const Resolver web(fixture.etcd.connectionString(), "web");
+        QTRY_VERIFY(!warnings.isEmpty());
+        const int reads = callsOf(fixture.etcd, "Range");
+        QTRY_VERIFY(callsOf(fixture.etcd, "Range") > reads + 1);
+        QCOMPARE(
+            warnings,
+            QStringList{
+                u"web has no instances in the native layout, but is registered with Kratos. To resolve those, add layout=kratos to the connection string."_s});
+        QVERIFY(!web.isStale() && !web.pick());
+    }
+
     void reportsBadInput_data()
     {
         QTest::addColumn<QString>("connection");

@@ -7,6 +7,7 @@
 #include "http/route.h"
 #include "http/transport.h"
 #include "registry.h"
+#include "resolvercrowd.h"
 #include "seen.h"
 #include "silencingrelay.h"
 #include "testmain.h"
@@ -444,13 +445,16 @@ void TestSecure::tokenIsRenewed()
     QVERIFY2(etcd.enableAuth(Api::V3, u"ops"_s, u"hunter2"_s), qPrintable(etcd.error()));
     Registry registry(*ConnectionString::parse(
         withUser(etcd.connectionString(u"/safe?api=v3"_s), u"ops:hunter2"_s)));
-    QVERIFY(await(registry.list()));
+    const ResolverCrowd crowd(registry.connection(), {u"web"_s});
+    QVERIFY(await(registry.list()) && crowd.waitForKeys({}));
     QTest::qWait(4500); // the token has gone by now
     QList<QFuture<Result<Snapshot>>> lists;
     for (int i = 0; i < 10; ++i)
         lists.append(registry.list());
     for (const auto &list : lists)
         QVERIFY(await(list));
+    const Result<Registration> joined = await(registry.join("web", {{u"port"_s, 1}}));
+    QVERIFY(joined && crowd.waitForKeys({joined->key}));
 }
 
 /// Later etcds ask for the right to write even where a lease is only renewed, earlier ones do not.

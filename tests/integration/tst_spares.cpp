@@ -4,11 +4,13 @@
 #include "cli.h"
 #include "conditions.h"
 #include "etcdcluster.h"
+#include "grpcproxy.h"
 #include "live/liveregistry.h"
 #include "recordingrelay.h"
 #include "registry.h"
 #include "resolver.h"
 #include "sparelog.h"
+#include "testclock.h"
 #include "testmain.h"
 #include "waiting.h"
 #include "wirerows.h"
@@ -23,18 +25,6 @@ using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 
 namespace SparesTests {
-
-using Relays = std::array<RecordingRelay, 3>;
-
-/// Gives each member in turn the port of a relay that leads to its own.
-EtcdCluster::Options::PeerRoute through(Relays &relays)
-{
-    return [&relays, next = std::make_shared<size_t>()](quint16 port) {
-        RecordingRelay &relay = relays.at((*next)++ % relays.size());
-        relay.setTarget(port);
-        return relay.serverPort();
-    };
-}
 
 QString onlyHost(const EtcdCluster &etcd, int index, const QString &options)
 {
@@ -200,6 +190,120 @@ private Q_SLOTS:
         QVERIFY(!clients.status.isOnSpare);
         QTRY_COMPARE(await(clients.registry.list())->endpoint, host.toString());
         QVERIFY(clients.areLive());
+    }
+
+    void areFoundAfterABadStart_data() { addWireRows(); }
+    void areFoundAfterABadStart()
+    {
+        QFETCH(QString, options);
+        Relays advertised;
+        EtcdCluster etcd({.members = 3, .clientRoute = through(advertised)});
+        QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+        for (RecordingRelay &relay : advertised)
+            relay.setTarget(0);
+        Clients clients(onlyHost(etcd, 0, options + "&heartbeat=1"_L1));
+        QVERIFY(clients.joined && waitForHeartbeats(clients.registry, 4));
+        for (const int member : {1, 2})
+            advertised.at(member).setTarget(etcd.endpoints().at(member).port());
+        QVERIFY(clients.know({advertised[1].url(), advertised[2].url()}));
+        QVERIFY(etcd.kill(0));
+        QVERIFY(clients.areLive());
+    }
+
+    /// The newest etcd has to be asked by a watch, which a busy gateway takes a while to refuse.
+    void areVerifiedThroughASlowGateway()
+    {
+        Relays advertised;
+        EtcdCluster etcd(
+            {.members = 3, .program = newestEtcd(), .clientRoute = through(advertised)});
+        QVERIFY2(etcd.start() && etcd.enableAuth(Api::V3, u"app"_s, u"secret"_s),
+                 qPrintable(etcd.error()));
+        for (RecordingRelay &relay : advertised)
+            relay.delayBodyAfter("POST /v3/watch", std::chrono::milliseconds(400));
+        const Clients clients(
+            onlyHost(etcd, 0, u"?api=v3&wire=gateway&timeout=10000&deadline=30000"_s)
+                .replace("://"_L1, "://app:secret@"_L1));
+        QVERIFY(clients.know({advertised[1].url(), advertised[2].url()}));
+    }
+
+    void serveAClientThatOnlyLooksUp_data() { stores(); }
+    void serveAClientThatOnlyLooksUp()
+    {
+        QFETCH(Api, api);
+        EtcdCluster etcd({.members = 3});
+        QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+        const SpareLog log;
+        Registry registry(onlyHost(etcd, 0, api == Api::V2 ? u"?api=v2"_s : u"?api=v3"_s));
+        QVERIFY(await(registry.lookup(u"web"_s)));
+        advanceBootClock(std::chrono::seconds(11));
+        QVERIFY(await(registry.lookup(u"web"_s)));
+        QTRY_VERIFY(log.accepted(etcd.endpoints().at(1)) && log.accepted(etcd.endpoints().at(2)));
+        QVERIFY(etcd.kill(0) && etcd.waitForLeader(0) >= 0);
+        QVERIFY(await(registry.lookup(u"web"_s)));
+    }
+
+    void excludeALearner_data() { onlyV2(); }
+    /// The member list of v2 does not show that it is one.
+    void excludeALearner()
+    {
+        EtcdCluster etcd({.members = 2});
+        QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+        const quint16 peerPort = freePort();
+        const QString peer = u"http://127.0.0.1:%1"_s.arg(peerPort);
+        const QJsonObject member{{u"peerURLs"_s, QJsonArray{peer}}, {u"isLearner"_s, true}};
+        QTRY_COMPARE(etcd.post(u"/v3/cluster/member/add"_s, member).status, 200);
+        LocalEtcd learner(
+            {.name = u"node3"_s,
+             .peerPort = peerPort,
+             .initialCluster = u"node1=%1,node2=%2,node3=%3"_s.arg(
+                 etcd.member(0).peerUrl().toString(), etcd.member(1).peerUrl().toString(), peer),
+             .arguments = {u"--initial-cluster-state"_s, u"existing"_s}});
+        learner.start();
+        QTRY_VERIFY(learner.isRunning()
+                    && etcd.request(Api::V2, "GET", u"/v2/members"_s)
+                           .body.contains(learner.clientUrl().toEncoded()));
+        Clients clients(onlyHost(etcd, 0, u"?api=v2&heartbeat=1"_s));
+        QVERIFY(clients.know({etcd.endpoints().at(1)}) && waitForHeartbeats(clients.registry, 4));
+        QCOMPARE(clients.log.accepted(learner.clientUrl()), 0);
+    }
+
+    void neverBypassAGrpcProxy_data()
+    {
+        QTest::addColumn<QString>("options");
+        QTest::addColumn<QString>("program");
+        if (!ConnectionString::parse(u"host?wire=grpc"_s))
+            QSKIP("gRPC is not built");
+        QTest::newRow("spares") << QString() << QString();
+        QTest::newRow("refresh") << u"&refresh=true"_s << QString();
+        QTest::newRow("newest") << u"&api=v3"_s << newestEtcd();
+    }
+    /// The proxy adds a prefix to all keys, and lists the addresses of the members behind it.
+    void neverBypassAGrpcProxy()
+    {
+        QFETCH(QString, options);
+        QFETCH(QString, program);
+        Relays advertised;
+        EtcdCluster etcd(
+            {.members = 3, .v2 = false, .program = program, .clientRoute = through(advertised)});
+        QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+        QVERIFY(etcd.put(Api::V3, u"services/web/other"_s, R"({"name":"web","url":"other:9"})"));
+        GrpcProxy proxy(u"/tenant/"_s);
+        QVERIFY(proxy.start(etcd, program));
+        Clients clients(proxy.host() + "?ttl=60&heartbeat=1"_L1 + options);
+        QVERIFY(clients.joined && waitForHeartbeats(clients.registry, 4));
+        QTRY_VERIFY(clients.resolver.pick());
+
+        proxy.kill();
+        QTRY_VERIFY(clients.resolver.isStale()
+                    && clients.status.freshness == LiveStatus::Freshness::Stale);
+        QVERIFY(!await(clients.registry.lookup(u"web"_s)));
+        QCOMPARE(clients.resolver.pick()->key, clients.joined->key);
+        QVERIFY(proxy.start(etcd, program));
+        QVERIFY(clients.areLive());
+        QVERIFY(etcd.get(Api::V3, "/tenant/"_L1 + clients.joined->key));
+        QVERIFY(!etcd.get(Api::V3, clients.joined->key));
+        for (const RecordingRelay &member : advertised)
+            QCOMPARE(member.sent(), QByteArray());
     }
 
     void surviveAHungHost_data() { addWireRows(); }

@@ -6,6 +6,7 @@ add_library(testsupport STATIC
     isolatedtest.cpp isolatedtest.h
     loadrecords.cpp
     paths.cpp paths.h
+    resolvercrowd.h
     seededrandom.h
     sharedsegments.h
     teamfixture.h
@@ -66,6 +67,7 @@ target_sources(testsupport PRIVATE
     seencluster.cpp seencluster.h
     serverlist.cpp serverlist.h
     silencingrelay.cpp silencingrelay.h
+    v2switch.h
     wirerows.h
 )
 
@@ -75,7 +77,7 @@ target_link_libraries(localetcdholder PRIVATE EtcdRegistry::Demo)
 
 # To be run by tst_exits
 add_executable(exitingservice exitingservice.cpp)
-target_link_libraries(exitingservice PRIVATE EtcdRegistry::Client)
+target_link_libraries(exitingservice PRIVATE EtcdRegistry::Client Qt6::Test)
 
 add_executable(reference-cluster referenceclustermain.cpp)
 target_link_libraries(reference-cluster PRIVATE testsupport)

@@ -5,6 +5,7 @@
 #include "base/ready.h"
 #include "live/liveregistry.h"
 #include "registry.h"
+#include "resolvercrowd.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -33,13 +34,14 @@ void require(bool condition, const char *what)
         qFatal("Expected %s", what);
 }
 
-/// Registers, watches, and keeps four lookups running. Calls `end` at the run's moment.
+/// Registers, watches, resolves, and keeps four lookups running. Calls `end` at the run's moment.
 class BusyClient : public QObject
 {
 public:
     BusyClient(const ConnectionString &connection, int run, std::function<void()> end)
         : registry(connection)
         , m_live(connection)
+        , m_crowd(connection, {u"web"_s})
         , m_end(std::move(end))
     {
         const int later = run / 4;
@@ -58,7 +60,10 @@ public:
                     });
             break;
         default:
-            connect(&m_live, &LiveRegistry::began, this, m_end);
+            if (later % 2 == 0)
+                connect(&m_crowd.first(), &Resolver::changed, this, m_end);
+            else
+                connect(&m_live, &LiveRegistry::began, this, m_end);
         }
         registry.join("exiting", {{u"port"_s, 1 + run % 4}});
         m_live.start();
@@ -82,6 +87,7 @@ private:
     }
 
     LiveRegistry m_live;
+    ResolverCrowd m_crowd;
     std::function<void()> m_end;
     int m_lookupsLeft = -1;
 };
@@ -115,6 +121,8 @@ struct LateUser
             require(each->registrations().isEmpty(), "no registrations");
             require(each->makeService(u"late"_s).ttl == each->connection().ttl, "the settings");
         }
+        const Resolver resolver(registry->connection(), "web");
+        require(resolver.error() && !hasNetworkThread(), "a closed resolver");
     }
 
     Registry *registry = nullptr;
@@ -185,6 +193,17 @@ void exitInChild()
     exitNow();
 }
 
+int resolveBeforeTheApplication(int argc, char **argv)
+{
+    static const Resolver resolver(argv[1], "web");
+    const QCoreApplication application(argc, argv);
+    QObject::connect(&resolver, &Resolver::changed, &application, [] {
+        require(resolver.pick() && !resolver.isStale() && !resolver.error(), "an instance of web");
+        quitSoon();
+    });
+    return QCoreApplication::exec();
+}
+
 } // namespace
 
 /// A forked child has no other threads, so LeakSanitizer would report all that they own.
@@ -196,6 +215,8 @@ extern "C" Q_DECL_EXPORT int __lsan_is_turned_off()
 
 int main(int argc, char *argv[])
 {
+    if (argc > 2 && argv[2] == "early"_ba)
+        return resolveBeforeTheApplication(argc, argv);
     const QCoreApplication application(argc, argv);
     const QStringList arguments = QCoreApplication::arguments();
     const Result<ConnectionString> connection = ConnectionString::parse(arguments.value(1));

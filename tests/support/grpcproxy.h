@@ -16,7 +16,13 @@ namespace EtcdRegistry {
 class GrpcProxy
 {
 public:
-    ~GrpcProxy()
+    /// With a key prefix, it also passes on the members' own addresses.
+    explicit GrpcProxy(QString keyPrefix = {})
+        : m_keyPrefix(std::move(keyPrefix))
+    {}
+    ~GrpcProxy() { kill(); }
+
+    void kill()
     {
         m_process.kill();
         m_process.waitForFinished();
@@ -34,7 +40,9 @@ public:
                               u"--listen-addr"_s,
                               host(),
                               u"--advertise-client-url"_s,
-                              host(),
+                              m_keyPrefix.isEmpty() ? host() : QString(),
+                              u"--namespace"_s,
+                              m_keyPrefix,
                               u"--data-dir"_s,
                               m_folder.path()};
         if (!cluster->caFile.isEmpty())
@@ -51,6 +59,7 @@ public:
     QString host() const { return QStringLiteral("127.0.0.1:%1").arg(m_port); }
 
 private:
+    const QString m_keyPrefix;
     const quint16 m_port = freePort();
     const QTemporaryDir m_folder;
     QProcess m_process;

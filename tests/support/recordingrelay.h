@@ -4,7 +4,11 @@
 #include <QNetworkProxy>
 #include <QTcpServer>
 #include <QTcpSocket>
+#include <QTimer>
 #include <QUrl>
+
+#include <array>
+#include <memory>
 
 namespace EtcdRegistry {
 
@@ -28,6 +32,12 @@ public:
         m_sent.clear();
         qDeleteAll(findChildren<QTcpSocket *>(Qt::FindDirectChildrenOnly));
     }
+    /// Passes on the body of a request with this text later than its head.
+    void delayBodyAfter(const QByteArray &text, std::chrono::milliseconds delay)
+    {
+        m_delayedRequest = text;
+        m_delay = delay;
+    }
     QUrl url() const { return QUrl(QStringLiteral("http://127.0.0.1:%1").arg(serverPort())); }
     const QByteArray &sent() const { return m_sent; }
 
@@ -42,15 +52,48 @@ private:
         connect(client, &QTcpSocket::readyRead, server, [=, this] {
             const QByteArray bytes = client->readAll();
             m_sent += bytes;
-            server->write(bytes);
+            forward(bytes, server);
         });
         connect(server, &QTcpSocket::readyRead, client, [=] { client->write(server->readAll()); });
         connect(server, &QTcpSocket::errorOccurred, client, &QTcpSocket::disconnectFromHost);
         connect(client, &QTcpSocket::disconnected, client, &QObject::deleteLater);
     }
 
+    void forward(const QByteArray &bytes, QTcpSocket *server) const
+    {
+        using namespace Qt::StringLiterals;
+        qsizetype passed = bytes.size();
+        if (server->findChild<QTimer *>(u"delay"_s)) {
+            passed = 0;
+        } else if (!m_delayedRequest.isEmpty() && bytes.contains(m_delayedRequest)) {
+            passed = bytes.indexOf("\r\n\r\n") + 4;
+            auto *timer = new QTimer(server);
+            timer->setObjectName(u"delay"_s);
+            connect(timer, &QTimer::timeout, timer, &QObject::deleteLater);
+            timer->start(m_delay);
+        }
+        server->write(bytes.first(passed));
+        if (auto *timer = server->findChild<QTimer *>(u"delay"_s))
+            connect(timer, &QTimer::timeout, server, [=] { server->write(bytes.sliced(passed)); });
+    }
+
     quint16 m_target = 0;
+    QByteArray m_delayedRequest;
+    std::chrono::milliseconds m_delay{0};
     QByteArray m_sent;
 };
+
+using Relays = std::array<RecordingRelay, 3>;
+
+/// A route for EtcdClusterOptions: gives each member in turn the port of a relay that leads to its
+/// own.
+inline auto through(Relays &relays)
+{
+    return [&relays, next = std::make_shared<size_t>()](quint16 port) {
+        RecordingRelay &relay = relays.at((*next)++ % relays.size());
+        relay.setTarget(port);
+        return relay.serverPort();
+    };
+}
 
 } // namespace EtcdRegistry

@@ -10,6 +10,9 @@
 #include <QTest>
 #include <QThread>
 
+#include <list>
+#include <thread>
+
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 
@@ -104,6 +107,58 @@ private Q_SLOTS:
         connect(resolver.get(), &Resolver::changed, this, [&resolver] { resolver.reset(); });
         QTRY_VERIFY(!resolver);
         QTRY_COMPARE(node.streams(watchV3), 0);
+    }
+
+    void mayEndEachOtherFromASignal()
+    {
+        FakeEtcd node(Api::V3);
+        node.hasV3(5, {});
+        std::list<Resolver> resolvers;
+        for (int i = 0; i < 100; ++i) {
+            connect(&resolvers.emplace_back(node.url().toString() + "?api=v3&wire=gateway"_L1,
+                                            u"web%1"_s.arg(i)),
+                    &Resolver::changed, this, [&resolvers] { resolvers.clear(); });
+        }
+        QTRY_VERIFY(resolvers.empty());
+        QTRY_COMPARE(node.streams(watchV3), 0);
+    }
+
+    void reportAThreadWithoutAnEventLoop()
+    {
+        QTest::ignoreMessage(QtWarningMsg, QRegularExpression(u"without an event loop"_s));
+        std::unique_ptr<Resolver> resolver;
+        std::thread([&] { resolver = std::make_unique<Resolver>("127.0.0.1:1", "web"); }).join();
+        QVERIFY(resolver->isStale() && resolver->error());
+        QVERIFY(resolver->error()->message().contains(u"Create it in the main thread"));
+    }
+
+    void haveAnEndpointForEachProtocol_data()
+    {
+        QTest::addColumn<QByteArray>("endpoints");
+        QTest::addColumn<QString>("protocol");
+        QTest::addColumn<QString>("expected");
+        const QByteArray both = R"("grpc://a:9000","http://a:8000")";
+        QTest::newRow("second") << both << u"http"_s << u"http://a:8000"_s;
+        QTest::newRow("first") << both << u"GRPC"_s << u"grpc://a:9000"_s;
+        QTest::newRow("https is http") << R"("https://a")"_ba << u"http"_s << u"https://a:443"_s;
+        QTest::newRow("http is not https") << both << u"https"_s << QString();
+        QTest::newRow("other") << R"("grpc://a:1","ws://a:2")"_ba << u"ws"_s << u"ws://a:2"_s;
+        QTest::newRow("missing") << R"("grpc://a:9000")"_ba << u"http"_s << QString();
+        QTest::newRow("unusable") << R"("http://0.0.0.0:1","http://a:2")"_ba << u"http"_s
+                                  << u"http://a:2"_s;
+        QTest::newRow("no protocol") << both << QString() << QString();
+    }
+    void haveAnEndpointForEachProtocol()
+    {
+        QFETCH(QByteArray, endpoints);
+        QFETCH(QString, protocol);
+        QFETCH(QString, expected);
+        const Entry entry{.key = u"/microservices/web/1"_s,
+                          .value = R"({"id":"1","name":"web","endpoints":[)" + endpoints + "]}"};
+        const QList<Instance> instances =
+            layoutOf(RegistryId(Api::V3, u"kratos"_s)).decodeAll({entry}, Api::V3, {});
+        QCOMPARE(instances.size(), 1);
+        QCOMPARE(instances[0].endpoint(protocol).toString(), expected);
     }
 
     void arePrintable()

@@ -8,6 +8,7 @@
 #include <QThread>
 
 #include <algorithm>
+#include <atomic>
 #include <chrono>
 #include <condition_variable>
 #include <cstdlib>
@@ -104,8 +105,11 @@ void runHooksOfThread()
     PendingHooks::instance().runInThisThread();
 }
 
+std::atomic<bool> isApplicationEnding = false;
+
 void runAllHooks()
 {
+    isApplicationEnding = true;
     PendingHooks::instance().runInAllThreads();
 }
 
@@ -131,6 +135,7 @@ void watchThisThread()
 
 void watchApplication()
 {
+    isApplicationEnding = false;
     isApplicationThread = QCoreApplication::instance()->thread() == QThread::currentThread();
     watchThisThread();
     // QThread::wait() also returns before a thread has freed what OpenSSL keeps for it.
@@ -153,6 +158,11 @@ ExitHook::ExitHook(std::function<void()> release, QObject *parent)
 ExitHook::~ExitHook()
 {
     PendingHooks::instance().remove(this);
+}
+
+bool ExitHook::isTooLate()
+{
+    return isApplicationEnding;
 }
 
 void deleteOrphan(QObject *object)

@@ -19,6 +19,9 @@ class ExitHook : public QObject
 public:
     explicit ExitHook(std::function<void()> release, QObject *parent = nullptr);
     ~ExitHook() override;
+
+    /// Whether the application has begun to end, so that a new hook may never run.
+    static bool isTooLate();
 };
 
 /// deleteLater() for an object that has lost its owner. It is also deleted if the event loop never

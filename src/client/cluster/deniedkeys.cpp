@@ -11,14 +11,13 @@ namespace EtcdRegistry {
 bool isDenial(const Error &error)
 {
     constexpr int unauthorizedInV2 = 110;
-    return error.code == Error::Code::PermissionDenied
-           || (error.code == Error::Code::LoginRefused && error.etcdCode == unauthorizedInV2);
+    return error.code == Error::Code::PermissionDenied || error.etcdCode == unauthorizedInV2;
 }
 
 Error withDeniedKeys(Error error, const ConnectionString &registry, const QString &nameSpace,
                      const QString &service)
 {
-    if (!isDenial(error))
+    if (!isDenial(error) || error.code == Error::Code::LoginRequired)
         return error;
     const Layout &layout = layoutOf(registry);
     QString prefix = layout.prefix(nameSpace);

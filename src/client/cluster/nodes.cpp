@@ -302,10 +302,10 @@ void Nodes::followMembership()
             return;
         }
         m_connection.isBehindGrpcProxy() | then(this, [this, members](bool isBehindProxy) {
-            if (!isBehindProxy)
-                return useMembers(*members);
-            m_following = false;
-            m_membershipTimer.stop();
+            if (isBehindProxy)
+                m_following = false;
+            else
+                useMembers(*members);
         });
     });
 }

@@ -294,6 +294,8 @@ QFuture<bool> SharedConnection::isBehindGrpcProxy()
     // A proxy that was just starting has refused the first request, as a gRPC-only port does.
     return m_transport.ask(m_transport.lastAnswered(), {.path = "/version", .withLogin = false})
            | then(this, [this](const Result<HttpReply> &reply) {
+                 if (!reply && !maySpeakGrpcOnly(reply.error()))
+                     return true; // for now
                  m_isBehindGrpcProxy = false;
                  noteVersionStatus(reply ? reply->status : 0);
                  return *m_isBehindGrpcProxy;

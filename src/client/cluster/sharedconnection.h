@@ -33,8 +33,8 @@ public:
     void moveToV3();               ///< see Connection
     QFuture<Result<void>> reach(); ///< see Connection::reach()
     QFuture<Result<void>> choosePorts();
-    /// Whether the hosts are etcd's gRPC proxy, which may add a key prefix that the members behind
-    /// it know nothing of. Precondition: a store is open.
+    /// Whether the hosts are etcd's gRPC proxy, which may add a prefix to all keys. Also true while
+    /// that is unknown. Precondition: a store is open.
     QFuture<bool> isBehindGrpcProxy();
     void close();
     void setFault(const Error &error) { m_fault = error; } ///< open() fails with it from now on

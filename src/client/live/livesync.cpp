@@ -212,7 +212,9 @@ void LiveSync::listed(const Result<Listing> &listing, milliseconds sinceLast)
     const std::shared_ptr<FirstListing> first = m_lister.takeFirst();
     if (!listing && first)
         Q_EMIT loadingEnded();
-    if (!listing && m_follower.isOpen() && !m_isListingNecessary && !isOversized(listing.error()))
+    // Only listings show that a v2 stream has died, so it cannot be trusted without them.
+    if (!listing && m_follower.isOpen() && !m_isListingNecessary && !isOversized(listing.error())
+        && !(isV2() && isDenial(listing.error())))
         return; // the listing was only a check of a watch that works
     if (!listing)
         return cutOff(listing.error());

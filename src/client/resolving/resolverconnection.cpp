@@ -20,7 +20,6 @@ constexpr auto roundInterval = 6s;
 /// of each request, which takes it 76 ms.
 constexpr auto requestSpacing = 250ms;
 constexpr auto wholeRegistryDenialPause = 30s; ///< its services have their own watches meanwhile
-constexpr qsizetype maxStarting = 8;
 
 /// Those of all threads. Never destroyed, because resolvers may be static.
 struct OpenConnections
@@ -196,6 +195,7 @@ void ResolverConnection::startWatches()
     m_starting.removeIf(
         [](const QPointer<PrefixWatch> &each) { return !each || each->isSettled(); });
     m_started.removeAll(nullptr);
+    const qsizetype maxStarting = m_api == Api::V2 && !m_access.user.isEmpty() ? 2 : 8;
     for (; !m_unstarted.empty() && m_starting.size() < maxStarting; m_unstarted.pop_front()) {
         if (PrefixWatch *next = m_unstarted.front()) {
             m_starting += next;

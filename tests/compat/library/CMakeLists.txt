@@ -16,3 +16,11 @@ endforeach()
 target_compile_definitions(ownfunctions-inside PRIVATE IN_OUR_NAMESPACE)
 # Deprecating a name or adding a field keeps the promise.
 target_compile_options(frozen PRIVATE -Wno-deprecated-declarations -Wno-missing-field-initializers)
+
+# The C++ blocks of the documentation, which tst_installed has written to this folder
+file(GLOB examples ${MANUAL_EXAMPLES}/manual*.cpp)
+foreach(example IN LISTS examples)
+    get_filename_component(program ${example} NAME_WE)
+    add_executable(${program} ${example})
+    target_link_libraries(${program} PRIVATE EtcdRegistry::Client)
+endforeach()

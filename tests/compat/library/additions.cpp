@@ -109,4 +109,6 @@ void useAdditions(Registry &registry, const ConnectionString &text, const Instan
     are<std::optional<Error>>(resolver.error());
     QObject::connect(&resolver, &Resolver::changed, &registry, [] {});
     QObject::connect(&resolver, &Resolver::statusChanged, &registry, [] {});
+    are<QUrl>(instance.endpoint("http"), instance.endpoint(name));
+    QObject::connect(&registry, &Registry::movedToV3, &registry, [] {});
 }

@@ -1,0 +1,179 @@
+// SPDX-License-Identifier: MIT
+#include "apitest.h"
+#include "await.h"
+#include "cli.h"
+#include "conditions.h"
+#include "fakeserver.h"
+#include "peer.h"
+#include "recordingrelay.h"
+#include "registry.h"
+#include "resolvercrowd.h"
+#include "testmain.h"
+#include "v2switch.h"
+
+#include <QSignalSpy>
+
+using namespace EtcdRegistry;
+using namespace Qt::StringLiterals;
+
+namespace UpgradeTests {
+
+bool hasCurrentInstanceIn(const Resolver &resolver, Api api)
+{
+    const InstancePtr instance = resolver.pick();
+    return instance && instance->api == api && !resolver.isStale();
+}
+
+QString messageOf(const std::optional<Error> &error)
+{
+    return error ? error->message() : QString();
+}
+
+/// The members turn off v2 one by one while clients are running.
+class TestUpgrade : public ApiTest
+{
+    Q_OBJECT
+private Q_SLOTS:
+    void movesRunningClients_data()
+    {
+        QTest::addColumn<QList<int>>("named");
+        QTest::addColumn<QString>("login");
+        QTest::addColumn<QString>("options");
+        QTest::newRow("v2, the first member") << QList{0} << QString() << QString();
+        QTest::newRow("v2, the last member") << QList{2} << QString() << u"&wire=gateway"_s;
+        QTest::newRow("v2, all members") << QList{0, 1, 2} << QString() << QString();
+        QTest::newRow("v2, refresh") << QList{1} << QString() << u"&refresh=true"_s;
+        QTest::newRow("v2, a password") << QList{0} << u"app:secret@"_s << QString();
+    }
+    void movesRunningClients()
+    {
+        QFETCH(QList<int>, named);
+        QFETCH(QString, login);
+        QFETCH(QString, options);
+        const V2Switch v2;
+        EtcdCluster etcd({.members = 3, .program = v2.program()});
+        QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+        QVERIFY(etcd.put(Api::V2, u"services/legacy/1"_s, R"({"name":"legacy","url":"a:1"})"));
+        for (const Api api : {Api::V2, Api::V3})
+            QVERIFY(login.isEmpty() || etcd.enableAuth(api, u"app"_s, u"secret"_s));
+        QStringList hosts;
+        for (const int member : std::as_const(named))
+            hosts += etcd.endpoints().at(member).authority();
+        const QString connection = "http://"_L1 + login + hosts.join(u',') + "?ttl=10"_L1 + options;
+        Cli join({u"-e"_s, connection, u"join"_s, u"web"_s, u"-p"_s, u"1"_s});
+        QVERIFY(join.startAndRead(1));
+        Registry registry(connection);
+        const QSignalSpy moved(&registry, &Registry::movedToV3);
+        const Result<Registration> joined = await(registry.join("db", {{u"port"_s, 2}}));
+        const Resolver web(connection, "web"), db(connection, "db"), legacy(connection, "legacy");
+        QVERIFY(joined);
+        for (const Resolver *each : {&web, &db, &legacy})
+            QTRY_VERIFY(hasCurrentInstanceIn(*each, Api::V2));
+
+        QVERIFY(v2.restartWithoutV2(etcd, 0) && v2.restartWithoutV2(etcd, 1));
+        QVERIFY(waitForHeartbeats(registry, 1) && moved.isEmpty());
+        QVERIFY(v2.restartWithoutV2(etcd, 2));
+        QTRY_VERIFY(hasCurrentInstanceIn(web, Api::V3) && hasCurrentInstanceIn(db, Api::V3));
+        QVERIFY(etcd.get(Api::V3, web.pick()->key));
+        QTRY_VERIFY2(messageOf(legacy.error()).contains(u"such as npm's"),
+                     qPrintable(messageOf(legacy.error())));
+        QVERIFY(legacy.isStale() && legacy.pick());
+
+        QVERIFY(await(registry.join("legacy", {{u"port"_s, 3}})));
+        QTRY_VERIFY(hasCurrentInstanceIn(legacy, Api::V3));
+        QCOMPARE(await(registry.lookup(u"web"_s))->value().api, Api::V3);
+        QVERIFY(await(registry.leave(joined->id)));
+        QTRY_VERIFY(!db.pick());
+        QCOMPARE(moved.size(), 1);
+        join.terminate();
+        QCOMPARE(join.end().status(), 0);
+        QCOMPARE(join.error.count("now use v3"), 1);
+        QTRY_VERIFY(!web.pick() && !web.isStale());
+    }
+
+    void keepsTheListOfAnNpmService_data() { onlyV2(); }
+    void keepsTheListOfAnNpmService()
+    {
+        if (const QString reason = NpmPeer::whyNot(); !reason.isEmpty())
+            QSKIP(qPrintable(reason));
+        const V2Switch v2;
+        EtcdCluster etcd({.program = v2.program()});
+        QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+        const QString host = etcd.endpoints().constFirst().authority();
+        NpmPeer npm(host);
+        QVERIFY(npm.ask({u"join"_s, u"web"_s, QJsonObject{{u"port"_s, 1}}}).isObject());
+        Registry registry(host);
+        const Result<Registration> own = await(registry.join("db", {}));
+        const ResolverCrowd web(host, {u"web"_s}), db(host, {u"db"_s});
+        QTRY_VERIFY(web.first().pick());
+        const QString key = web.first().pick()->key;
+        QVERIFY(own && web.waitForKeys({key}) && db.waitForKeys({own->key}));
+
+        QVERIFY(v2.restartWithoutV2(etcd, 0));
+        QTRY_VERIFY(hasCurrentInstanceIn(db.first(), Api::V3));
+        QVERIFY(db.waitForKeys({own->key}));
+        QTRY_VERIFY(web.isStale());
+        QVERIFY(waitForHeartbeats(registry, 1, [&] { return web.isStale(); }));
+        QCOMPARE(web.first().pick()->key, key);
+    }
+
+    void waitsForAMemberThatCannotBeAsked_data() { onlyV2(); }
+    void waitsForAMemberThatCannotBeAsked()
+    {
+        const V2Switch v2;
+        EtcdCluster etcd({.members = 3, .program = v2.program()});
+        QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+        Registry registry(etcd.connectionString(u"?heartbeat=1"_s));
+        Registry pinned(etcd.connectionString(u"?api=v2&heartbeat=1"_s));
+        const QSignalSpy moved(&registry, &Registry::movedToV3);
+        const Result<Registration> joined = await(registry.join("web", {{u"port"_s, 1}}));
+        const Result<Registration> staying = await(pinned.join("web", {{u"port"_s, 2}}));
+        const Resolver resolver(etcd.connectionString(), "web");
+        QVERIFY(joined && staying);
+        QTRY_VERIFY(hasCurrentInstanceIn(resolver, Api::V2));
+
+        QVERIFY(v2.restartWithoutV2(etcd, 0) && v2.restartWithoutV2(etcd, 1) && etcd.kill(2));
+        QTRY_VERIFY2(messageOf(registry.registrations()[0].lastError).contains(u"restart"),
+                     qPrintable(messageOf(registry.registrations()[0].lastError)));
+        QTRY_VERIFY2(messageOf(resolver.error()).contains(u"restart"),
+                     qPrintable(messageOf(resolver.error())));
+        QVERIFY(waitForHeartbeats(registry, 4, [&] { return moved.isEmpty(); }));
+        QVERIFY(!etcd.get(Api::V3, joined->key));
+
+        QVERIFY(v2.restartWithoutV2(etcd, 2));
+        QTRY_VERIFY(hasCurrentInstanceIn(resolver, Api::V3));
+        QVERIFY(waitForHeartbeats(pinned, 2));
+        QVERIFY(etcd.get(Api::V3, joined->key) && !etcd.get(Api::V3, staying->key));
+    }
+
+    void isNotAnOutageBehindAProxy_data() { onlyV2(); }
+    /// A reverse proxy without a route responds as etcd does without v2.
+    void isNotAnOutageBehindAProxy()
+    {
+        EtcdCluster etcd;
+        QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+        FakeServer noRoute;
+        noRoute.on("/", FakeServer::reply(404, "404 page not found\n", "text/plain"));
+        RecordingRelay proxy;
+        proxy.setTarget(etcd.endpoints().constFirst().port());
+        Registry registry(proxy.url().toString() + "?heartbeat=1"_L1);
+        const QSignalSpy moved(&registry, &Registry::movedToV3);
+        const Resolver resolver(proxy.url().toString(), "web");
+        QVERIFY(await(registry.join("web", {{u"port"_s, 1}})));
+        QTRY_VERIFY(hasCurrentInstanceIn(resolver, Api::V2));
+
+        proxy.setTarget(noRoute.url().port());
+        QTRY_VERIFY(resolver.isStale());
+        QVERIFY(waitForHeartbeats(registry, 4));
+        proxy.setTarget(etcd.endpoints().constFirst().port());
+        QVERIFY(await(registry.join("web", {{u"port"_s, 2}})));
+        QTRY_VERIFY(resolver.instances().size() == 2 && hasCurrentInstanceIn(resolver, Api::V2));
+        QVERIFY(moved.isEmpty());
+    }
+};
+
+QTEST_GUILESS_MAIN(TestUpgrade)
+
+} // namespace UpgradeTests
+
+#include "tst_upgrade.moc"
