@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 // resolverprobe CONNECTION COUNT
 // Resolves svc0, svc1 and so on, prints the microseconds until all are current and have an
-// instance, and keeps running. It uses only installed headers, so it builds with any release.
-#include <EtcdRegistry/resolver.h>
+// instance, and keeps running. It uses only the public API, so it also builds with 1.4.0.
+#include "resolver.h"
 
 #include <QCoreApplication>
 #include <QElapsedTimer>
