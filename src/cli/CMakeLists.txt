@@ -42,6 +42,7 @@ etcd_registry_library(cli
         options/options.h
         options/selection.cpp options/selection.h
         options/waitresult.cpp options/waitresult.h
+        output/editoutput.cpp output/editoutput.h
         output/eventoutput.cpp output/eventoutput.h
         output/historyoutput.cpp output/historyoutput.h
         output/listtext.cpp output/listtext.h

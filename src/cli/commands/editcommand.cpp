@@ -5,8 +5,8 @@
 #include "base/plaintext.h"
 #include "base/sentence.h"
 #include "base/userfile.h"
+#include "cli/output/editoutput.h"
 #include "cli/output/output.h"
-#include "cli/output/resulttable.h"
 #include "layout/addresschange.h"
 #include "layout/editrules.h"
 #include "layout/layouts.h"
@@ -30,32 +30,6 @@ using namespace std::chrono_literals;
 namespace EtcdRegistry::Cli {
 
 namespace {
-
-QString resultWord(EditStep::Status status)
-{
-    static constexpr std::array words{"planned"_L1,  "done"_L1, "unchanged"_L1, "refused"_L1,
-                                      "conflict"_L1, "gone"_L1, "failed"_L1};
-    return words.at(size_t(status));
-}
-
-QByteArray stepJson(const EditStep &step)
-{
-    const Edit &edit = step.edit;
-    const Edit &written = step.arrival ? *step.arrival : edit;
-    const bool writes =
-        step.status == EditStep::Status::Planned || step.status == EditStep::Status::Done;
-    const auto text = [writes](const std::optional<QByteArray> &value) {
-        return writes && value ? Json::quoted(QString::fromUtf8(*value)) : "null"_ba;
-    };
-    return Json::object(
-        identityFields(edit.instance)
-        + Json::Fields{{u"action"_s, Json::quoted(actionWord(edit.action))},
-                       {u"result"_s, Json::quoted(resultWord(step.status))},
-                       {u"message"_s, Json::quoted(step.message)},
-                       {u"writtenKey"_s, writes ? Json::quoted(written.key) : "null"_ba},
-                       {u"before"_s, text(edit.before)},
-                       {u"after"_s, text(written.after)}});
-}
 
 void showDiff(const QByteArray &before, const QByteArray &after)
 {
@@ -82,16 +56,19 @@ CommandFactory EditCommand::parseAction(CommandLine &line, Edit::Action action)
         else
             line.fail(u"--field %1: %2"_s.arg(field, typed.error().message()));
     }
+    return factoryOf<EditCommand>(request, readGuards(line));
+}
+
+bool EditCommand::readGuards(CommandLine &line)
+{
     if (!line.canConfirm())
         line.fail(
             CommandLine::tr("Can't ask for confirmation without a terminal. Add --yes to make the "
                             "change, or --dry-run to see it."));
-    bool isProduction = false;
-    if (!line.options.profile.isEmpty()) {
-        const Result<Profile> profile = loadProfile(line.options.profile);
-        isProduction = profile && profile->environment == Environment::Production;
-    }
-    return factoryOf<EditCommand>(request, isProduction);
+    if (line.options.profile.isEmpty())
+        return false;
+    const Result<Profile> profile = loadProfile(line.options.profile);
+    return profile && profile->environment == Environment::Production;
 }
 
 EditCommand::EditCommand(const Options &options, EditRequest request, bool isProduction)
@@ -110,21 +87,33 @@ EditCommand::EditCommand(const Options &options, EditRequest request, bool isPro
 
 void EditCommand::surveyed()
 {
+    const bool usesEditor = m_request.action == Edit::Action::Edit && m_request.fields.isEmpty();
+    if (selectByName() && checkAccess() && (!usesEditor || readFromEditor()))
+        makePlan();
+}
+
+bool EditCommand::selectByName()
+{
     QList<Instance> named = instancesOf(selectedRows());
     named.removeIf([this](const Instance &each) { return !isNamedExactly(each, m_options); });
     m_request.instances = preferOwnNamespace(withUrl(named, m_options), m_options);
-    if (m_request.instances.isEmpty())
-        return finishWithoutMatch(!named.isEmpty());
+    if (m_request.instances.isEmpty()) {
+        finishWithoutMatch(!named.isEmpty());
+        return false;
+    }
     if (refuse(ambiguity(servicesOf(m_request.instances), m_options)))
-        return;
+        return false;
     if (const QString note = namesakeNote(servicesOf(m_request.instances), m_options);
         !note.isEmpty())
         complain(note);
+    return true;
+}
+
+bool EditCommand::checkAccess()
+{
     if (m_session.isReadOnly() && !m_options.dryRun)
-        return fail({.code = Error::Code::ReadOnly});
-    if (m_request.action == Edit::Action::Edit && m_request.fields.isEmpty() && !readFromEditor())
-        return;
-    makePlan();
+        fail({.code = Error::Code::ReadOnly});
+    return !isEnding();
 }
 
 void EditCommand::makePlan()
@@ -231,28 +220,44 @@ void EditCommand::review(const EditPlan &plan)
         complain(tr("Nothing was changed."));
         return report(refused);
     }
-    if (plan.count(Status::Planned) == 0)
-        return report(plan);
+    if (offer(plan))
+        carryOut(plan);
+}
+
+bool EditCommand::offer(const EditPlan &plan)
+{
+    if (plan.count(EditStep::Status::Planned) == 0) {
+        report(plan);
+        return false;
+    }
     const EditStep &first = plan.steps.constFirst();
     if (m_request.value && first.result)
         showDiff(first.edit.instance.document, first.result->document);
     const bool asks = !m_options.yes && !m_options.dryRun;
     for (const EditStep &step : plan.steps) {
         if (asks)
-            complain(u"  %1  %2  %3"_s.arg(step.edit.instance.service,
+            complain(u"  %1  %2  %3"_s.arg(listedName(step.edit.instance),
                                            addressText(step.edit.instance), step.message));
     }
     for (const QString &note : plan.notes)
         complain(note);
     for (const QString &warning : plan.warnings)
         complain(tr("Warning: %1").arg(warning));
-    if (m_options.dryRun)
-        return report(plan);
+    if (m_options.dryRun) {
+        report(plan);
+        return false;
+    }
     if (asks && !confirm(plan)) {
         complain(tr("Cancelled. Nothing was changed."));
         keepDraft();
-        return finish(Declined);
+        finish(Declined);
+        return false;
     }
+    return true;
+}
+
+void EditCommand::carryOut(const EditPlan &plan)
+{
     // An owner may have stopped while the prompt was open.
     m_request.isPreview = false;
     m_request.time = QDateTime::currentDateTimeUtc();
@@ -265,7 +270,7 @@ void EditCommand::review(const EditPlan &plan)
             tr("Waiting up to %1 s for a heartbeat that shows that the owner is still running...")
                 .arg(limit.count()));
     }
-    if (plan.awaitsOwner() || (asks && m_request.action == Edit::Action::Undrain))
+    if (plan.awaitsOwner() || (!m_options.yes && m_request.action == Edit::Action::Undrain))
         return makePlan();
     apply(plan);
 }
@@ -274,10 +279,15 @@ void EditCommand::apply(const EditPlan &plan)
 {
     // Only awaitOwners() needs the live view, which would assess the service after every few
     // writes.
-    if (const RegistryId registry = m_request.instances.constFirst().registry;
-        registry.api() == Api::V3)
-        QMetaObject::invokeMethod(
-            &m_session.live(), [live = &m_session.live(), registry] { live->unfollow(registry); });
+    QSet<RegistryId> registries;
+    for (const Instance &each : std::as_const(m_request.instances)) {
+        if (each.registry.api() == Api::V3)
+            registries.insert(each.registry);
+    }
+    QMetaObject::invokeMethod(&m_session.live(), [live = &m_session.live(), registries] {
+        for (const RegistryId registry : registries)
+            live->unfollow(registry);
+    });
     m_session.edits().editor().apply(plan, Consent::Production)
         | then(this, [this, shown = plan.warnings](const EditPlan &result) {
               for (const QString &warning : result.warnings) {
@@ -292,6 +302,11 @@ void EditCommand::apply(const EditPlan &plan)
           });
 }
 
+bool EditCommand::needsTypedName(const EditPlan &plan) const
+{
+    return plan.count(EditStep::Status::Planned) > 1;
+}
+
 bool EditCommand::confirm(const EditPlan &plan) const
 {
     const int count = int(plan.count(EditStep::Status::Planned));
@@ -299,7 +314,7 @@ bool EditCommand::confirm(const EditPlan &plan) const
                   where = m_options.connection.toString();
     if (!m_isProduction)
         return askYesOrNo(tr("%1 on %2?").arg(what, where));
-    if (count == 1)
+    if (!needsTypedName(plan))
         return askYesOrNo(tr("%1 in production, on %2?").arg(what, where));
     const QString name = nameToConfirm(m_request.instances, u"production"_s);
     return ask(tr("%1 in production, on %2? Type \"%3\" to confirm:").arg(what, where, name))
@@ -309,26 +324,19 @@ bool EditCommand::confirm(const EditPlan &plan) const
 void EditCommand::report(const EditPlan &plan)
 {
     using Status = EditStep::Status;
-    ResultTable table(m_options, {u"NAME"_s, u"URL"_s, u"RESULT"_s, u"CHANGE"_s}, 1);
-
     QStringList reasons;
     for (const EditStep &step : plan.steps) {
-        const Instance &instance = step.edit.instance;
-        const bool isTrouble = step.status > Status::Unchanged;
-        table.add(instance.service,
-                  {instance.service, addressText(instance), resultWord(step.status),
-                   isTrouble ? QString() : step.message},
-                  [&step] { return stepJson(step); });
-        if (isTrouble && !reasons.contains(step.message)) {
+        if (step.status > Status::Unchanged && !reasons.contains(step.message)) {
             reasons += step.message;
-            complain(u"%1: %2"_s.arg(addressText(instance), step.message));
+            complain(u"%1: %2"_s.arg(addressText(step.edit.instance), step.message));
         }
         if (step.current && m_request.value)
             showDiff(m_request.instances.constFirst().document, *step.current);
     }
     if (!reasons.isEmpty())
         keepDraft();
-    if (!print(table.text()) || plan.count(Status::Failed) + plan.count(Status::Conflict) > 0)
+    if (!print(stepsText(plan, m_options))
+        || plan.count(Status::Failed) + plan.count(Status::Conflict) > 0)
         return finish(Failed);
     if (plan.count(Status::Refused) > 0) {
         const RegistryId registry = m_request.instances.constFirst().registry;
@@ -339,11 +347,11 @@ void EditCommand::report(const EditPlan &plan)
     }
     if (plan.count(Status::Gone) > 0)
         return finish(NothingFound);
-    awaitOwners(plan);
+    awaitOwners(plan, [this] { finish(Done); });
 }
 
 /// v2 has no leases, so many owners write their whole document with each heartbeat.
-void EditCommand::awaitOwners(const EditPlan &plan)
+void EditCommand::awaitOwners(const EditPlan &plan, const std::function<void()> &next)
 {
     constexpr auto usualHeartbeat = 5s, margin = 2s;
     const auto awaited = std::make_shared<QSet<QString>>();
@@ -352,16 +360,20 @@ void EditCommand::awaitOwners(const EditPlan &plan)
             && step.edit.instance.hasTtl)
             awaited->insert(step.edit.id);
     }
-    const auto check = [this, awaited] {
+    const auto end = [this, next] {
+        if (!isEnding())
+            next();
+    };
+    const auto check = [this, awaited, end] {
         for (const Edit &edit : m_session.edits().editor().edits()) {
             if (edit.state == Edit::State::Overwritten && awaited->remove(edit.id))
                 complain(withFullStop(overwrittenText(addressText(edit.instance), edit.isDrain)));
         }
         if (awaited->isEmpty())
-            finish(Done);
+            end();
     };
     connect(&m_session.edits().editor(), &Editor::editsChanged, this, check);
-    QTimer::singleShot(usualHeartbeat + margin, this, [this] { finish(Done); });
+    QTimer::singleShot(usualHeartbeat + margin, this, end);
     check();
 }
 
