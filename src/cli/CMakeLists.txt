@@ -10,6 +10,7 @@ etcd_registry_library(cli
         commands/editcommand.cpp commands/editcommand.h
         commands/expectcommand.cpp commands/expectcommand.h
         commands/exportatcommand.cpp commands/exportatcommand.h
+        commands/filtereddraincommand.cpp commands/filtereddraincommand.h
         commands/historycommands.cpp commands/historycommands.h
         commands/importservices.cpp commands/importservices.h
         commands/instancecommands.cpp commands/instancecommands.h
@@ -37,6 +38,7 @@ etcd_registry_library(cli
         options/commandline.cpp options/commandline.h
         options/commandscope.h
         options/diffoptions.cpp options/diffoptions.h
+        options/drainfilter.cpp options/drainfilter.h
         options/environment.cpp options/environment.h
         options/nodescript.cpp options/nodescript.h
         options/options.h

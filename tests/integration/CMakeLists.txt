@@ -80,6 +80,7 @@ etcd_registry_tests(integration
         docs
         cliedit
         drains
+        drainwhere
         elections
         valuerules
         clilanguage

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include "cli/output/editoutput.h"
 
+#include "base/plaintext.h"
 #include "cli/output/output.h"
 #include "cli/output/resulttable.h"
 #include "model/rows/rowoverlay.h"
+
+#include <QCoreApplication>
 
 #include <array>
 
@@ -12,6 +15,11 @@ using namespace Qt::StringLiterals;
 namespace EtcdRegistry::Cli {
 
 namespace {
+
+struct EditOutputText
+{
+    Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::EditPlan)
+};
 
 QString resultWord(EditStep::Status status)
 {
@@ -52,6 +60,25 @@ QByteArray stepsText(const EditPlan &plan, const Options &options)
                   [&step] { return stepJson(step); });
     }
     return table.text();
+}
+
+EditPlan withTrafficTexts(EditPlan plan, const RegistryTitles &titles)
+{
+    QStringList counts, warnings;
+    for (const TrafficChange &change : std::as_const(plan.traffic)) {
+        const QString name = plainLine(titles.placeAndName(change.service));
+        counts += EditOutputText::tr("%1: %2 -> %3 in traffic")
+                      .arg(name, QString::number(change.before), QString::number(change.after));
+        if (change.isEmptied)
+            warnings +=
+                EditOutputText::tr("This takes the last instance of %1 out of traffic.").arg(name);
+        else if (change.after < change.before && change.after < change.minimum)
+            warnings += EditOutputText::tr("This takes %1 below its minimum of %2.")
+                            .arg(name, QString::number(change.minimum));
+    }
+    plan.notes = counts + plan.notes;
+    plan.warnings = warnings + plan.warnings;
+    return plan;
 }
 
 } // namespace EtcdRegistry::Cli

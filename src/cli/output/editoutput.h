@@ -9,4 +9,7 @@ namespace EtcdRegistry::Cli {
 /// The result of edit, weight, drain or undrain: a row for each step, in the format of --output.
 QByteArray stepsText(const EditPlan &plan, const Options &options);
 
+/// The plan with notes and warnings that say what the window shows as a table: EditPlan::traffic.
+EditPlan withTrafficTexts(EditPlan plan, const RegistryTitles &titles);
+
 } // namespace EtcdRegistry::Cli

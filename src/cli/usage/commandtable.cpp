@@ -8,6 +8,7 @@
 #include "cli/commands/doctorcommand.h"
 #include "cli/commands/editcommand.h"
 #include "cli/commands/expectcommand.h"
+#include "cli/commands/filtereddraincommand.h"
 #include "cli/commands/historycommands.h"
 #include "cli/commands/instancecommands.h"
 #include "cli/commands/joinoptions.h"
@@ -197,11 +198,19 @@ QList<CommandInfo> CommandTable::commands()
         {u"drain"_s, u"NAME"_s, tr("take a service's instances out of traffic"),
          tr("Without --url, drains all instances of NAME. The previous value is stored on this "
             "machine first, for undrain and etcd-registry-browser. Output and exit statuses are "
-            "those of edit."),
-         1, 1, edit, &EditCommand::parse<Edit::Action::Drain>, Scopes::change},
+            "those of edit.")
+             + u'\n'
+             + tr("With --where, drains the matching instances that allow it. NAME is optional "
+                  "beside an exact host, such as host=10.4.2.7. The exit status is 1 if nothing "
+                  "matches, and 3 if an instance stays in traffic or a registry can't be read."),
+         1, 1, QStringList{u"where"_s} + edit, &FilteredDrainCommand::parse<Edit::Action::Drain>,
+         Scopes::change, CommandInfo::FilterReplacesName},
         {u"undrain"_s, u"NAME"_s, tr("put drained instances back into traffic"),
-         tr("Restores what drain changed. Output and exit statuses are those of edit."), 1, 1, edit,
-         &EditCommand::parse<Edit::Action::Undrain>, Scopes::change},
+         tr("Restores what drain changed. Output and exit statuses are those of edit.") + u'\n'
+             + tr("--where selects as in drain. The exit status is then 3 if an instance stays "
+                  "drained."),
+         1, 1, QStringList{u"where"_s} + edit, &FilteredDrainCommand::parse<Edit::Action::Undrain>,
+         Scopes::change, CommandInfo::FilterReplacesName},
         {u"probe"_s, u"NAME"_s, tr("check whether a service's instances are reachable"),
          tr("Opens a TCP connection to each instance, or requests --path, through the connection's "
             "proxy or tunnel. Checks 20 at a time, for up to 3 s each, without following redirects "

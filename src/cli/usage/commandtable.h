@@ -37,15 +37,16 @@ struct CommandInfo
 
     /// What has to be known before the command's parser is called.
     enum Trait : std::uint16_t {
-        RunsProgram = 0x01,      ///< that follows --
-        TakesConnections = 0x02, ///< as arguments
-        TakesWeight = 0x04,      ///< which looks like an option if it is negative
-        PrintsCode = 0x08,       ///< so it is never translated
-        PrintsFailure = 0x10,    ///< see failedWaitOutput()
-        PrintsMetrics = 0x20,    ///< --output prometheus
-        PrintsUrl = 0x40,        ///< --output url
-        IgnoresOptions = 0x80,   ///< those of other commands too, as in earlier releases
-        TakesPrefix = 0x100,     ///< of keys, which may look like a URL
+        RunsProgram = 0x01,         ///< that follows --
+        TakesConnections = 0x02,    ///< as arguments
+        TakesWeight = 0x04,         ///< which looks like an option if it is negative
+        PrintsCode = 0x08,          ///< so it is never translated
+        PrintsFailure = 0x10,       ///< see failedWaitOutput()
+        PrintsMetrics = 0x20,       ///< --output prometheus
+        PrintsUrl = 0x40,           ///< --output url
+        IgnoresOptions = 0x80,      ///< those of other commands too, as in earlier releases
+        TakesPrefix = 0x100,        ///< of keys, which may look like a URL
+        FilterReplacesName = 0x200, ///< with --where, its parser decides whether NAME is needed
     };
 
     QString name;

@@ -132,7 +132,9 @@ private:
         options.scope = row.scope;
         options.printsFailure = row.traits.testFlag(CommandInfo::PrintsFailure);
         const QStringList &arguments = options.arguments = words.mid(1);
-        if (arguments.size() < row.least)
+        const bool mayLackName =
+            row.traits.testFlag(CommandInfo::FilterReplacesName) && isSet(u"where"_s);
+        if (arguments.size() < row.least && !mayLackName)
             return fail(tr("%1 needs %2.").arg(words[0], row.arguments));
         // As of a variable that is not set: nobody means all services, or all URLs, by that.
         if (arguments.contains(QString()))
