@@ -91,7 +91,10 @@ set(long_tst_selection FIRST joinsMovesLeavesAndUndoes deletesNothingWhileItAsks
 set(long_tst_resolver FIRST followsNpmClients followsWeightsAndDrains agreesWithLookup
     takesNoNamespaceForAService "keepsItsListInAnOutage:api=v3, dead" usesOneWatchAndNoLeaseQuery
     reportsBadInput)
-set(long_tst_spares FIRST surviveTheOnlyHost excludeATwinCluster:v2 areNotContactedWithoutNeed)
+set(long_tst_manyresolvers FIRST shareOneConnection startWithAMissingPermission neverBorrowALogin:gateway)
+set(long_tst_upgrade FIRST "movesRunningClients:v2, the first member" isNotAnOutageBehindAProxy)
+set(long_tst_spares FIRST surviveTheOnlyHost excludeATwinCluster:v2 areNotContactedWithoutNeed
+    neverBypassAGrpcProxy:spares)
 set(long_tst_sparewindow FIRST staysLive:v3)
 set(long_tst_tabs FIRST actsOnTheVisibleClusterOnly notifiesOfLostQuorumAndRegistrations
     savesTheOpenConnection closesOntoATabThatWasNeverShown closesUnderAContextMenu)
@@ -153,9 +156,9 @@ set(test_seconds
     tst_releasedcommands=100 tst_releasedstores=100 tst_replace_long=170 tst_replay=120
     tst_restore=50 tst_restore_long=160 tst_rollback=40 tst_rollback_long=60 tst_run=80
     tst_savedlayouts=130 tst_scopes=50 tst_scopes_long=90 tst_secure=90 tst_selection_long=50
-    tst_sharedstore=150 tst_siblings=40 tst_simulation=210 tst_spares=50 tst_spares_long=270
+    tst_sharedstore=150 tst_siblings=40 tst_simulation=210 tst_spares=50 tst_spares_long=350
     tst_sparewindow_long=90 tst_stress=50 tst_tabs=60 tst_tabs_long=120 tst_tour=60 tst_tour_long=70
     tst_undo_long=40 tst_valuerules=40 tst_verdict=390 tst_wait=40 tst_windowguards=50 tst_wires=40
     tst_wrongnodes=90 tst_legibility=150 tst_crowdedpast=100 tst_elections=110 tst_historynoise_long=200
     tst_incidents_long=90 tst_team=90 tst_teamfaults=260 tst_sharedstories_long=90
-    tst_sharedhistory_long=70)
+    tst_sharedhistory_long=70 tst_manyresolvers_long=90 tst_upgrade_long=70)

@@ -1096,6 +1096,41 @@
     </message>
 </context>
 <context>
+    <name>EtcdRegistry::Cli::FilteredDrainCommand</name>
+    <message>
+        <source>No matching instance is drained.</source>
+        <translation>匹配的实例均未摘流。</translation>
+    </message>
+    <message>
+        <source>No instance matches --where.</source>
+        <translation>没有实例匹配 --where。</translation>
+    </message>
+    <message>
+        <source>The host of some drained instances of %1 is not stored on this machine. Undrain them where they were drained.</source>
+        <translation>本机未保存 %1 的部分已摘流实例所在的主机。请在当初摘流的地方恢复流量。</translation>
+    </message>
+    <message>
+        <source>Nothing was written, because the service has changed meanwhile. Check the list and confirm again.</source>
+        <translation>未写入，因为服务在此期间发生了变化。请检查列表后再次确认。</translation>
+    </message>
+    <message>
+        <source>Its owner or another client ended the drain.</source>
+        <translation>其所有者或其他客户端已结束摘流。</translation>
+    </message>
+    <message>
+        <source>Fix the cause and run the command again, or stop the process.</source>
+        <translation>请排除原因后重新运行命令，或停止该进程。</translation>
+    </message>
+    <message>
+        <source>Not all instances are back in traffic. Fix the cause and run the command again.</source>
+        <translation>并非所有实例都已恢复流量。请排除原因后重新运行命令。</translation>
+    </message>
+    <message>
+        <source>Instances that could not be read may match too, and were not changed. Fix the cause, or select one registry with --layout.</source>
+        <translation>无法读取的实例也可能匹配，它们未被更改。请排除原因，或用 --layout 选择一个注册中心。</translation>
+    </message>
+</context>
+<context>
     <name>EtcdRegistry::Cli::HistoryCommand</name>
     <message>
         <source>Nothing is saved, because keeping the history on disk is switched off. Set kept=true under [journal] in %1.</source>
@@ -2197,6 +2232,18 @@
         <source>Registered: %1</source>
         <translation>已注册：%1</translation>
     </message>
+    <message>
+        <source>--where has a term without a value: %1</source>
+        <translation>--where 中有一个条件缺少值：%1</translation>
+    </message>
+    <message>
+        <source>%1 needs NAME, or an exact host in --where, such as host=10.0.0.1. Other filters can match too much.</source>
+        <translation>%1 需要 NAME，或在 --where 中给出确切的主机，例如 host=10.0.0.1。其他过滤条件可能匹配过多。</translation>
+    </message>
+    <message>
+        <source>Nothing was changed, because --where also matches %1, which is not on the host %2. Give the whole name or address, in quotes: --where &apos;host=&quot;HOST&quot;&apos;.</source>
+        <translation>未做任何更改，因为 --where 还匹配了 %1，而它不在主机 %2 上。请给出完整的名称或地址并加上引号：--where &apos;host=&quot;HOST&quot;&apos;。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::CommandTable</name>
@@ -2829,6 +2876,14 @@ JSON 字段：watch 的各字段，以及 revision。etcd 不存储时间，因�
     <message>
         <source>With --record, also leave the history in etcd, where every window and command finds it. The exit status is 3 without v3 or the permission.</source>
         <translation>与 --record 一起使用，将历史同时保存到 etcd 中，供所有窗口和命令读取。没有 v3 或没有权限时，退出状态为 3。</translation>
+    </message>
+    <message>
+        <source>With --where, drains the matching instances that allow it. NAME is optional beside an exact host, such as host=10.4.2.7. The exit status is 1 if nothing matches, and 3 if an instance stays in traffic or a registry can&apos;t be read.</source>
+        <translation>使用 --where 时，为所有匹配且支持摘流的实例摘流。若给出确切的主机（例如 host=10.4.2.7），可省略 NAME。没有匹配项时退出状态为 1；有实例仍在接收流量或有注册中心无法读取时为 3。</translation>
+    </message>
+    <message>
+        <source>--where selects as in drain. The exit status is then 3 if an instance stays drained.</source>
+        <translation>--where 的选择方式与 drain 相同。此时若有实例仍处于摘流状态，退出状态为 3。</translation>
     </message>
 </context>
 <context>
@@ -5258,6 +5313,14 @@ JSON 字段：watch 的各字段，以及 revision。etcd 不存储时间，因�
         <source>Several instances would move to %1. Select one of them.</source>
         <translation>多个实例将移动到 %1。请只选择其中一个。</translation>
     </message>
+    <message>
+        <source>%1: %2 -&gt; %3 in traffic</source>
+        <translation>%1：接收流量的实例 %2 -&gt; %3</translation>
+    </message>
+    <message>
+        <source>This takes %1 below its minimum of %2.</source>
+        <translation>这会使 %1 低于其最少实例数 %2。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::EditRules</name>
@@ -5600,6 +5663,14 @@ JSON 字段：watch 的各字段，以及 revision。etcd 不存储时间，因�
     <message>
         <source>Can&apos;t forward a port to %1%2. Check that kubectl port-forward works with this context, namespace, target and port.</source>
         <translation>无法将端口转发到 %1%2。请检查 kubectl port-forward 能否使用此上下文、命名空间、目标和端口。</translation>
+    </message>
+    <message>
+        <source>%1 no longer serves the v2 API. If this lasts, restart this program so that it uses v3, or enable v2 in etcd again.</source>
+        <translation>%1 已不再提供 v2 API。如果这种情况持续，请重启本程序以改用 v3，或在 etcd 中重新启用 v2。</translation>
+    </message>
+    <message>
+        <source>The cluster no longer serves the v2 API. Services that use only v2, such as npm&apos;s, can&apos;t register until it is enabled again.</source>
+        <translation>集群已不再提供 v2 API。在重新启用之前，只使用 v2 的服务（例如 npm 的服务）无法注册。</translation>
     </message>
 </context>
 <context>
@@ -13326,6 +13397,21 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>The instances of %1 are not known yet. %2</source>
         <translation>尚未获取到 %1 的实例。%2</translation>
     </message>
+    <message>
+        <source>The resolver of %1 was created in a thread without an event loop. Create it in the main thread.</source>
+        <translation>%1 的 Resolver 是在没有事件循环的线程中创建的。请在主线程中创建它。</translation>
+    </message>
+    <message>
+        <source>This Resolver is closed, because its thread or the application has ended.</source>
+        <translation>此 Resolver 已关闭，因为它所在的线程或应用程序已结束。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::ResolverConnection</name>
+    <message>
+        <source>All members of the cluster have turned off the v2 API. Each resolver keeps its last list until its service has an instance in v3, and then uses v3.</source>
+        <translation>集群的所有成员都已关闭 v2 API。每个 Resolver 会保留最后的列表，直到其服务在 v3 中有实例，然后改用 v3。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::RestoreDialog</name>
@@ -14322,6 +14408,13 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>
             <numerusform>显示 %n 个新服务</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::ServiceWatch</name>
+    <message>
+        <source>%1 has no instances in the native layout, but is registered with %2. To resolve those, add %3 to the connection string.</source>
+        <translation>%1 在原生布局中没有实例，但已通过 %2 注册。要解析这些实例，请在连接字符串中添加 %3。</translation>
     </message>
 </context>
 <context>
@@ -16231,6 +16324,13 @@ This can&apos;t be undone.</source>
     <message>
         <source>it is not valid %1. Save the file as UTF-8</source>
         <translation>它不是有效的 %1。请将文件保存为 UTF-8</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::V2Shutdown</name>
+    <message>
+        <source>All members of the cluster have turned off the v2 API. This program and its registrations now use v3.</source>
+        <translation>集群的所有成员都已关闭 v2 API。本程序及其注册现已改用 v3。</translation>
     </message>
 </context>
 <context>
