@@ -8,8 +8,10 @@
 #include <QThread>
 #include <QThreadPool>
 
+#include <deque>
 #include <functional>
 #include <memory>
+#include <mutex>
 
 #ifdef THREAD_SANITIZED
 #include <sanitizer/tsan_interface.h>
@@ -36,7 +38,7 @@ public:
     void take() {}
 #endif
 };
-inline HandOver workHandOver, resultHandOver;
+inline HandOver workHandOver;
 
 /// Runs functions in a thread pool, for work that would hold up the event loop. The object and its
 /// futures belong to the thread that made it, and the futures finish there.
@@ -59,16 +61,14 @@ public:
         auto promise = std::make_shared<QPromise<T>>();
         promise->start();
         const QFuture<T> future = promise->future();
-        std::function<void()> work = [this, promise = std::move(promise),
+        // A captured `this` would be read before take().
+        std::function<void()> work = [workers = this, promise = std::move(promise),
                                       function = std::move(function)]() mutable {
             workHandOver.take();
-            auto finish = [promise = std::move(promise), result = function()]() mutable {
-                resultHandOver.take();
+            workers->post([promise = std::move(promise), result = function()]() mutable {
                 promise->addResult(std::move(result));
                 promise->finish();
-            };
-            resultHandOver.give();
-            QMetaObject::invokeMethod(this, std::move(finish), Qt::QueuedConnection);
+            });
         };
         workHandOver.give();
         m_pool.start(std::move(work));
@@ -78,10 +78,33 @@ public:
     void cancelAll()
     {
         m_pool.waitForDone();
-        QCoreApplication::removePostedEvents(this, QEvent::MetaCall);
+        QCoreApplication::removePostedEvents(this, QEvent::User);
+        std::deque<std::function<void()>> cancelled; // continuations may run when it is destroyed
+        const std::scoped_lock lock(m_mutex);
+        cancelled.swap(m_finishers);
+    }
+
+protected:
+    void customEvent(QEvent * /*event*/) override
+    {
+        std::unique_lock lock(m_mutex);
+        const std::function<void()> finish = std::move(m_finishers.front());
+        m_finishers.pop_front();
+        lock.unlock();
+        finish();
     }
 
 private:
+    /// Unlike a queued call, this never destroys the promise or the result in the pool's thread.
+    void post(std::function<void()> finish)
+    {
+        const std::scoped_lock lock(m_mutex);
+        m_finishers.push_back(std::move(finish));
+        QCoreApplication::postEvent(this, new QEvent(QEvent::User));
+    }
+
+    std::mutex m_mutex;
+    std::deque<std::function<void()>> m_finishers; ///< one for each posted event
     QThreadPool m_pool;
 };
 
