@@ -1122,6 +1122,10 @@
         <translation>请排除原因后重新运行命令，或停止该进程。</translation>
     </message>
     <message>
+        <source>Running clients keep calling the last instances of %1. Start another instance elsewhere first.</source>
+        <translation>正在运行的客户端会继续调用 %1 的最后几个实例。请先在别处启动另一个实例。</translation>
+    </message>
+    <message>
         <source>Not all instances are back in traffic. Fix the cause and run the command again.</source>
         <translation>并非所有实例都已恢复流量。请排除原因后重新运行命令。</translation>
     </message>
@@ -5665,8 +5669,8 @@ JSON 字段：watch 的各字段，以及 revision。etcd 不存储时间，因�
         <translation>无法将端口转发到 %1%2。请检查 kubectl port-forward 能否使用此上下文、命名空间、目标和端口。</translation>
     </message>
     <message>
-        <source>%1 no longer serves the v2 API. If this lasts, restart this program so that it uses v3, or enable v2 in etcd again.</source>
-        <translation>%1 已不再提供 v2 API。如果这种情况持续，请重启本程序以改用 v3，或在 etcd 中重新启用 v2。</translation>
+        <source>%1 no longer serves the v2 API. Registrations and resolvers move to v3 once every member has responded without it. If that does not happen, start the missing members, or restart this program.</source>
+        <translation>%1 已不再提供 v2 API。当所有成员都表明不再提供 v2 后，注册和 Resolver 会改用 v3。如果没有发生，请启动缺失的成员，或重启本程序。</translation>
     </message>
     <message>
         <source>The cluster no longer serves the v2 API. Services that use only v2, such as npm&apos;s, can&apos;t register until it is enabled again.</source>

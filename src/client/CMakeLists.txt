@@ -224,6 +224,7 @@ etcd_registry_library(client
         live/replay.cpp live/replay.h
         live/replaylane.cpp live/replaylane.h
         live/storecheck.cpp live/storecheck.h
+        resolving/expirycheck.cpp resolving/expirycheck.h
         resolving/layouthint.cpp resolving/layouthint.h
         resolving/prefixwatch.cpp resolving/prefixwatch.h
         resolving/resolverconnection.cpp resolving/resolverconnection.h

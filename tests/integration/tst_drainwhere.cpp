@@ -36,6 +36,7 @@ private Q_SLOTS:
     void failsWithoutAccess();
     void undrainsOnlyWhatItKnows();
     void noticesAnEndedDrain();
+    void failsForTheLastKratosInstance();
 
 private:
     QStringList arguments(const QString &line) const
@@ -147,7 +148,7 @@ void TestDrainWhere::namesWhatStaysInTraffic()
 {
     QCOMPARE(run(u"join npm -h 127.0.4.1 -p 5 --write-only --no-ttl"_s), 0);
     QVERIFY(RawKeys::put(m_etcd, "zero.rpc/7587", "127.0.4.1:4", RawKeys::grant(m_etcd, 900)));
-    QVERIFY(putKratos("cart", "127.0.4.1"));
+    QVERIFY(putKratos("cart", "127.0.4.1") && putKratos("cart", "127.0.4.2"));
     const QJsonArray before = everything();
     QCOMPARE(run(u"drain --where host=127.0.4.1 --dry-run"_s), 3);
     QCOMPARE(everything(), before);
@@ -265,7 +266,7 @@ void TestDrainWhere::asksAgainInProduction()
     Cli confirmed(line);
     start(confirmed);
     QCOMPARE(::write(terminal, "cart\n", 5), 5);
-    QCOMPARE(confirmed.end().status(), 0);
+    QCOMPARE(confirmed.end().status(), 3); // clients keep calling the last instance
     QVERIFY(isDrained("cart", "127.0.4.1"));
 }
 
@@ -273,7 +274,7 @@ void TestDrainWhere::failsWithoutAccess()
 {
     using Access = EtcdCluster::Access;
     const QString drain = u"drain --where host=127.0.4.1 --yes --json"_s;
-    QVERIFY(putKratos("cart", "127.0.4.1"));
+    QVERIFY(putKratos("cart", "127.0.4.1") && putKratos("cart", "127.0.4.2"));
     QVERIFY(RawKeys::put(m_etcd, "/rpcx_test/pay/tcp@127.0.4.1:7", "group=a"));
     m_options = u"?api=v3&readonly=true"_s;
     QCOMPARE(run(drain), 3);
@@ -296,10 +297,11 @@ void TestDrainWhere::failsWithoutAccess()
 
 void TestDrainWhere::undrainsOnlyWhatItKnows()
 {
-    QVERIFY(putKratos("cart", "127.0.4.1"));
+    QVERIFY(putKratos("cart", "127.0.4.1") && putKratos("cart", "127.0.4.10"));
     QCOMPARE(run(u"drain --where host=127.0.4.1 --yes"_s), 0);
+    QCOMPARE(run(u"join npm -h 127.0.4.1 -p 5 --write-only --no-ttl"_s), 0);
     init(); // another machine
-    QCOMPARE(run(u"undrain --where host=127.0.4.1 --yes"_s), 1);
+    QCOMPARE(run(u"undrain --where host=127.0.4.1 --yes"_s), 3);
     QVERIFY2(m_error.contains("kratos/cart is not stored on this machine"), m_error);
     QCOMPARE(run(u"undrain cart --where state=drained --yes --json"_s), 3);
     QCOMPARE(results(), u"cart=refused"_s);
@@ -323,6 +325,17 @@ void TestDrainWhere::noticesAnEndedDrain()
     m_output = cli.output;
     QCOMPARE(results(), u"dns.test=conflict npm=refused"_s);
     QVERIFY2(cli.error.contains("2 instances stay in traffic."), cli.error);
+}
+
+void TestDrainWhere::failsForTheLastKratosInstance()
+{
+    QVERIFY(putKratos("cart", "127.0.4.1"));
+    for (const char *options : {"--dry-run", "--yes", "--yes"}) {
+        QCOMPARE(run("drain --where host=127.0.4.1 "_L1 + QLatin1StringView(options)), 3);
+        QVERIFY2(m_error.contains("keep calling the last instances of kratos/cart"), m_error);
+    }
+    QVERIFY(isDrained("cart", "127.0.4.1") && putKratos("cart", "127.0.4.10"));
+    QVERIFY2(run(u"drain --where host=127.0.4.1 --yes"_s) == 0, m_error);
 }
 
 QTEST_GUILESS_MAIN(TestDrainWhere)

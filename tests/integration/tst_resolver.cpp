@@ -13,6 +13,8 @@
 #include <QSignalSpy>
 #include <QTest>
 
+#include <deque>
+
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 
@@ -260,9 +262,11 @@ private Q_SLOTS:
         const QtMessageHandler testLog = qInstallMessageHandler(
             [](QtMsgType, const QMessageLogContext &, const QString &text) { warnings += text; });
         const auto restore = qScopeGuard([testLog] { qInstallMessageHandler(testLog); });
-        const Resolver unknown(fixture.etcd.connectionString(), "db");
+        std::deque<Resolver> unknown;
+        for (int i = 0; i < 12; ++i)
+            unknown.emplace_back(fixture.etcd.connectionString(), u"db%1"_s.arg(i));
         const Resolver deliberate(fixture.etcd.connectionString(u"?layout=native"_s), "web");
-        QTRY_VERIFY(!unknown.isStale() && !deliberate.isStale());
+        QTRY_VERIFY(!unknown.back().isStale() && !deliberate.isStale());
         const Resolver web(fixture.etcd.connectionString(), "web");
         QTRY_VERIFY(!warnings.isEmpty());
         const int reads = callsOf(fixture.etcd, "Range");

@@ -117,6 +117,47 @@ private Q_SLOTS:
         QCOMPARE(web.first().pick()->key, key);
     }
 
+    void keepsInstancesThatExpireMeanwhile_data() { onlyV2(); }
+    /// npm's heartbeats fail on members without v2, long before the last one is restarted.
+    void keepsInstancesThatExpireMeanwhile()
+    {
+        const V2Switch v2;
+        EtcdCluster etcd({.members = 3, .program = v2.program()});
+        QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+        const QString host = etcd.endpoints().constFirst().authority();
+        const auto put = [&etcd](int id, int ttl) {
+            return etcd.put(Api::V2, u"services/web/%1"_s.arg(id), R"({"name":"web"})", ttl);
+        };
+        const Resolver web(host, "web"), pinned(host + "?api=v2"_L1, "web");
+        const auto expire = [&](int first, int last) {
+            for (int id = first; id <= last; ++id)
+                QVERIFY(put(id, 0));
+            for (const Resolver *each : {&web, &pinned})
+                QTRY_VERIFY(!each->isStale() && each->instances().size() == last - first + 1);
+            for (int id = first; id <= last; ++id)
+                QVERIFY(put(id, id - first + 1));
+            QTRY_VERIFY(!pinned.pick());
+        };
+        expire(1, 1);
+        QTRY_VERIFY(!web.pick() && !web.isStale());
+
+        QVERIFY(v2.restartWithoutV2(etcd, 2) && eventually([&] { return etcd.areAllHealthy(); }));
+        bool wasEmpty = false;
+        connect(&web, &Resolver::changed, this, [&] { wasEmpty |= !web.pick(); });
+        expire(2, 3);
+        QTRY_VERIFY(web.isStale() && web.instances().size() == 2);
+        QVERIFY2(messageOf(web.error()).startsWith(etcd.endpoints().at(2).toString()),
+                 qPrintable(messageOf(web.error())));
+        QVERIFY(put(2, 0));
+        QTRY_VERIFY(!web.isStale() && web.instances().size() == 1);
+        QVERIFY(put(2, 1));
+        QTRY_VERIFY(web.isStale() && web.pick());
+
+        QVERIFY(v2.restartWithoutV2(etcd, 1) && v2.restartWithoutV2(etcd, 0));
+        QTRY_VERIFY(messageOf(web.error()).contains(u"such as npm's"));
+        QVERIFY(web.isStale() && !wasEmpty);
+    }
+
     void waitsForAMemberThatCannotBeAsked_data() { onlyV2(); }
     void waitsForAMemberThatCannotBeAsked()
     {

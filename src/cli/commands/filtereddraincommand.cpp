@@ -6,6 +6,7 @@
 #include "cli/output/editoutput.h"
 #include "cli/output/output.h"
 #include "cli/output/servicestatus.h"
+#include "layout/layouts.h"
 #include "model/edit/edittexts.h"
 #include "model/session/sessionedits.h"
 
@@ -47,8 +48,8 @@ void FilteredDrainCommand::select()
     m_hasSeenAll =
         reportGaps() && isSearchComplete(m_session) && m_session.registries().limits().isEmpty();
     const bool hasMatch = !m_request.instances.isEmpty();
-    if (!isDrain())
-        keepDrained();
+    if (!isDrain() && !keepDrained())
+        return conclude({}, Failed);
     if (m_request.instances.isEmpty()) {
         complain(hasMatch ? tr("No matching instance is drained.")
                           : (QStringList{tr("No instance matches --where.")}
@@ -74,20 +75,46 @@ bool FilteredDrainCommand::applyFilter()
            && !refuse(otherHostsRefusal(m_host, m_request.instances));
 }
 
-/// The others are in traffic already, also those whose framework has no drain.
-void FilteredDrainCommand::keepDrained()
+/// The others are in traffic already, also those whose framework has no drain. Returns false if
+/// none is left, but another machine may have drained the host.
+bool FilteredDrainCommand::keepDrained()
 {
     m_request.instances.removeIf(std::not_fn(&Instance::isDrained));
     QList<Instance> unplaced = instancesOf(selectedRows());
     unplaced.removeIf([](const Instance &each) { return !each.isDrained || !each.host.isEmpty(); });
-    if (!m_host.isEmpty() && !unplaced.isEmpty())
-        complain(tr("The host of some drained instances of %1 is not stored on this machine. "
-                    "Undrain them where they were drained.")
-                     .arg(fullNames(servicesOf(unplaced))));
+    if (m_host.isEmpty() || unplaced.isEmpty())
+        return true;
+    complain(tr("The host of some drained instances of %1 is not stored on this machine. "
+                "Undrain them where they were drained.")
+                 .arg(fullNames(servicesOf(unplaced))));
+    return !m_request.instances.isEmpty();
+}
+
+/// The plan's instances that running clients keep calling, because they ignore an empty list.
+QList<Instance> FilteredDrainCommand::lastInstancesIn(const EditPlan &plan) const
+{
+    QList<Instance> last;
+    QSet<InstanceId> drained;
+    for (const EditStep &step : plan.steps) {
+        const LayoutDescription *layout = descriptionOf(step.edit.instance.registry);
+        if (step.status <= EditStep::Status::Unchanged && layout && layout->keepsLastInstances) {
+            last += step.edit.instance;
+            drained += step.edit.instance.id();
+        }
+    }
+    QSet<ServiceId> served;
+    for (const QList<Instance> all = instancesOf(selectedRows()); const Instance &each : all) {
+        if (isInTraffic(each) && !drained.contains(each.id()))
+            served += ServiceId::of(each);
+    }
+    last.removeIf([&served](const Instance &each) { return served.contains(ServiceId::of(each)); });
+    return last;
 }
 
 void FilteredDrainCommand::review(const EditPlan &plan)
 {
+    if (isDrain()) // the rows are not followed during the writes
+        m_lastInstances = lastInstancesIn(plan);
     EditPlan shown = withTrafficTexts(plan, m_request.titles);
     const auto isCovered = [](const EditStep &now, const EditStep &confirmed) {
         return now.status != EditStep::Status::Planned || now.status == confirmed.status;
@@ -164,13 +191,18 @@ void FilteredDrainCommand::conclude(const EditPlan &plan, ExitStatus statusIfCom
     if (!inTraffic.isEmpty())
         complain(inTraffic + u' '
                  + tr("Fix the cause and run the command again, or stop the process."));
+    if (!m_lastInstances.isEmpty())
+        complain(tr("Running clients keep calling the last instances of %1. Start another instance "
+                    "elsewhere first.")
+                     .arg(fullNames(servicesOf(m_lastInstances))));
     if (staysDrained)
         complain(tr("Not all instances are back in traffic. Fix the cause and run the command "
                     "again."));
     if (!m_hasSeenAll)
         complain(tr("Instances that could not be read may match too, and were not changed. Fix "
                     "the cause, or select one registry with --layout."));
-    if (!isPrinted || !inTraffic.isEmpty() || staysDrained || !m_hasSeenAll)
+    if (!isPrinted || !inTraffic.isEmpty() || !m_lastInstances.isEmpty() || staysDrained
+        || !m_hasSeenAll)
         return finish(Failed);
     // An instance that has gone is out of traffic, which is all that a drain is for.
     finish(!isDrain() && plan.count(Status::Gone) > 0 ? NothingFound : statusIfComplete);

@@ -27,7 +27,8 @@ private:
     void surveyed() override;
     void select();
     bool applyFilter();
-    void keepDrained();
+    bool keepDrained();
+    QList<Instance> lastInstancesIn(const EditPlan &plan) const;
     void review(const EditPlan &plan) override;
     void report(const EditPlan &plan) override;
     void conclude(const EditPlan &plan, ExitStatus statusIfComplete = Done);
@@ -36,7 +37,8 @@ private:
     bool isDrain() const { return m_request.action == Edit::Action::Drain; }
 
     const QString m_host;
-    bool m_hasSeenAll = false;           ///< no registry or key that could match was unreadable
+    bool m_hasSeenAll = false; ///< no registry or key that could match was unreadable
+    QList<Instance> m_lastInstances;
     std::optional<EditPlan> m_confirmed; ///< at the prompt; to be compared with a later plan
 };
 

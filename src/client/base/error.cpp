@@ -175,8 +175,9 @@ QString Error::message() const
             return ErrorText::tr("%1 is a learner%2. Connect to a voting member.")
                 .arg(where, because);
         if (detail.startsWith(ErrorDetail::v2IsOffOnNode))
-            return ErrorText::tr("%1 no longer serves the v2 API. If this lasts, restart this "
-                                 "program so that it uses v3, or enable v2 in etcd again.")
+            return ErrorText::tr("%1 no longer serves the v2 API. Registrations and resolvers move "
+                                 "to v3 once every member has responded without it. If that does "
+                                 "not happen, start the missing members, or restart this program.")
                 .arg(where);
         if (detail.startsWith(ErrorDetail::v2IsOffInCluster))
             return ErrorText::tr("The cluster no longer serves the v2 API. Services that use only "

@@ -13,6 +13,14 @@ LayoutHint::LayoutHint(Connection &first)
     : m_connection(Api::V3, first)
 {}
 
+std::chrono::milliseconds LayoutHint::reserveTurn()
+{
+    constexpr std::chrono::milliseconds spacing(100);
+    const std::chrono::milliseconds wait(m_nextTurn.remainingTime());
+    m_nextTurn.setRemainingTime(wait + spacing);
+    return wait;
+}
+
 QFuture<QList<FoundRegistry>> LayoutHint::registries()
 {
     if (!m_cached.hasExpired())
@@ -25,7 +33,6 @@ QFuture<QList<FoundRegistry>> LayoutHint::registries()
             m_registries.removeIf(
                 [](const FoundRegistry &each) { return !descriptionOf(each.id()); });
             m_cached.setRemainingTime(cacheTime);
-            m_lookups = 0;
             m_waiters.tell(m_registries);
         });
     });
@@ -49,13 +56,10 @@ QFuture<bool> LayoutHint::has(const FoundRegistry &registry, const QString &serv
 
 QFuture<std::optional<FoundRegistry>> LayoutHint::registryWith(const QString &service)
 {
-    constexpr int maxLookups = 8;
     return registries() | then(this, [this, service](const QList<FoundRegistry> &all) {
                QList<QFuture<bool>> results;
-               if (++m_lookups <= maxLookups) {
-                   for (const FoundRegistry &each : all)
-                       results += has(each, service);
-               }
+               for (const FoundRegistry &each : all)
+                   results += has(each, service);
                return whenAll(results, this) | then(this, [all](const QList<bool> &found) {
                           const qsizetype index = found.indexOf(true);
                           return index < 0 ? std::nullopt : std::optional(all.at(index));

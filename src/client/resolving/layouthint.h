@@ -7,8 +7,8 @@
 namespace EtcdRegistry {
 
 /// Looks for a service in the v3 registries of other frameworks, for resolvers that name no layout
-/// and find nothing. However many ask, it searches the store at most once in `cacheTime`, and then
-/// looks for only a few names. The connection must outlive it.
+/// and find nothing. However many ask, it searches the store at most once in `cacheTime`. The
+/// connection must outlive it.
 class LayoutHint : public QObject
 {
 public:
@@ -16,6 +16,8 @@ public:
 
     explicit LayoutHint(Connection &first);
 
+    /// How long a caller waits before registryWith(), so that etcd gets ten lookups a second.
+    std::chrono::milliseconds reserveTurn();
     /// No value: none has the service, or that was not found out.
     QFuture<std::optional<FoundRegistry>> registryWith(const QString &service);
 
@@ -28,7 +30,7 @@ private:
     Waiters<QList<FoundRegistry>> m_waiters;
     QList<FoundRegistry> m_registries;
     QDeadlineTimer m_cached{0};
-    int m_lookups = 0; ///< since the last search
+    QDeadlineTimer m_nextTurn{0};
 };
 
 } // namespace EtcdRegistry

@@ -81,8 +81,11 @@ void PrefixWatch::apply(const QList<Change> &changes)
             m_keys.insert(key);
         for (const qsizetype length : std::as_const(m_prefixLengths)) {
             for (auto [each, end] = std::as_const(m_subscribers).equal_range(key.left(length));
-                 each != end; ++each)
+                 each != end; ++each) {
+                if (change.kind == Change::Kind::Expired || change.kind == Change::Kind::Gone)
+                    (*each)->instanceExpired(key);
                 (*each)->instancesChanged();
+            }
         }
     }
     updateCoverage();

@@ -23,6 +23,7 @@ public:
 
         virtual const QString &prefix() const = 0; ///< the same for as long as it is subscribed
         virtual void instancesChanged() = 0;       ///< below prefix(); not for heartbeats
+        virtual void instanceExpired(const QString &key) = 0; ///< or went in an unknown way
         virtual void statusChanged() = 0;
     };
 

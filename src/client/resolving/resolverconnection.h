@@ -4,6 +4,7 @@
 #include "cluster/nodes.h"
 #include "cluster/v2shutdown.h"
 #include "live/passwordguard.h"
+#include "resolving/expirycheck.h"
 #include "resolving/layouthint.h"
 #include "resolving/prefixwatch.h"
 
@@ -30,6 +31,7 @@ public:
     std::optional<Api> api() const { return m_api; } ///< no value: it is not open yet
     const std::optional<Error> &openError() const { return m_openError; }
     bool watchesNeedSockets() const { return m_watchesNeedSockets; } ///< they use HTTP/1.1
+    ExpiryCheck &expiryCheck() { return m_expiryCheck; }
     LayoutHint &layoutHint() { return m_layoutHint; }
     /// The one for the namespace and layout of `registry`, which it shares with other callers.
     std::shared_ptr<WatchRouter> routerFor(const ConnectionString &registry);
@@ -56,6 +58,7 @@ private:
     Connection m_connection;
     Nodes m_nodes{m_connection};
     V2Shutdown m_v2Shutdown{m_connection};
+    ExpiryCheck m_expiryCheck{m_connection};
     LayoutHint m_layoutHint{m_connection};
     PulseSource m_pulses;
     std::optional<Api> m_api;

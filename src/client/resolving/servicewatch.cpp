@@ -14,6 +14,10 @@ using namespace std::chrono_literals;
 
 namespace EtcdRegistry {
 
+/// npm waits 15 s after each refused heartbeat, and may meet two members without v2 in a row.
+constexpr auto expiryMemory = 40s;
+constexpr auto obstacleCheckInterval = 5s;
+
 static bool isSameList(const QList<Instance> &a, const QList<Instance> &b)
 {
     return std::ranges::equal(a, b, [](const Instance &x, const Instance &y) {
@@ -72,6 +76,14 @@ void ServiceWatch::instancesChanged()
         m_timer.start();
 }
 
+void ServiceWatch::instanceExpired(const QString &key)
+{
+    const auto known = std::ranges::lower_bound(m_candidates, key, {}, &Instance::key);
+    if (m_registry.api || known == m_candidates.end() || known->key != key || known->api != Api::V2)
+        return;
+    m_expired.insert(key, {*known, BootClock::now()});
+}
+
 QList<Instance> ServiceWatch::candidatesIn(PrefixWatch &watch) const
 {
     QList<Instance> instances = watch.instancesBelow(m_prefix);
@@ -108,17 +120,64 @@ void ServiceWatch::update()
         return report(Connecting, m_connection->openError());
     if (!m_source->covers(m_prefix)) // the router is about to find another watch
         return m_hasListed && m_reported.first == Live ? report(CatchingUp, {}) : void();
-    if (m_source->hasBegun() && std::exchange(m_hasChanges, false)) {
-        QList<Instance> candidates = candidatesIn(*m_source);
-        m_mayLackLayout &= candidates.isEmpty();
-        if (!m_hasListed && m_mayLackLayout)
-            suspectMissingLayout();
-        if (!std::exchange(m_hasListed, true) || !isSameList(candidates, m_candidates)) {
-            m_candidates = std::move(candidates);
-            Q_EMIT changed();
-        }
-    }
+    if (m_source->hasBegun() && std::exchange(m_hasChanges, false))
+        takeCandidates();
+    if (m_obstacle && m_source->status().freshness != Stale)
+        return report(Stale, m_obstacle);
     report(m_source->status().freshness, m_source->status().error);
+}
+
+void ServiceWatch::takeCandidates()
+{
+    QList<Instance> candidates = candidatesIn(*m_source);
+    m_mayLackLayout &= candidates.isEmpty();
+    if (!m_hasListed && m_mayLackLayout)
+        suspectMissingLayout();
+    if (!candidates.isEmpty())
+        m_obstacle.reset();
+    if (!m_obstacle) {
+        m_expired.removeIf([this](const auto &each) {
+            return m_source->api() != Api::V2 || since(each.value().second) > expiryMemory;
+        });
+    }
+    for (const Instance &each : std::as_const(candidates))
+        m_expired.remove(each.key);
+    if (candidates.isEmpty() && !m_expired.isEmpty())
+        return checkExpiry();
+    m_obstacle.reset();
+    publish(std::move(candidates));
+}
+
+void ServiceWatch::checkExpiry()
+{
+    if (std::exchange(m_isCheckingExpiry, true))
+        return;
+    m_connection->expiryCheck().findObstacle()
+        | then(this, [this](const std::optional<Error> &obstacle) {
+              const bool isEmpty = !m_expired.isEmpty() && candidatesIn(*m_source).isEmpty();
+              m_obstacle = isEmpty ? obstacle : std::nullopt;
+              if (m_obstacle) {
+                  QList<Instance> kept;
+                  for (const auto &[instance, time] : std::as_const(m_expired))
+                      kept += instance;
+                  publish(kept);
+                  update();
+              } else if (isEmpty) {
+                  m_expired.clear();
+              }
+              QTimer::singleShot(m_obstacle ? obstacleCheckInterval : 0s, this, [this] {
+                  m_isCheckingExpiry = false;
+                  instancesChanged();
+              });
+          });
+}
+
+void ServiceWatch::publish(QList<Instance> candidates)
+{
+    if (std::exchange(m_hasListed, true) && isSameList(candidates, m_candidates))
+        return;
+    m_candidates = std::move(candidates);
+    Q_EMIT changed();
 }
 
 void ServiceWatch::report(LiveStatus::Freshness freshness, std::optional<Error> error)
@@ -132,6 +191,18 @@ void ServiceWatch::report(LiveStatus::Freshness freshness, std::optional<Error> 
 
 void ServiceWatch::suspectMissingLayout()
 {
+    // The service may start just after its consumer, or much later.
+    for (const std::chrono::seconds delay : {2s, 2s + LayoutHint::cacheTime + 10s}) {
+        QTimer::singleShot(delay, this, [this] {
+            if (m_mayLackLayout)
+                QTimer::singleShot(m_connection->layoutHint().reserveTurn(), this,
+                                   &ServiceWatch::lookInOtherLayouts);
+        });
+    }
+}
+
+void ServiceWatch::lookInOtherLayouts()
+{
     const auto warn = [this](const std::optional<FoundRegistry> &other) {
         if (!other || !std::exchange(m_mayLackLayout, false))
             return;
@@ -140,13 +211,8 @@ void ServiceWatch::suspectMissingLayout()
                   "those, add %3 to the connection string.")
                    .arg(m_name, plainLine(other->title), plainLine(other->options()));
     };
-    // The service may start just after its consumer, or much later.
-    for (const std::chrono::seconds delay : {2s, 2s + LayoutHint::cacheTime + 10s}) {
-        QTimer::singleShot(delay, this, [this, warn] {
-            if (m_mayLackLayout)
-                m_connection->layoutHint().registryWith(m_name) | then(this, warn);
-        });
-    }
+    if (m_mayLackLayout)
+        m_connection->layoutHint().registryWith(m_name) | then(this, warn);
 }
 
 } // namespace EtcdRegistry

@@ -10,6 +10,7 @@ class WatchRouter;
 
 /// Keeps the instances of one service up to date, from a PrefixWatch that it may share with others.
 /// A change to another watch is invisible: no instance is lost or repeated, and no outage reported.
+/// If the last instances expire while the cluster turns off v2, they are kept as stale.
 /// Lives in the thread that made it, and emits its signals from the event loop.
 class ServiceWatch : public QObject, private PrefixWatch::Subscriber
 {
@@ -31,14 +32,19 @@ Q_SIGNALS:
 
 private:
     void instancesChanged() override;
+    void instanceExpired(const QString &key) override;
     void statusChanged() override { m_timer.start(); }
 
     void update();
+    void takeCandidates();
+    void checkExpiry();
+    void publish(QList<Instance> candidates);
     bool isNextReady();
     void replace(std::shared_ptr<PrefixWatch> &held, std::shared_ptr<PrefixWatch> watch);
     QList<Instance> candidatesIn(PrefixWatch &watch) const;
     void report(LiveStatus::Freshness freshness, std::optional<Error> error);
     void suspectMissingLayout();
+    void lookInOtherLayouts();
 
     const ConnectionString m_registry;
     const QString m_name;
@@ -48,6 +54,10 @@ private:
     std::shared_ptr<PrefixWatch> m_source;
     std::shared_ptr<PrefixWatch> m_next; ///< it will replace the source
     QList<Instance> m_candidates;
+    /// By key: former candidates in v2, if the connection may move to v3
+    QMap<QString, std::pair<Instance, BootClock::time_point>> m_expired;
+    std::optional<Error> m_obstacle; ///< because of which they are the candidates
+    bool m_isCheckingExpiry = false;
     std::pair<LiveStatus::Freshness, std::optional<Error>> m_reported{};
     bool m_hasListed = false;
     bool m_hasChanges = false;
