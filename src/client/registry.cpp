@@ -259,8 +259,11 @@ void Registry::Private::moveToV3()
 {
     if (!connection.text().api)
         holding.moveToV3(holding);
-    for (size_t i = 0, count = others.size(); i < count; ++i) {
-        Private &from = *others[i]->d;
+    QList<Private *> clients; // beside() adds to `others`
+    for (const auto &other : others)
+        clients += other->d.get();
+    for (Private *client : std::as_const(clients)) {
+        Private &from = *client;
         ConnectionString text = from.connection.text();
         const LayoutDescription *about = descriptionOf(text);
         if (text.api != Api::V2 || (about && about->api == Api::V2) || !from.connection.isBorrowed()

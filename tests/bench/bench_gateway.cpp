@@ -221,7 +221,7 @@ int main(int argc, char *argv[])
         return fail("Could not prepare the cluster. "_L1 + etcd.error());
     for (const QLatin1StringView wire : wires) {
         isMet &= measureWire(etcd, etcd.endpoints(), wire);
-        isMet &= measureWire(etcd, etcd.endpoints().first(1), wire);
+        isMet &= measureWire(etcd, {etcd.endpoints().constFirst()}, wire);
     }
     return isMet ? 0 : 1;
 }

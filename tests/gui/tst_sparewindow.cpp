@@ -103,6 +103,10 @@ private Q_SLOTS:
         QTRY_VERIFY2(textIn(&window.page()).contains(u"now use v3"),
                      qPrintable(textIn(&window.page())));
         QTRY_COMPARE(session.freshness(), Session::Freshness::Live);
+        QTRY_VERIFY(std::ranges::any_of(session.rows(), [&](const Row &row) {
+            return row.ours && row.instance->api == Api::V3;
+        }));
+        QTRY_VERIFY(textIn(window->findChild<StatusLine *>()).contains(u"· v3 API"));
         QVERIFY(await(session.registry().leave(joined->id)));
         QVERIFY(!etcd.get(Api::V3, joined->key));
     }

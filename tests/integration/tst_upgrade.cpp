@@ -174,8 +174,9 @@ private Q_SLOTS:
         QTRY_VERIFY(hasCurrentInstanceIn(resolver, Api::V2));
 
         QVERIFY(v2.restartWithoutV2(etcd, 0) && v2.restartWithoutV2(etcd, 1) && etcd.kill(2));
-        QTRY_VERIFY2(messageOf(registry.registrations()[0].lastError).contains(u"restart"),
-                     qPrintable(messageOf(registry.registrations()[0].lastError)));
+        QTRY_VERIFY2(
+            messageOf(registry.registrations().constFirst().lastError).contains(u"restart"),
+            qPrintable(messageOf(registry.registrations().constFirst().lastError)));
         QTRY_VERIFY2(messageOf(resolver.error()).contains(u"restart"),
                      qPrintable(messageOf(resolver.error())));
         QVERIFY(waitForHeartbeats(registry, 4, [&] { return moved.isEmpty(); }));

@@ -197,6 +197,9 @@ MemberSurvey &Session::memberSurvey()
 
 bool Session::usesBothApis() const
 {
+    if (cluster() && cluster()->api == Api::V3
+        && !connection().api) // v2 rows are from before it was turned off
+        return false;
     return cluster() && std::ranges::any_of(services(), [this](const ServiceCounts &each) {
                return each.registry.api() != cluster()->api;
            });
