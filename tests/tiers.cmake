@@ -124,7 +124,7 @@ set(test_slots
     tst_inspect=2 tst_wall=2 tst_connections=2 tst_manyrows=2
     tst_installed=4 # compilers
     tst_savedlayouts=3 # status gives up on the past after 30 s
-    tst_team=3 # in v2, etcd hashes the password for every request
+    tst_team=3 tst_manyresolvers_long=4 tst_upgrade_long=3 # in v2, etcd hashes the password for every request
     tst_doctor=2 tst_releasedcommands=2 tst_releasedstores=2 # one command after another
     tst_demobuttons=4 # three nodes with an election timeout of 0.5 s
     tst_hostilemodels=1 tst_hostiletexts_long=1 tst_simulation=1) # at a low priority

@@ -159,8 +159,8 @@ private Q_SLOTS:
                                                  {u"/services/%1*"_s.arg(prefix)});
         };
         QVERIFY(permit(u"svc1"_s) && permit(u"svc2"_s) && permit(u"svc3"_s));
-        const int count = api == Api::V2 ? 12 : 36; // v2 hashes the password of each request
-        const int permitted = api == Api::V2 ? 5 : 29;
+        const int count = api == Api::V2 ? 6 : 36; // v2 hashes the password of each request
+        const int permitted = api == Api::V2 ? 3 : 29;
         Gateway gateway(etcd.connectionString(options + "&timeout=30000&deadline=30000"_L1)
                             .replace("://"_L1, "://app:secret@"_L1),
                         count);
@@ -178,7 +178,7 @@ private Q_SLOTS:
         QTRY_COMPARE(gateway.currentCount(), permitted);
         QVERIFY(put(etcd, api, nameOf(1)));
         QTRY_VERIFY(allowed.pick());
-        QVERIFY(disturbed.isEmpty());
+        QVERIFY(api == Api::V2 || disturbed.isEmpty()); // there it has to wait for its own watch
 
         QVERIFY(permit(u"svc0"_s) && put(etcd, api, nameOf(0)));
         QTRY_VERIFY(gateway.resolvers[0].pick() && !gateway.resolvers[0].isStale());

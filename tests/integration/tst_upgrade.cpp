@@ -43,7 +43,9 @@ private Q_SLOTS:
         QTest::newRow("v2, the last member") << QList{2} << QString() << u"&wire=gateway"_s;
         QTest::newRow("v2, all members") << QList{0, 1, 2} << QString() << QString();
         QTest::newRow("v2, refresh") << QList{1} << QString() << u"&refresh=true"_s;
-        QTest::newRow("v2, a password") << QList{0} << u"app:secret@"_s << QString();
+        QTest::newRow("v2, a password")
+            << QList{0} << u"app:secret@"_s
+            << u"&timeout=20000&deadline=30000"_s; // v2 hashes it for each request
     }
     void movesRunningClients()
     {
@@ -59,7 +61,8 @@ private Q_SLOTS:
         QStringList hosts;
         for (const int member : std::as_const(named))
             hosts += etcd.endpoints().at(member).authority();
-        const QString connection = "http://"_L1 + login + hosts.join(u',') + "?ttl=10"_L1 + options;
+        const QString connection =
+            "http://"_L1 + login + hosts.join(u',') + "?ttl=120&heartbeat=5"_L1 + options;
         Cli join({u"-e"_s, connection, u"join"_s, u"web"_s, u"-p"_s, u"1"_s});
         QVERIFY(join.startAndRead(1));
         Registry registry(connection);
