@@ -132,6 +132,9 @@ private Q_SLOTS:
             return etcd.put(Api::V2, u"services/web/%1"_s.arg(id), R"({"name":"web"})", ttl);
         };
         const Resolver web(host, "web"), pinned(host + "?api=v2"_L1, "web");
+        const auto hasKey = [&web](const QString &key) {
+            return std::ranges::count(web.instances(), key, &Instance::key) > 0;
+        };
         const auto expire = [&](int first, int last) {
             for (int id = first; id <= last; ++id)
                 QVERIFY(put(id, 0));
@@ -153,12 +156,16 @@ private Q_SLOTS:
                  qPrintable(messageOf(web.error())));
         QVERIFY(put(2, 0));
         QTRY_VERIFY(!web.isStale() && web.instances().size() == 1);
-        QVERIFY(put(2, 1));
-        QTRY_VERIFY(web.isStale() && web.pick());
 
-        QVERIFY(v2.restartWithoutV2(etcd, 1) && v2.restartWithoutV2(etcd, 0));
+        QVERIFY(v2.restartWithoutV2(etcd, 1) && eventually([&] { return etcd.areAllHealthy(); }));
+        QVERIFY(put(4, 0));
+        QTRY_VERIFY(!web.isStale() && hasKey(u"services/web/4"_s));
+        QVERIFY(put(4, 1));
+        QTRY_VERIFY(!web.isStale() && !hasKey(u"services/web/4"_s));
+        QVERIFY(v2.restartWithoutV2(etcd, 0));
         QTRY_VERIFY(messageOf(web.error()).contains(u"such as npm's"));
         QVERIFY(web.isStale() && !wasEmpty);
+        QVERIFY(hasKey(u"services/web/2"_s) && hasKey(u"services/web/4"_s));
     }
 
     void waitsForAMemberThatCannotBeAsked_data() { onlyV2(); }

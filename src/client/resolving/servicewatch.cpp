@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "resolving/servicewatch.h"
 
+#include "base/errordetails.h"
 #include "base/log.h"
 #include "base/plaintext.h"
 #include "layout/layouts.h"
@@ -76,6 +77,12 @@ void ServiceWatch::instancesChanged()
         m_timer.start();
 }
 
+void ServiceWatch::statusChanged()
+{
+    m_hasChanges |= !m_expired.isEmpty();
+    m_timer.start();
+}
+
 void ServiceWatch::instanceExpired(const QString &key)
 {
     const auto known = std::ranges::lower_bound(m_candidates, key, {}, &Instance::key);
@@ -133,7 +140,10 @@ void ServiceWatch::takeCandidates()
     m_mayLackLayout &= candidates.isEmpty();
     if (!m_hasListed && m_mayLackLayout)
         suspectMissingLayout();
-    if (!candidates.isEmpty())
+    const LiveStatus &status = m_source->status();
+    const bool hasLostV2 = status.freshness == LiveStatus::Freshness::Stale && status.error
+                           && ErrorDetail::saysV2IsOff(status.error->detail);
+    if (!candidates.isEmpty() && !hasLostV2)
         m_obstacle.reset();
     if (!m_obstacle) {
         m_expired.removeIf([this](const auto &each) {
@@ -142,6 +152,8 @@ void ServiceWatch::takeCandidates()
     }
     for (const Instance &each : std::as_const(candidates))
         m_expired.remove(each.key);
+    if (hasLostV2 && !m_expired.isEmpty())
+        return keepExpired(*status.error);
     if (candidates.isEmpty() && !m_expired.isEmpty())
         return checkExpiry();
     m_obstacle.reset();
@@ -155,21 +167,30 @@ void ServiceWatch::checkExpiry()
     m_connection->expiryCheck().findObstacle()
         | then(this, [this](const std::optional<Error> &obstacle) {
               const bool isEmpty = !m_expired.isEmpty() && candidatesIn(*m_source).isEmpty();
-              m_obstacle = isEmpty ? obstacle : std::nullopt;
-              if (m_obstacle) {
-                  QList<Instance> kept;
-                  for (const auto &[instance, time] : std::as_const(m_expired))
-                      kept += instance;
-                  publish(kept);
+              if (isEmpty && obstacle) {
+                  keepExpired(*obstacle);
                   update();
               } else if (isEmpty) {
                   m_expired.clear();
+                  m_obstacle.reset();
               }
               QTimer::singleShot(m_obstacle ? obstacleCheckInterval : 0s, this, [this] {
                   m_isCheckingExpiry = false;
                   instancesChanged();
               });
           });
+}
+
+void ServiceWatch::keepExpired(const Error &obstacle)
+{
+    m_obstacle = obstacle;
+    QList<Instance> instances = candidatesIn(*m_source);
+    for (auto &[instance, time] : m_expired) {
+        instances += instance;
+        time = BootClock::now();
+    }
+    std::ranges::sort(instances, {}, &Instance::key);
+    publish(std::move(instances));
 }
 
 void ServiceWatch::publish(QList<Instance> candidates)

@@ -10,8 +10,8 @@ class WatchRouter;
 
 /// Keeps the instances of one service up to date, from a PrefixWatch that it may share with others.
 /// A change to another watch is invisible: no instance is lost or repeated, and no outage reported.
-/// If the last instances expire while the cluster turns off v2, they are kept as stale.
-/// Lives in the thread that made it, and emits its signals from the event loop.
+/// Instances that expire while the cluster turns off v2 are kept, as stale, when no other is left
+/// or v2 has gone. Lives in the thread that made it, and emits its signals from the event loop.
 class ServiceWatch : public QObject, private PrefixWatch::Subscriber
 {
     Q_OBJECT
@@ -33,11 +33,12 @@ Q_SIGNALS:
 private:
     void instancesChanged() override;
     void instanceExpired(const QString &key) override;
-    void statusChanged() override { m_timer.start(); }
+    void statusChanged() override;
 
     void update();
     void takeCandidates();
     void checkExpiry();
+    void keepExpired(const Error &obstacle);
     void publish(QList<Instance> candidates);
     bool isNextReady();
     void replace(std::shared_ptr<PrefixWatch> &held, std::shared_ptr<PrefixWatch> watch);
@@ -56,7 +57,7 @@ private:
     QList<Instance> m_candidates;
     /// By key: former candidates in v2, if the connection may move to v3
     QMap<QString, std::pair<Instance, BootClock::time_point>> m_expired;
-    std::optional<Error> m_obstacle; ///< because of which they are the candidates
+    std::optional<Error> m_obstacle; ///< because of which they are candidates again
     bool m_isCheckingExpiry = false;
     std::pair<LiveStatus::Freshness, std::optional<Error>> m_reported{};
     bool m_hasListed = false;
