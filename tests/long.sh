@@ -12,9 +12,10 @@ export SEED=${SEED-$RANDOM} # other runs use a fixed seed
 export SOAK_SEED=$SEED
 
 script=tests/long.sh
-gate=(release slow optimised sanitizers threads fuzz stress etcds chaos packages)
+gate=(translations release slow optimised sanitizers threads fuzz stress etcds chaos packages)
 steps=("${gate[@]}" windows quick chinese minimal trixie qt)
 
+step_translations() { tests/translations.sh; }
 step_release() { tests/comparerelease.sh; }
 step_slow() { CI=true tests/run.sh dev -L long -LE 'guards|monkey'; }
 step_optimised() { build ci all; } # gcc finds some faults only when it optimises

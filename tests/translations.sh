@@ -4,6 +4,7 @@
 # there are any.
 #   tests/translations.sh [--update]
 # --update also adds them to resources/translations/*.ts, and removes texts that are no longer used.
+# LINGUIST_TOOLS names the folder of lupdate, if it is neither Debian's nor in PATH.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 if [ $# -gt 1 ] || [ "${1---update}" != --update ]; then

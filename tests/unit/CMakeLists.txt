@@ -131,10 +131,6 @@ add_test(NAME compiler COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/tst_compiler.sh)
 add_test(NAME setup COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/tst_setup.sh)
 set_tests_properties(compiler setup PROPERTIES LABELS unit)
 
-add_test(NAME translations COMMAND ${PROJECT_SOURCE_DIR}/tests/translations.sh)
-cmake_path(GET ETCD_REGISTRY_LRELEASE PARENT_PATH linguist)
-set_tests_properties(translations PROPERTIES LABELS unit ENVIRONMENT LINGUIST_TOOLS=${linguist})
-
 set(futures ${PROJECT_SOURCE_DIR}/tests/futures.cmake)
 add_test(NAME futures COMMAND ${CMAKE_COMMAND}
     "-DSOURCES=${PROJECT_SOURCE_DIR}/src;${PROJECT_SOURCE_DIR}/tests" -P ${futures})
