@@ -12,7 +12,7 @@ class EtcdGuard : public QObject
 {
     Q_OBJECT
 public:
-    enum class Signal { Terminate, Kill, Suspend, Resume }; ///< on Windows, Terminate is Kill
+    enum class Signal { Kill, Suspend, Resume };
 
     EtcdGuard(const QString &program, const QStringList &arguments,
               const QProcessEnvironment &environment, const QString &folder);

@@ -85,7 +85,7 @@ void EtcdGuard::launch()
 
 void EtcdGuard::send(Signal signal)
 {
-    constexpr int numbers[] = {SIGTERM, SIGKILL, SIGSTOP, SIGCONT};
+    constexpr int numbers[] = {SIGKILL, SIGSTOP, SIGCONT};
     ::kill(pid_t(m_pid), numbers[int(signal)]);
 }
 

@@ -266,12 +266,6 @@ void LocalEtcd::fail(const QString &message)
     Q_EMIT failed(message);
 }
 
-void LocalEtcd::terminate()
-{
-    if (m_running)
-        m_guard->send(EtcdGuard::Signal::Terminate);
-}
-
 void LocalEtcd::kill()
 {
     if (m_running)

@@ -56,7 +56,6 @@ public:
     void restart();
 
     // Each of these does nothing unless etcd runs
-    void terminate();     ///< SIGTERM
     void kill();          ///< SIGKILL, which ends a suspended process too
     void suspend();       ///< SIGSTOP: connections stay open and nothing is answered
     void resumeProcess(); ///< SIGCONT

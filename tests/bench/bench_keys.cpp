@@ -128,7 +128,7 @@ private:
     void browse()
     {
         step(
-            "top level", [] {}, [&] { return !model().isLoading(); });
+            "top level", [] {}, [&] { return model().rowCount() > 1; });
         for (const int row : {2, 0}) {
             const QModelIndex directory = model().index(row, 0);
             step(

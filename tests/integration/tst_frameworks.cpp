@@ -194,7 +194,7 @@ void TestFrameworks::twoLeaders()
     QVERIFY2(cluster.start(), qPrintable(cluster.error()));
     QTRY_VERIFY(cluster.areAllHealthy());
     QList<QUrl> endpoints = cluster.endpoints();
-    cluster.member(0).terminate();
+    cluster.terminate(0);
     QTRY_VERIFY(!cluster.member(0).isRunning());
     LocalEtcd alone({.v2 = false,
                      .clientPort = quint16(endpoints.first().port()),

@@ -53,23 +53,42 @@ private:
     bool fillKeys(Api api, const QString &pattern, int count, int perGroup = 1) const;
 };
 
-static QStringList namesIn(KeyTreeModel &tree, const QPersistentModelIndex &parent = {})
+static QStringList shownNames(const KeyTreeModel &tree, const QModelIndex &parent)
 {
-    tree.fetchMore(parent);
-    if (!eventually([&] { return !tree.isLoading(); }))
-        return {u"still loading"_s};
     QStringList names;
     for (int row = 0; row < tree.rowCount(parent); ++row)
         names += tree.index(row, 0, parent).data().toString();
     return names;
 }
 
+/// Expands the directory, and waits for all of its rows or the first hundred.
+static QStringList namesIn(KeyTreeModel &tree, const QPersistentModelIndex &parent = {})
+{
+    tree.fetchMore(parent);
+    const bool isLoaded = eventually([&] {
+        const QStringList names = shownNames(tree, parent);
+        return names.size() > 100 || (!names.isEmpty() && !names.endsWith("Loading..."_L1));
+    });
+    return isLoaded ? shownNames(tree, parent) : QStringList{u"still loading"_s};
+}
+
 static QStringList allNamesIn(KeyTreeModel &tree, const QPersistentModelIndex &parent = {})
 {
-    QStringList names = namesIn(tree, parent);
-    for (; names.endsWith("Loading..."_L1); names = namesIn(tree, parent))
-        tree.loadMore(tree.index(int(names.size()) - 1, 0, parent));
-    return names;
+    const bool isLoaded = eventually([&] {
+        const QStringList names = namesIn(tree, parent);
+        const bool hasMore = names.endsWith("Loading..."_L1);
+        if (hasMore)
+            tree.loadMore(tree.index(int(names.size()) - 1, 0, parent));
+        return !hasMore;
+    });
+    return isLoaded ? shownNames(tree, parent) : QStringList{u"still loading"_s};
+}
+
+/// The directory's number in the Count column; -1: it is empty.
+static qint64 countOf(const QModelIndex &directory)
+{
+    const QString text = directory.siblingAtColumn(KeyTreeModel::Count).data().toString();
+    return text.isEmpty() ? -1 : QLocale().toLongLong(text);
 }
 
 static QStringList keysOf(const KeyListModel &list)
@@ -101,7 +120,7 @@ void TestKeyReads::treeShowsLevelsAndFollowsARefresh()
     tree.open(api);
     QCOMPARE(namesIn(tree), (QStringList{u"app-2"_s, u"app/"_s, u"zone/"_s}));
     const QPersistentModelIndex app = tree.index(1, 0);
-    QCOMPARE(tree.count(app), api == Api::V3 ? 4 : -1);
+    QTRY_COMPARE(countOf(app), api == Api::V3 ? 4 : -1);
     QCOMPARE(tree.rowCount(app), 0);
     QCOMPARE(namesIn(tree, app), (QStringList{u"a"_s, u"db/"_s, u"z"_s}));
     const QPersistentModelIndex db = tree.index(1, 0, app);
@@ -113,10 +132,10 @@ void TestKeyReads::treeShowsLevelsAndFollowsARefresh()
     QVERIFY(m_etcd->remove(api, u"app/a"_s) && m_etcd->remove(api, u"app/z"_s));
     QVERIFY(m_etcd->put(api, u"app/db/name"_s, "1") && m_etcd->put(api, u"a"_s, "1"));
     tree.refresh();
-    QCOMPARE(namesIn(tree, app), QStringList{u"db/"_s});
-    QCOMPARE(namesIn(tree, db), (QStringList{u"host"_s, u"name"_s, u"port"_s}));
+    QTRY_COMPARE(namesIn(tree, app), QStringList{u"db/"_s});
+    QTRY_COMPARE(namesIn(tree, db), (QStringList{u"host"_s, u"name"_s, u"port"_s}));
     QCOMPARE(tree.key(port), u"app/db/port"_s);
-    QCOMPARE(app.row(), 2);
+    QTRY_COMPARE(app.row(), 2);
 
     tree.open(api, u"app/db/p"_s);
     QCOMPARE(namesIn(tree, tree.index(0, 0)), QStringList{u"port"_s});
@@ -134,7 +153,7 @@ void TestKeyReads::treeLoadsOnlyWhatIsAskedFor()
     tree.open(api);
     QCOMPARE(namesIn(tree), (QStringList{u"flat/"_s, u"last"_s}));
     const QModelIndex flat = tree.index(0, 0);
-    QTRY_COMPARE(tree.count(flat), api == Api::V3 ? 1100 : -1);
+    QTRY_COMPARE(countOf(flat), api == Api::V3 ? 1100 : -1);
     QCOMPARE(namesIn(tree, flat).size(), 501);
     QCOMPARE(tree.kind(tree.index(500, 0, flat)), KeyTreeModel::Kind::Placeholder);
     const QStringList all = allNamesIn(tree, flat);
@@ -170,7 +189,7 @@ void TestKeyReads::largeRangesLoseNoKey()
     tree.open(Api::V3);
     QCOMPARE(allNamesIn(tree).size(), count / 700);
     for (int row = 0; row < tree.rowCount(); ++row)
-        QTRY_COMPARE(tree.count(tree.index(row, 0)), 700);
+        QTRY_COMPARE(countOf(tree.index(row, 0)), 700);
     KeySearch search(*m_keys);
     search.start(Api::V3, u"group"_s, false);
     QTRY_VERIFY(!search.isRunning());
@@ -280,7 +299,7 @@ void TestKeyReads::restrictedUserSeesWhatItMayRead()
     QVERIFY(tree.summary().contains("only keys that this user may read"_L1));
     QCOMPARE(namesIn(tree, tree.index(0, 0)),
              (isV3 ? QStringList{u"a/"_s, u"c/"_s} : QStringList{u"web/"_s}));
-    QTRY_COMPARE(tree.count(tree.index(0, 0)), isV3 ? 2 : -1);
+    QTRY_COMPARE(countOf(tree.index(0, 0)), isV3 ? 2 : -1);
     KeySearch search(*m_keys);
     search.start(api, u"1"_s, true);
     QTRY_VERIFY(!search.isRunning());

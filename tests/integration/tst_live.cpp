@@ -379,7 +379,7 @@ void TestLive::leavesANodeThatEnds()
     Seen seen(m_etcd.connectionString(suffix(api)));
     QVERIFY(seen.start());
     const int node = int(m_etcd.endpoints().indexOf(QUrl(seen.status.endpoint)));
-    m_etcd.member(node).terminate();
+    m_etcd.terminate(node);
     QTRY_VERIFY(seen.events.contains(LiveEvent::Kind::Moved));
     QTRY_COMPARE(seen.status.freshness, Freshness::Live);
     QTRY_VERIFY(!m_etcd.member(node).isRunning());

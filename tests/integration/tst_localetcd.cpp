@@ -121,7 +121,7 @@ private Q_SLOTS:
         QSignalSpy ended(&etcd, &LocalEtcd::ended);
         etcd.start();
         QVERIFY(started.wait(hangLimit));
-        etcd.terminate();
+        QCOMPARE(::kill(pid_t(etcd.pid()), SIGTERM), 0);
         QVERIFY(ended.wait(hangLimit));
         QCOMPARE(failed.count(), 0);
     }

@@ -13,6 +13,8 @@
 #include <QTest>
 #include <QThread>
 
+#include <csignal>
+
 namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
@@ -162,6 +164,12 @@ QString EtcdCluster::connectionString(const QString &suffix) const
 bool EtcdCluster::servesV2() const
 {
     return m_members.front()->servesV2();
+}
+
+void EtcdCluster::terminate(int index)
+{
+    if (member(index).isRunning())
+        ::kill(pid_t(member(index).pid()), SIGTERM);
 }
 
 bool EtcdCluster::kill(int index)

@@ -64,8 +64,9 @@ public:
     Api api() const { return servesV2() ? Api::V2 : Api::V3; } ///< what api=auto takes
 
     LocalEtcd &member(int index) { return *m_members[size_t(index)]; }
-    bool kill(int index);    ///< SIGKILL; returns when the process has ended
-    bool restart(int index); ///< returns when it answers, which needs a majority
+    void terminate(int index); ///< SIGTERM; returns at once
+    bool kill(int index);      ///< SIGKILL; returns when the process has ended
+    bool restart(int index);   ///< returns when it answers, which needs a majority
     /// SIGKILL, and its data are gone. state: "new" founds the cluster again at the next start.
     void wipe(int index, const QString &state = QStringLiteral("existing"));
     bool rejoin(int index);  ///< after wipe(), as a new member; returns when it answers

@@ -20,11 +20,6 @@ static QByteArrayView unquoted(QByteArrayView value)
     return value.startsWith('"') ? value.sliced(1).chopped(1) : value;
 }
 
-QString base64(const QByteArray &bytes)
-{
-    return QString::fromLatin1(bytes.toBase64());
-}
-
 QByteArray fromBase64(QByteArrayView text)
 {
     const bool urlSafe = text.contains('-') || text.contains('_');

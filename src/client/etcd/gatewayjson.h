@@ -13,7 +13,6 @@ class QJsonValue;
 /// any thread.
 namespace EtcdRegistry::GatewayJson {
 
-QString base64(const QByteArray &bytes);
 /// Decodes the padded standard alphabet of 3.4, and the URL-safe, unpadded one that 3.6 may send as
 /// well.
 QByteArray fromBase64(QByteArrayView text);

@@ -4,8 +4,7 @@
 #include "base/ready.h"
 #include "cluster/connection.h"
 #include "etcd/etcderror.h"
-#include "etcd/gatewayjson.h"
-#include "etcd/storev3.h"
+#include "etcd/rangesv3.h"
 #include "layout/layouts.h"
 #include "model/edit/edittexts.h"
 #include "model/edit/stepwriter.h"
@@ -93,19 +92,6 @@ QFuture<Result<LeaseTime>> queryLease(Connection &target, qint64 lease)
 {
     return target.withStore<LeaseTime>(
         [&target, lease] { return target.store().timeToLive(lease); });
-}
-
-QFuture<Result<Listing>> queryPastKey(Connection &target, const Edit &edit)
-{
-    const Message range{{ApiV3::Range::key, GatewayJson::bytesOf(edit.instance.key)},
-                        {ApiV3::Range::revision, pastRevisionOf(edit)}};
-    return target.withStore<Listing>([&target, range] {
-        return target.calls()->call(target.calls()->requestOf(ApiV3::range, range))
-               | then(&target, [](const Result<HttpReply> &reply) -> Result<Listing> {
-                     bool hasMore = false;
-                     return reply ? ListingV3::decodePage(*reply, &hasMore) : reply.error();
-                 });
-    });
 }
 
 void failPlanned(EditPlan &plan, const QString &message, const std::optional<Error> &error = {})
@@ -272,8 +258,11 @@ QFuture<Result<EditSurvey>> Editor::survey(const QList<Instance> &instances)
                 || edit.instance.api == Api::V2 || !replies->wanted.contains(edit.instance.id()))
                 continue;
             Connection &target = RegistryAccess::connectionTo(m_registry, edit.instance.registry);
-            collect(&replies->survey.pastKeys, edit.id,
-                    [&target, edit] { return queryPastKey(target, edit); });
+            collect(&replies->survey.pastKeys, edit.id, [&target, edit] {
+                return target.withStore<Listing>([&target, edit] {
+                    return readValue(*target.calls(), edit.instance.key, pastRevisionOf(edit));
+                });
+            });
             if (RegistryAccess::holds(m_registry, edit.instance.id())) // it outlives its leases
                 continue;
             if (const qint64 lease = edit.instance.lease; lease != 0 && !leases.contains(lease)) {

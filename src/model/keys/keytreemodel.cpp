@@ -250,26 +250,6 @@ QString KeyTreeModel::key(const QModelIndex &index) const
     return node ? node->key : QString();
 }
 
-qint64 KeyTreeModel::count(const QModelIndex &directory) const
-{
-    const Node *node = nodeOf(directory);
-    return node ? node->count : -1;
-}
-
-bool KeyTreeModel::isLoading() const
-{
-    for (QList<const Node *> open{m_root.get()}; !open.isEmpty();) {
-        const Level &level = *open.takeLast()->level;
-        if (level.isLoading)
-            return true;
-        for (const auto &child : level.children) {
-            if (child->level)
-                open.append(child.get());
-        }
-    }
-    return false;
-}
-
 bool KeyTreeModel::isEmpty() const
 {
     const Level *top = m_root->level.get();

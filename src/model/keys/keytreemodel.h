@@ -29,9 +29,7 @@ public:
     void release(const QModelIndex &directory);    ///< forgets its children
 
     Kind kind(const QModelIndex &index) const;
-    QString key(const QModelIndex &index) const;      ///< of a directory with its slash
-    qint64 count(const QModelIndex &directory) const; ///< -1: unknown
-    bool isLoading() const;
+    QString key(const QModelIndex &index) const; ///< of a directory with its slash
     bool isEmpty() const;    ///< the store or the prefix was read, and has no key
     QString summary() const; ///< when it was read, and what is missing
 
