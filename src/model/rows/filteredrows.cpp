@@ -193,12 +193,17 @@ bool FilteredRows::filterWaitingRows()
 
     const auto work = [waiting, all = rows(), filter = m_filter](const std::stop_token &stop) {
         std::vector<char> passes(waiting.size());
-        inParallel(qsizetype(waiting.size()), [&](qsizetype i) {
-            if (stop.stop_requested())
-                return;
-            InstanceFilter::fetchAhead(all, waiting[i]);
-            passes[i] = char(filter.matches(all[waiting[i]]));
-        });
+        constexpr qsizetype chunkSize = 1000;
+        const qsizetype count = std::ssize(waiting);
+        const auto filterChunk = [&](qsizetype chunk) {
+            const InstanceFilter own = filter.unshared();
+            const qsizetype end = std::min((chunk + 1) * chunkSize, count);
+            for (qsizetype i = chunk * chunkSize; i < end && !stop.stop_requested(); ++i) {
+                InstanceFilter::fetchAhead(all, waiting[i]);
+                passes[i] = char(own.matches(all[waiting[i]]));
+            }
+        };
+        inParallel((count + chunkSize - 1) / chunkSize, filterChunk, 1);
         return passes;
     };
     m_job.start(rows().size(), work, [this, waiting](const std::vector<char> &passes) {

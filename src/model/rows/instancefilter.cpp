@@ -245,14 +245,32 @@ InstanceFilter::Pattern::Pattern(const QString &text)
     , m_hasGivenUp(std::make_shared<std::atomic_bool>(false))
 {}
 
+void InstanceFilter::Pattern::unshare()
+{
+    m_regex = QRegularExpression(m_regex.pattern(), m_regex.patternOptions());
+}
+
+bool InstanceFilter::Pattern::isIn(QByteArrayView utf8) const
+{
+    return findInValid(QString::fromUtf8(utf8)).has_value(); // which replaces invalid bytes
+}
+
 std::optional<std::pair<qsizetype, qsizetype>>
 InstanceFilter::Pattern::findIn(QStringView text) const
 {
+    return text.isValidUtf16() ? findInValid(text) : std::nullopt;
+}
+
+/// PCRE2's own check of the text would take about as long as the search.
+std::optional<std::pair<qsizetype, qsizetype>>
+InstanceFilter::Pattern::findInValid(QStringView text) const
+{
     if (*m_hasGivenUp)
         return std::nullopt;
-    const QRegularExpressionMatch match =
-        m_regex.match(QString::fromRawData(text.data(), text.size()));
-    if (!match.isValid() && text.isValidUtf16())
+    const QRegularExpressionMatch match = m_regex.match(
+        QString::fromRawData(text.data(), text.size()), 0, QRegularExpression::NormalMatch,
+        QRegularExpression::DontCheckSubjectStringMatchOption);
+    if (!match.isValid())
         *m_hasGivenUp = true;
     if (!match.hasMatch())
         return std::nullopt;
@@ -314,6 +332,14 @@ bool InstanceFilter::matches(const Row &row) const
     });
 }
 
+InstanceFilter InstanceFilter::unshared() const
+{
+    InstanceFilter copy = *this;
+    for (Term &term : copy.m_terms)
+        term.pattern.unshare();
+    return copy;
+}
+
 QString InstanceFilter::fault() const
 {
     for (const Term &term : m_terms) {
@@ -353,12 +379,8 @@ bool InstanceFilter::matches(const Term &term, const Row &row)
             return true;
     }
     if (!term.pattern.text().isEmpty()) {
-        return term.field.isEmpty() && anyText(instance, [&](auto text) {
-                   if constexpr (std::is_same_v<decltype(text), QByteArrayView>)
-                       return term.pattern.isIn(QString::fromUtf8(text));
-                   else
-                       return term.pattern.isIn(text);
-               });
+        return term.field.isEmpty()
+               && anyText(instance, [&](auto text) { return term.pattern.isIn(text); });
     }
     return std::ranges::any_of(term.spellings, [&](const Spelling &each) {
         return anyText(instance, [&](auto text) { return each.text.isIn(text); });

@@ -54,6 +54,10 @@ public:
     /// mostly waits for memory. Call it before matches() of row `i`.
     static void fetchAhead(const Rows &rows, qsizetype i);
 
+    /// A copy for a thread that filters many rows. Plain copies share each regular expression's
+    /// lock, which makes two threads hardly faster than one.
+    InstanceFilter unshared() const;
+
     bool operator==(const InstanceFilter &) const = default;
 
 private:
@@ -91,11 +95,15 @@ private:
         /// The start and length of the first match.
         std::optional<std::pair<qsizetype, qsizetype>> findIn(QStringView text) const;
         bool isIn(QStringView text) const { return findIn(text).has_value(); }
+        bool isIn(QByteArrayView utf8) const;
+        void unshare();
         bool hasGivenUp() const { return m_hasGivenUp && *m_hasGivenUp; }
 
         bool operator==(const Pattern &other) const { return m_text == other.m_text; }
 
     private:
+        std::optional<std::pair<qsizetype, qsizetype>> findInValid(QStringView text) const;
+
         QString m_text;
         QRegularExpression m_regex;
         std::shared_ptr<std::atomic_bool> m_hasGivenUp;
