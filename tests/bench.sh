@@ -70,6 +70,7 @@
 #   distant-verdict  the same on 200 instances after two deploys, with 50 ms round trips, in 10 times
 #                  that read; and the window's first verdict, against BASELINE_WINDOW, which may name
 #                  etcd-registry-browser of another commit
+#   kratos-verdict  the same on 200 and 2,000 Kratos instances after two deploys, on loopback
 #   no-quorum      `status` and `list --layout all` with two of three members killed or frozen,
 #                  through the survivor and with every member named, against 5 s
 #   doctor-hung    `doctor` on a frozen node, which must end within two deadlines
@@ -103,7 +104,7 @@ names=("$@")
     list list-100k list-kratos watch-burst watch-behind beats-10k idle start filter-100k expand-100k
     compare-20k undrain-1k recorder-20k lookup-miss resolver resolvers-1k
     select-100k palette-100k places-100k hold-10k-v3 hold-5k-v2 failover-list failover-write leases-10k
-    status-follower first-verdict compacted-verdict distant-verdict no-quorum doctor-hung
+    status-follower first-verdict compacted-verdict distant-verdict kratos-verdict no-quorum doctor-hung
     ten-clusters overview-5k idle-guest keys-1m history-1m history-start history-backfill list-1m
     history-week team-week team-heartbeats team-status
     shared-store history-growth large-document changing-document highlight-10k join-10k
@@ -152,7 +153,7 @@ for name in "${names[@]}"; do
         build bench_status
         build/ci/bin/bench_status
         ;;
-    first-verdict | compacted-verdict)
+    first-verdict | compacted-verdict | kratos-verdict)
         build bench_verdict
         build/ci/bin/bench_verdict "$name"
         ;;

@@ -2,6 +2,7 @@
 #include "base/connectionstring.h"
 #include "etcdcluster.h"
 #include "fill.h"
+#include "layout/layouts.h"
 #include "leasefleet.h"
 #include "measure.h"
 #include "paths.h"
@@ -72,14 +73,14 @@ Line &withRange(Line &line, const Program &program)
         .add("max_s", std::ranges::max(program.seconds), 3);
 }
 
-bool measureStatus(Line line, const QUrl &endpoint, int runs, int exitStatus = 0)
+bool measureStatus(Line line, const QUrl &endpoint, int runs, int exitStatus = 0,
+                   const QString &prefix = u"services/"_s)
 {
     const QStringList status{u"-e"_s, endpoint.toString(), u"status"_s};
     Program ours{programPath("etcd-registry"), status, exitStatus};
     Program baseline{qEnvironmentVariable("BASELINE_COMMAND"), status, exitStatus};
-    Program read{
-        u"etcdctl"_s,
-        {"--endpoints="_L1 + endpoint.toString(), u"get"_s, u"--prefix"_s, u"services/"_s}};
+    Program read{u"etcdctl"_s,
+                 {"--endpoints="_L1 + endpoint.toString(), u"get"_s, u"--prefix"_s, prefix}};
     if (!runInTurns({&ours, &read, &baseline}, runs))
         return false;
     line.value(ours.medianSeconds(), "s", u"etcdctl"_s, read.medianSeconds());
@@ -105,16 +106,16 @@ bool measureWindow(Line line, const QUrl &endpoint, int runs)
     return true;
 }
 
-/// Registers the instances, and replaces them one by one in each of two deploys. The retired
-/// service ends between these.
-bool deployTwice(EtcdCluster &etcd, int instances)
+/// Registers a third of the records, and replaces them one by one in each of two deploys. The
+/// retired service ends between these.
+bool deployTwice(EtcdCluster &etcd, const Layout &layout, const QList<Layout::Record> &records)
 {
+    const qsizetype instances = records.size() / 3;
     const auto join = [&](const Layout::Record &record) {
         return RawKeys::put(etcd, record.key.toUtf8(), record.value, RawKeys::grant(etcd, 600));
     };
     const Layout::Record retired =
-        *nativeLayout().encode({.name = retiredService, .hostname = u"old"_s, .port = 80});
-    const QList<Layout::Record> records = loadRecords(3 * instances);
+        *layout.encode({.name = retiredService, .hostname = u"old"_s, .port = 80});
     if (!join(retired))
         return false;
     for (int i = 0; i < records.size(); ++i) {
@@ -134,7 +135,7 @@ int measureDistant()
     std::optional<Relay> relay;
     const auto throughRelay = [&relay](quint16 port) { return relay.emplace(port).port(); };
     EtcdCluster etcd({.v2 = false, .clientRoute = throughRelay});
-    if (!etcd.start() || !deployTwice(etcd, instances))
+    if (!etcd.start() || !deployTwice(etcd, nativeLayout(), loadRecords(3 * instances)))
         return fail("The instances were not registered. "_L1 + etcd.error());
     relay->setNode(quint16(etcd.endpoints().constFirst().port()));
     relay->setRoundTrip(roundTrip);
@@ -150,6 +151,25 @@ int measureDistant()
                    && measureWindow(lineFor(u"window"_s), endpoint, runs)
                ? 0
                : 1;
+}
+
+int measureKratos()
+{
+    const Layout &kratos = layoutOf(RegistryId(Api::V3, u"kratos"_s));
+    for (const int instances : {200, 2000}) {
+        QList<Layout::Record> records;
+        for (int i = 0; i < 3 * instances; ++i)
+            records += *kratos.encode({.name = u"service-%1"_s.arg(i % (instances / 10)),
+                                       .hostname = u"10.0.%1.%2"_s.arg(i / 250).arg(1 + i % 250),
+                                       .port = 9000});
+        EtcdCluster etcd({.v2 = false});
+        if (!etcd.start() || !deployTwice(etcd, kratos, records))
+            return fail("The instances were not registered. "_L1 + etcd.error());
+        const Line line = Line(u"kratos-verdict"_s).add("instances", instances, 0);
+        if (!measureStatus(line, etcd.endpoints().constFirst(), 15, 1, kratos.prefix({})))
+            return 1;
+    }
+    return 0;
 }
 
 int measureCompacted()
@@ -186,7 +206,7 @@ int measureLarge()
 
 } // namespace
 
-/// The wait for a first verdict: bench_verdict first-verdict|distant-verdict|compacted-verdict
+/// The wait for a first verdict. Its argument names the benchmark: see tests/bench.sh.
 int main(int argc, char *argv[])
 {
     const QCoreApplication application(argc, argv);
@@ -195,6 +215,8 @@ int main(int argc, char *argv[])
         return measureLarge();
     if (name == "distant-verdict"_L1)
         return measureDistant();
+    if (name == "kratos-verdict"_L1)
+        return measureKratos();
     if (name == "compacted-verdict"_L1)
         return measureCompacted();
     return fail(u"usage: see bench_verdict.cpp"_s);

@@ -7,6 +7,7 @@
 #include "grpcproxy.h"
 #include "historyrecords.h"
 #include "isolatedtest.h"
+#include "live/replay.h"
 #include "plainhttp.h"
 #include "rawkeys.h"
 #include "referencecluster.h"
@@ -104,6 +105,31 @@ private Q_SLOTS:
         const auto history =
             run(etcd.connectionString(m_patient + u"&wire=gateway"_s), u"history"_s);
         QVERIFY2(history->error.contains("did not confirm"), history->error);
+    }
+
+    /// An empty registry must not keep the others waiting while it confirms its silence.
+    void passesTheTurnOnOnceItHasCaughtUp()
+    {
+        EtcdCluster etcd({.v2 = false});
+        QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+        QVERIFY(etcd.put(Api::V3, u"other"_s, "1") && etcd.put(Api::V3, u"other"_s, "2"));
+        Connection connection(*ConnectionString::parse(etcd.connectionString(m_patient)));
+        QVERIFY(await(connection.open()));
+        KeyScope scope(connection, u"services/"_s);
+        Replay replay(connection, scope);
+        QVERIFY(await(replay.prepare(0ms)));
+        auto [turn, earlier] = connection.pastBudget().queue();
+        QVERIFY(replay.seek(1, 3, 0, PastBudget::maxReplayBytes));
+        const QFuture<Result<Replay::Page>> page = replay.next();
+        QVERIFY(!await(earlier | then(this, [page] { return page.isFinished(); })));
+        QCOMPARE(await(page)->revision, 3);
+        QVERIFY(!page.result()->isUnconfirmed);
+
+        const QFuture<Result<Backlog>> again = replay.prepare(1h);
+        drainEvents();
+        QVERIFY(!again.isFinished());
+        turn.reset();
+        QVERIFY(await(again));
     }
 
     void replaysInTurnOnAFollower()

@@ -81,7 +81,7 @@ QFuture<Result<qint64>> Replay::findDisappearance(const QString &prefix, qint64 
 QFuture<Result<Backlog>> Replay::prepare(std::chrono::milliseconds maxAge)
 {
     m_lanes.clear();
-    if (m_backlog.revision > 0 && since(m_estimated) < maxAge)
+    if (m_turn && m_backlog.revision > 0 && since(m_estimated) < maxAge)
         return ready(Result<Backlog>(m_backlog));
     const auto estimate = [this] {
         const QList<QUrl> all = m_connection.transport().pool().order();
@@ -118,6 +118,10 @@ bool Replay::seek(qint64 from, qint64 to, qint64 anchor, qint64 maxBytes)
                                          *m_connection.storeV3(), m_backlog.node, range, span))
                                      .get();
         connect(lane, &ReplayLane::advanced, this, &Replay::deliver);
+        connect(lane, &ReplayLane::caughtUp, this, [this] {
+            if (std::ranges::none_of(m_lanes, &ReplayLane::isBehind))
+                m_turn.reset();
+        });
         connect(lane, &ReplayLane::failed, this, [this](const Error &error) {
             m_failedNodes += m_backlog.node;
             m_error = error;

@@ -38,9 +38,9 @@ public:
     /// There must be one at `from`. If there are still keys at `to`, the result is `to`.
     QFuture<Result<qint64>> findDisappearance(const QString &prefix, qint64 from, qint64 to);
 
-    /// Waits until no other Replay of the connection has its turn, which this one then keeps for
-    /// its lifetime, and estimates the backlog unless it has done so within `maxAge`. It ends a
-    /// running replay.
+    /// Waits until no other Replay of the connection has its turn, and estimates the backlog unless
+    /// it has done so within `maxAge`. It ends a running replay. This one keeps the turn until it
+    /// is deleted, or only has to confirm that no event is left.
     QFuture<Result<Backlog>> prepare(std::chrono::milliseconds maxAge);
     /// After prepare(): selects the events after revision `from`, up to `to`. `anchor`: see
     /// ReplayLane. False: etcd has compacted some, or would scan more than `maxBytes` for them.

@@ -13,8 +13,9 @@ namespace EtcdRegistry {
 using namespace std::chrono_literals;
 
 constexpr qint64 revisionsPerResponse = 1000;
-constexpr auto barrierPause = 150ms; ///< etcd serves watches that are behind every 100 ms
-constexpr int barriersNeeded = 3;
+constexpr auto barrierPause = 125ms; ///< etcd serves watches that are behind every 100 ms
+constexpr int minBarriers = 2;       ///< before the counts can confirm the end
+constexpr int maxBarriers = 5;       ///< before the lane gives up
 constexpr auto replayPatience = 30s; ///< without a byte
 constexpr qint64 countsWithBarriers = 8;
 constexpr qint64 maxCountedRevisions = 500;
@@ -56,12 +57,17 @@ void ReplayLane::resume()
     });
 }
 
-void ReplayLane::close()
+void ReplayLane::stopConfirming()
 {
-    m_timer.stop();
     m_barrier.reset();
     m_counting.reset();
     m_isWaiting = false;
+}
+
+void ReplayLane::close()
+{
+    m_timer.stop();
+    stopConfirming();
     m_watch->disconnect(this);
     std::exchange(m_watch, nullptr)->deleteLater();
 }
@@ -81,7 +87,8 @@ void ReplayLane::take(const QList<Event> &events)
     const qint64 complete = revisions < revisionsPerResponse ? std::max(last, m_openedAt) : last;
     m_span.from = std::clamp(complete, m_span.from, m_span.to);
     m_barriers = 0;
-    m_counting.reset();
+    stopConfirming();
+    m_timer.start();
     m_patience.setRemainingTime(replayPatience);
     if (m_span.isPaced || m_span.from == m_span.to)
         close();
@@ -106,20 +113,26 @@ void ReplayLane::checkSilence()
     }
     if (m_openedAt == 0 || m_pendingBytes > 0 || m_isWaiting)
         return;
-    if (m_barriers >= barriersNeeded) {
+    m_isWaiting = true;
+    m_barrier = m_store.watch(m_node, m_range, PastBudget::farFuture);
+    connect(m_barrier.get(), &Watch::opened, this, &ReplayLane::passBarrier);
+    connect(m_barrier.get(), &Watch::ended, this, [this] { m_isWaiting = false; });
+}
+
+void ReplayLane::passBarrier(qint64 revision)
+{
+    m_isWaiting = false;
+    m_timer.start();
+    if (revision < m_span.to || m_watch->pendingBytes() > 0)
+        return;
+    if (++m_barriers == minBarriers || m_barriers >= maxBarriers) {
         m_counting = std::make_unique<QObject>();
         // Odd, as an instance that joins and leaves in turn is absent at every second revision.
         const qint64 stride = (m_span.to - m_span.from) / countsWithBarriers | 1;
-        return countAt(m_span.to, m_watch->detectsSilence() ? stride : 1, std::nullopt);
+        countAt(m_span.to, m_watch->detectsSilence() ? stride : 1, std::nullopt);
+    } else if (m_barriers == 1 && !isBehind()) {
+        Q_EMIT caughtUp();
     }
-    m_isWaiting = true;
-    m_barrier = m_store.watch(m_node, m_range, PastBudget::farFuture);
-    connect(m_barrier.get(), &Watch::opened, this, [this](qint64 revision) {
-        m_barriers += revision >= m_span.to;
-        m_isWaiting = false;
-        m_timer.start();
-    });
-    connect(m_barrier.get(), &Watch::ended, this, [this] { m_isWaiting = false; });
 }
 
 void ReplayLane::countAt(qint64 revision, qint64 stride, std::optional<qint64> expected)
@@ -148,6 +161,8 @@ void ReplayLane::countAt(qint64 revision, qint64 stride, std::optional<qint64> e
             && (left <= countsWithBarriers || left * count <= maxCountedKeys);
         if (isConfirming && left > 0)
             return countAt(revision, stride, count);
+        if (!isConfirming && m_barriers < maxBarriers)
+            return m_counting.reset();
         close();
         finish(isConfirming);
     };

@@ -18,6 +18,8 @@ namespace EtcdRegistry {
 ///   this one, so its events would have begun to arrive.
 /// - The number of keys is the same at other revisions. On the gateway each watch has its own
 ///   connection, so there it has to be counted at every revision.
+///
+/// If the counts do not confirm it, events may still be coming, so the lane waits longer.
 class ReplayLane : public QObject
 {
     Q_OBJECT
@@ -35,6 +37,8 @@ public:
 
     void resume();                                 ///< opens a watch if one is needed
     qint64 reached() const { return m_span.from; } ///< all events up to this revision have arrived
+    /// Whether etcd may still scan its past for this lane.
+    bool isBehind() const { return m_span.from < m_span.to && (m_span.isPaced || m_barriers == 0); }
     /// The revision after which the events could not be read, or not be shown to be none, although
     /// reached() is at the end.
     std::optional<qint64> unconfirmedFrom() const { return m_unconfirmedFrom; }
@@ -42,11 +46,14 @@ public:
 
 Q_SIGNALS:
     void advanced();
+    void caughtUp(); ///< isBehind() has become false without an event
     void failed(const EtcdRegistry::Error &error);
 
 private:
     void take(const QList<Event> &events);
     void checkSilence();
+    void passBarrier(qint64 revision);
+    void stopConfirming();
     void countAt(qint64 revision, qint64 stride, std::optional<qint64> expected);
     void finish(bool isConfirmed);
     void close();
