@@ -17,6 +17,7 @@
 
 #include <QAction>
 #include <QApplication>
+#include <QDir>
 #include <QElapsedTimer>
 #include <QProcess>
 #include <QTemporaryDir>
@@ -24,6 +25,7 @@
 #include <csignal>
 #include <cstdio>
 #include <list>
+#include <sys/resource.h>
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
@@ -90,6 +92,14 @@ public:
     {
         if (m_process.processId() > 0)
             ::kill(pid_t(m_process.processId()), signal);
+    }
+    /// As if it ran on another machine, and left the processors to etcd.
+    void lowerPriority() const
+    {
+        const QDir threads(u"/proc/%1/task"_s.arg(m_process.processId()));
+        for (const QStringList ids = threads.entryList(QDir::Dirs | QDir::NoDotAndDotDot);
+             const QString &id : ids)
+            ::setpriority(PRIO_PROCESS, id.toUInt(), 19);
     }
     bool shows(int instances, bool isSettled)
     {
@@ -251,18 +261,24 @@ int longPast(const QStringList &folders)
     if (!store.start() || !store.write({kratosRecord(0, "0")}))
         return fail(u"etcd did not start"_s);
     SilencingRelay relay(store.endpoint());
-    std::vector<std::list<Visitor>> asleep(folders.size() + 1); // the last group has ten of ours
+    constexpr qsizetype kinds = 3; // for each folder: one window, ten, and ten at a low priority
+    const qsizetype groups = kinds * folders.size();
+    std::vector<std::list<Visitor>> asleep(groups);
+    for (qsizetype group = 0; group < groups; ++group) {
+        for (int i = 0; i < (group % kinds == 0 ? 1 : 10); ++i) {
+            Visitor &window = asleep[group].emplace_back(folders[group / kinds]);
+            window.open(relay.host());
+            if (!runUntil([&] { return window.shows(0, true); }, 1min))
+                return fail(u"a window did not start"_s);
+            window.send(SIGSTOP);
+            if (group % kinds == 2)
+                window.lowerPriority();
+        }
+    }
     std::list<Visitor> shells;
-    for (qsizetype i = 0; i < folders.size() + 10; ++i) {
-        Visitor &window =
-            asleep[std::min(i, folders.size())].emplace_back(folders.value(i, folders.first()));
-        window.open(relay.host());
-        if (!runUntil([&] { return window.shows(0, true); }, 1min)
-            || (i < folders.size()
-                && !shells.emplace_back(folders[i])
-                        .command(store.endpoint().authority(), u"history"_s)))
-            return fail(u"a program did not start"_s);
-        window.send(SIGSTOP);
+    for (const QString &folder : folders) {
+        if (!shells.emplace_back(folder).command(store.endpoint().authority(), u"history"_s))
+            return fail(u"a command did not start"_s);
     }
     relay.setBlocked(true);
     if (!writeRevisions(store))
@@ -281,13 +297,15 @@ int longPast(const QStringList &folders)
             window.send(SIGCONT);
         return awaitWindows(windows, instanceCount);
     };
-    store.measure(u"wake ten windows"_s, true, [&] { return wake(asleep.back()); });
     for (qsizetype i = 0; i < folders.size(); ++i, shells.pop_front()) {
         store.measureNewWindow(folders[i], i == 0, instanceCount);
         for (const QString &line :
              {u"status"_s, u"history"_s, u"list --layout all --at rev:100000"_s})
             store.measureCommand(shells.front(), i == 0, line);
-        store.measure(u"wake a window"_s, i == 0, [&] { return wake(asleep[i]); });
+        store.measure(u"wake a window"_s, i == 0, [&] { return wake(asleep[kinds * i]); });
+        store.measure(u"wake ten windows"_s, i == 0, [&] { return wake(asleep[kinds * i + 1]); });
+        store.measure(u"wake ten windows at a low priority"_s, i == 0,
+                      [&] { return wake(asleep[kinds * i + 2]); });
     }
     return store.hasFailed;
 }
