@@ -115,336 +115,432 @@ QList<CommandInfo> CommandTable::commands()
     const QStringList output{u"output"_s, u"json"_s};
     const QStringList edit = QStringList{u"url"_s, u"dry-run"_s, u"yes"_s} + output;
     QList<CommandInfo> table{
-        {u"join"_s,
-         u"NAME [SCRIPT | -- COMMAND [ARGUMENT...]]"_s,
-         tr("register an instance and keep it alive"),
-         tr("Without COMMAND, registers the instance immediately and keeps it alive. On SIGINT or "
-            "SIGTERM, deregisters it and exits. Gives up if the cluster confirms nothing for "
-            "three seconds.\n"
-            "With COMMAND, runs it with PORT, HOST and SERVICE_NAME in its environment. The "
-            "instance is registered when COMMAND accepts connections on the port, and deregistered "
-            "when COMMAND exits. The exit status is that of COMMAND. Registration problems are "
-            "reported on stderr.\n"
-            "On SIGTERM, the instance is deregistered first. COMMAND receives SIGTERM after "
-            "--wait, so that clients have time to stop using it, and SIGKILL after a further "
-            "--slack. SIGINT skips --wait, and another signal cuts any wait short.\n"
-            "SCRIPT is short for -- node SCRIPT. It is a file, with or without its extension, or a "
-            "package's folder."),
-         1,
-         2,
-         service + QStringList{u"wait"_s, u"slack"_s, u"check"_s, u"write-only"_s, u"no-ttl"_s}
-             + output + QStringList{u"verbose"_s},
-         parseJoin,
-         Scopes::own,
-         CommandInfo::RunsProgram,
-         {},
-         false,
-         u"register"_s},
-        {u"apply"_s,
-         u"FILE"_s,
-         tr("apply a scenario file"),
-         tr("FILE (- for stdin) is JSON with optional comments. It lists services with their "
-            "documents, instance counts and layouts, and when instances crash, pause, flap, change "
-            "or leave. See scenario.schema.json and the example in share/etcd-registry-browser.\n"
-            "Runs until SIGINT or SIGTERM, then deregisters the instances and prints a summary on "
-            "stderr. Gives up if the cluster confirms nothing for three seconds."),
-         1,
-         1,
-         QStringList{u"dry-run"_s} + output,
-         ApplyCommand::parse,
-         Scopes::own,
-         {},
-         {},
-         true},
-        {u"leave"_s,
-         u"[NAME]"_s,
-         tr("deregister instances by deleting their keys"),
-         tr("Select the instances with NAME, --url or both. Asks for confirmation unless --yes is "
-            "given.\n"
-            "A key that was registered again meanwhile, or has another address, is not deleted. In "
-            "v2, neither is one that has changed in more than the noise fields of its layout.\n"
-            "Whether a running instance re-registers depends on its framework. Keys with a TTL are "
-            "watched for up to 5 s, and those that reappear are reported on stderr."),
-         0,
-         1,
-         QStringList{u"url"_s, u"dry-run"_s, u"yes"_s, u"verbose"_s} + output,
-         LeaveCommand::parse,
-         Scopes::removal,
-         {},
-         {},
-         false,
-         u"deregister"_s},
-        {u"edit"_s, u"NAME"_s, tr("change the document of a running instance"),
-         tr("With --field, changes every instance of NAME, or the one that --url selects. "
-            "Otherwise opens the document of one instance in VISUAL or EDITOR. The key keeps its "
-            "lease. If the value has changed meanwhile in more than the noise fields of its "
-            "layout, that is a conflict.\n"
-            "A changed address moves a permanent entry: its other address fields and its key "
-            "follow, and writtenKey is the new key. For an instance with a TTL, the change is "
-            "refused if the key or another field would disagree.\n"
-            "Like weight, drain and undrain, it finds the service in any detected registry, shows "
-            "the "
-            "change and asks for confirmation. The exit status is 1 if an instance has gone, 2 if "
-            "the change is refused, and 3 on a conflict.\n"
-            "JSON fields: layout, namespace, name, url, key, action, result, message, writtenKey, "
-            "before and after."),
-         1, 1, QStringList{u"field"_s} + edit, &EditCommand::parse<Edit::Action::Edit>,
-         Scopes::change},
-        {u"weight"_s, u"NAME N"_s, tr("set the weight of a service's instances"),
-         tr("Writes N as the framework expects it. Weight 0 is refused where it means the default "
-            "weight. Output and exit statuses are those of edit."),
-         2, 2, edit, &EditCommand::parse<Edit::Action::Weight>, Scopes::change,
-         CommandInfo::TakesWeight},
-        {u"drain"_s, u"NAME"_s, tr("take a service's instances out of traffic"),
-         tr("Without --url, drains all instances of NAME. The previous value is stored on this "
-            "machine first, for undrain and etcd-registry-browser. Output and exit statuses are "
-            "those of edit.")
+        {.name = u"join"_s,
+         .arguments = u"NAME [SCRIPT | -- COMMAND [ARGUMENT...]]"_s,
+         .summary = tr("register an instance and keep it alive"),
+         .text = tr(
+             "Without COMMAND, registers the instance immediately and keeps it alive. On SIGINT or "
+             "SIGTERM, deregisters it and exits. Gives up if the cluster confirms nothing for "
+             "three seconds.\n"
+             "With COMMAND, runs it with PORT, HOST and SERVICE_NAME in its environment. The "
+             "instance is registered when COMMAND accepts connections on the port, and "
+             "deregistered "
+             "when COMMAND exits. The exit status is that of COMMAND. Registration problems are "
+             "reported on stderr.\n"
+             "On SIGTERM, the instance is deregistered first. COMMAND receives SIGTERM after "
+             "--wait, so that clients have time to stop using it, and SIGKILL after a further "
+             "--slack. SIGINT skips --wait, and another signal cuts any wait short.\n"
+             "SCRIPT is short for -- node SCRIPT. It is a file, with or without its extension, or "
+             "a "
+             "package's folder."),
+         .least = 1,
+         .most = 2,
+         .options = service
+                    + QStringList{u"wait"_s, u"slack"_s, u"check"_s, u"write-only"_s, u"no-ttl"_s}
+                    + output + QStringList{u"verbose"_s},
+         .handler = parseJoin,
+         .scope = Scopes::own,
+         .traits = CommandInfo::RunsProgram,
+         .alias = u"register"_s},
+        {.name = u"apply"_s,
+         .arguments = u"FILE"_s,
+         .summary = tr("apply a scenario file"),
+         .text = tr(
+             "FILE (- for stdin) is JSON with optional comments. It lists services with their "
+             "documents, instance counts and layouts, and when instances crash, pause, flap, "
+             "change "
+             "or leave. See scenario.schema.json and the example in share/etcd-registry-browser.\n"
+             "Runs until SIGINT or SIGTERM, then deregisters the instances and prints a summary on "
+             "stderr. Gives up if the cluster confirms nothing for three seconds."),
+         .least = 1,
+         .most = 1,
+         .options = QStringList{u"dry-run"_s} + output,
+         .handler = ApplyCommand::parse,
+         .scope = Scopes::own,
+         .file = true},
+        {.name = u"leave"_s,
+         .arguments = u"[NAME]"_s,
+         .summary = tr("deregister instances by deleting their keys"),
+         .text = tr(
+             "Select the instances with NAME, --url or both. Asks for confirmation unless --yes is "
+             "given.\n"
+             "A key that was registered again meanwhile, or has another address, is not deleted. "
+             "In "
+             "v2, neither is one that has changed in more than the noise fields of its layout.\n"
+             "Whether a running instance re-registers depends on its framework. Keys with a TTL "
+             "are "
+             "watched for up to 5 s, and those that reappear are reported on stderr."),
+         .most = 1,
+         .options = QStringList{u"url"_s, u"dry-run"_s, u"yes"_s, u"verbose"_s} + output,
+         .handler = LeaveCommand::parse,
+         .scope = Scopes::removal,
+         .alias = u"deregister"_s},
+        {.name = u"edit"_s,
+         .arguments = u"NAME"_s,
+         .summary = tr("change the document of a running instance"),
+         .text = tr(
+             "With --field, changes every instance of NAME, or the one that --url selects. "
+             "Otherwise opens the document of one instance in VISUAL or EDITOR. The key keeps its "
+             "lease. If the value has changed meanwhile in more than the noise fields of its "
+             "layout, that is a conflict.\n"
+             "A changed address moves a permanent entry: its other address fields and its key "
+             "follow, and writtenKey is the new key. For an instance with a TTL, the change is "
+             "refused if the key or another field would disagree.\n"
+             "Like weight, drain and undrain, it finds the service in any detected registry, shows "
+             "the "
+             "change and asks for confirmation. The exit status is 1 if an instance has gone, 2 if "
+             "the change is refused, and 3 on a conflict.\n"
+             "JSON fields: layout, namespace, name, url, key, action, result, message, writtenKey, "
+             "before and after."),
+         .least = 1,
+         .most = 1,
+         .options = QStringList{u"field"_s} + edit,
+         .handler = &EditCommand::parse<Edit::Action::Edit>,
+         .scope = Scopes::change},
+        {.name = u"weight"_s,
+         .arguments = u"NAME N"_s,
+         .summary = tr("set the weight of a service's instances"),
+         .text = tr(
+             "Writes N as the framework expects it. Weight 0 is refused where it means the default "
+             "weight. Output and exit statuses are those of edit."),
+         .least = 2,
+         .most = 2,
+         .options = edit,
+         .handler = &EditCommand::parse<Edit::Action::Weight>,
+         .scope = Scopes::change,
+         .traits = CommandInfo::TakesWeight},
+        {.name = u"drain"_s,
+         .arguments = u"NAME"_s,
+         .summary = tr("take a service's instances out of traffic"),
+         .text =
+             tr("Without --url, drains all instances of NAME. The previous value is stored on this "
+                "machine first, for undrain and etcd-registry-browser. Output and exit statuses "
+                "are "
+                "those of edit.")
              + u'\n'
              + tr("With --where, drains the matching instances that allow it. NAME is optional "
                   "beside an exact host, such as host=10.4.2.7. The exit status is 1 if nothing "
                   "matches, and 3 if an instance stays in traffic or a registry can't be read."),
-         1, 1, QStringList{u"where"_s} + edit, &FilteredDrainCommand::parse<Edit::Action::Drain>,
-         Scopes::change, CommandInfo::FilterReplacesName},
-        {u"undrain"_s, u"NAME"_s, tr("put drained instances back into traffic"),
-         tr("Restores what drain changed. Output and exit statuses are those of edit.") + u'\n'
-             + tr("--where selects as in drain. The exit status is then 3 if an instance stays "
-                  "drained."),
-         1, 1, QStringList{u"where"_s} + edit, &FilteredDrainCommand::parse<Edit::Action::Undrain>,
-         Scopes::change, CommandInfo::FilterReplacesName},
-        {u"probe"_s, u"NAME"_s, tr("check whether a service's instances are reachable"),
-         tr("Opens a TCP connection to each instance, or requests --path, through the connection's "
-            "proxy or tunnel. Checks 20 at a time, for up to 3 s each, without following redirects "
-            "or sending credentials. The exit status is 0 if all are reachable, else 1.\n"
-            "JSON fields: layout, namespace, name, url, key, reachable, status, ms and message."),
-         1, 1, QStringList{u"url"_s, u"path"_s, u"grpc"_s} + output, ProbeCommand::parse,
-         Scopes::survey},
-        {u"status"_s, u"[NAME]"_s, tr("show the state of each service, worst first"),
-         tr("Covers all detected registries, unless a layout or a namespace is given. A service is "
-            "down if no instance is in traffic. It is degraded if it has lost instances, is "
-            "restarting, has late or broken instances, or has fewer than expected. It is unknown "
-            "if some leases could not be checked.\n"
-            "It finds earlier losses in the stored history and in etcd's past revisions, and "
-            "stores nothing without --record. What they have in common, such as a host, is printed "
-            "on stderr.\n"
-            "The exit status is 0 if all services are healthy. It is 1 if a service is not "
-            "healthy, none is found or the search for registries was incomplete, and 3 if the "
-            "cluster can't be read.\n"
-            "JSON fields: layout, namespace, name, state, instances, late (including expiring), "
-            "unchecked, broken, drained, versions (a count per version), root, expected, "
-            "reasons (an array) and confirmed (false if nothing shows that a change is a "
-            "failure)."),
-         0, 1, QStringList{u"expect"_s, u"record"_s, u"verbose"_s} + output, StatusCommand::parse,
-         Scopes::survey, CommandInfo::PrintsMetrics},
-        {u"wait"_s, u"NAME"_s, tr("wait until a service has the wanted instances"),
-         tr("Finds the service in any detected registry, even if neither exists yet, and continues "
-            "through a failover. Late instances do not count. Without --for, there is no time "
-            "limit; --for 0 checks once.\n"
-            "The exit status is 0 once the condition holds. At the time limit it is 1, or 3 if the "
-            "cluster can't be read. It is 2 if NAME fits several services, or if --gone may have "
-            "misread NAME or the filter.\n"
-            "JSON fields, at every exit status: name, met, matching, others and message."),
-         1, 1,
-         QStringList{u"min"_s, u"where"_s, u"only"_s, u"renewed"_s, u"gone"_s, u"for"_s} + output,
-         WaitCommand::parse, Scopes::gate, CommandInfo::PrintsFailure},
-        {u"dismiss"_s, u"[NAME]"_s, tr("accept a service's losses, or that it is gone"),
-         tr("Ends the alarm for the instances that it has lost so far, here and in the window. "
-            "Later losses count again. An absent service also loses its minimum. Nothing is "
-            "written to etcd. In NAME, * stands for any text. The exit status is 1 if there is "
-            "nothing to dismiss."),
-         0, 1, QStringList{u"baseline"_s, u"permanent"_s, u"undo"_s} + output,
-         ExpectCommand::parseDismiss, Scopes::answer},
-        {u"expect"_s, u"[NAME]"_s, tr("set a service's minimum, or mark it as optional"),
-         tr("The choice is stored on this machine, and applies to status, doctor and the window. "
-            "Nothing is written to etcd. With --optional and --clear, * in NAME stands for any "
-            "text, and also covers future services."),
-         0, 1, QStringList{u"min"_s, u"optional"_s, u"clear"_s, u"print"_s} + output,
-         ExpectCommand::parseExpect, Scopes::answer},
-        {u"list"_s, u"[NAME]"_s, tr("list registered instances"),
-         tr("Prints the service name of each instance in or under the connection's namespace. NAME "
-            "selects one service. On a terminal, prints a table with URLs and, for up to 1,000 "
-            "leases, states and remaining TTLs.\n"
-            "JSON fields with --layout all: layout, namespace, name, url, key, state and "
-            "document.\n"
-            "With --at, prints the instances of a past moment, without states. A revision is read "
-            "from etcd or, if it is "
-            "compacted, from the history. A time must have been recorded. If a registry's "
-            "instances are not known for that "
-            "moment, the exit status is 3."),
-         0, 1, QStringList{u"where"_s, u"at"_s, u"verbose"_s} + output, ListCommand::parse,
-         Scopes::listing},
-        {u"lookup"_s, u"NAME"_s, tr("print a random instance of a service"),
-         tr("A bare NAME is searched only in the connection's namespace: in the native registry, "
-            "then in the others. "
-            "To look in another namespace or below another key prefix, write a path such as "
-            "native/staging/db.\n"
-            "Instances that are out of traffic are skipped. In the native layout, names that "
-            "differ only in punctuation share a key prefix; an exact match of NAME is preferred.\n"
-            "--output url prints only the URL. With --layout all, the JSON object has the same "
-            "fields as in list."),
-         1, 1, QStringList{u"count"_s} + output, LookupCommand::parse, Scopes::lookup,
-         CommandInfo::PrintsUrl},
-        {u"watch"_s, u"[NAME]"_s, tr("print registry events as they happen"),
-         tr("Prints one line per event until SIGINT or SIGTERM. The event \"gone\" means that an "
-            "instance either left or expired; --until accepts it for both.\n"
-            "With --until, the exit status is 0 if the event occurs, and 1 if --for or a signal "
-            "ends the watch first. An instance that is already registered satisfies --until "
-            "joined. Text output omits changes that the layout declares as noise.\n"
-            "JSON fields: time, event, namespace, name, url, key and document. A change adds "
-            "before (the previous document), a returning instance adds awayMs (its absence in "
-            "milliseconds), and --layout all adds layout. A change made from this machine adds "
-            "action: edited, drained, restored or deregistered.")
+         .least = 1,
+         .most = 1,
+         .options = QStringList{u"where"_s} + edit,
+         .handler = &FilteredDrainCommand::parse<Edit::Action::Drain>,
+         .scope = Scopes::change,
+         .traits = CommandInfo::FilterReplacesName},
+        {.name = u"undrain"_s,
+         .arguments = u"NAME"_s,
+         .summary = tr("put drained instances back into traffic"),
+         .text = tr("Restores what drain changed. Output and exit statuses are those of edit.")
+                 + u'\n'
+                 + tr("--where selects as in drain. The exit status is then 3 if an instance stays "
+                      "drained."),
+         .least = 1,
+         .most = 1,
+         .options = QStringList{u"where"_s} + edit,
+         .handler = &FilteredDrainCommand::parse<Edit::Action::Undrain>,
+         .scope = Scopes::change,
+         .traits = CommandInfo::FilterReplacesName},
+        {.name = u"probe"_s,
+         .arguments = u"NAME"_s,
+         .summary = tr("check whether a service's instances are reachable"),
+         .text = tr(
+             "Opens a TCP connection to each instance, or requests --path, through the "
+             "connection's "
+             "proxy or tunnel. Checks 20 at a time, for up to 3 s each, without following "
+             "redirects "
+             "or sending credentials. The exit status is 0 if all are reachable, else 1.\n"
+             "JSON fields: layout, namespace, name, url, key, reachable, status, ms and message."),
+         .least = 1,
+         .most = 1,
+         .options = QStringList{u"url"_s, u"path"_s, u"grpc"_s} + output,
+         .handler = ProbeCommand::parse,
+         .scope = Scopes::survey},
+        {.name = u"status"_s,
+         .arguments = u"[NAME]"_s,
+         .summary = tr("show the state of each service, worst first"),
+         .text = tr(
+             "Covers all detected registries, unless a layout or a namespace is given. A service "
+             "is "
+             "down if no instance is in traffic. It is degraded if it has lost instances, is "
+             "restarting, has late or broken instances, or has fewer than expected. It is unknown "
+             "if some leases could not be checked.\n"
+             "It finds earlier losses in the stored history and in etcd's past revisions, and "
+             "stores nothing without --record. What they have in common, such as a host, is "
+             "printed "
+             "on stderr.\n"
+             "The exit status is 0 if all services are healthy. It is 1 if a service is not "
+             "healthy, none is found or the search for registries was incomplete, and 3 if the "
+             "cluster can't be read.\n"
+             "JSON fields: layout, namespace, name, state, instances, late (including expiring), "
+             "unchecked, broken, drained, versions (a count per version), root, expected, "
+             "reasons (an array) and confirmed (false if nothing shows that a change is a "
+             "failure)."),
+         .most = 1,
+         .options = QStringList{u"expect"_s, u"record"_s, u"verbose"_s} + output,
+         .handler = StatusCommand::parse,
+         .scope = Scopes::survey,
+         .traits = CommandInfo::PrintsMetrics},
+        {.name = u"wait"_s,
+         .arguments = u"NAME"_s,
+         .summary = tr("wait until a service has the wanted instances"),
+         .text = tr(
+             "Finds the service in any detected registry, even if neither exists yet, and "
+             "continues "
+             "through a failover. Late instances do not count. Without --for, there is no time "
+             "limit; --for 0 checks once.\n"
+             "The exit status is 0 once the condition holds. At the time limit it is 1, or 3 if "
+             "the "
+             "cluster can't be read. It is 2 if NAME fits several services, or if --gone may have "
+             "misread NAME or the filter.\n"
+             "JSON fields, at every exit status: name, met, matching, others and message."),
+         .least = 1,
+         .most = 1,
+         .options = QStringList{u"min"_s, u"where"_s, u"only"_s, u"renewed"_s, u"gone"_s, u"for"_s}
+                    + output,
+         .handler = WaitCommand::parse,
+         .scope = Scopes::gate,
+         .traits = CommandInfo::PrintsFailure},
+        {.name = u"dismiss"_s,
+         .arguments = u"[NAME]"_s,
+         .summary = tr("accept a service's losses, or that it is gone"),
+         .text =
+             tr("Ends the alarm for the instances that it has lost so far, here and in the window. "
+                "Later losses count again. An absent service also loses its minimum. Nothing is "
+                "written to etcd. In NAME, * stands for any text. The exit status is 1 if there is "
+                "nothing to dismiss."),
+         .most = 1,
+         .options = QStringList{u"baseline"_s, u"permanent"_s, u"undo"_s} + output,
+         .handler = ExpectCommand::parseDismiss,
+         .scope = Scopes::answer},
+        {.name = u"expect"_s,
+         .arguments = u"[NAME]"_s,
+         .summary = tr("set a service's minimum, or mark it as optional"),
+         .text = tr(
+             "The choice is stored on this machine, and applies to status, doctor and the window. "
+             "Nothing is written to etcd. With --optional and --clear, * in NAME stands for any "
+             "text, and also covers future services."),
+         .most = 1,
+         .options = QStringList{u"min"_s, u"optional"_s, u"clear"_s, u"print"_s} + output,
+         .handler = ExpectCommand::parseExpect,
+         .scope = Scopes::answer},
+        {.name = u"list"_s,
+         .arguments = u"[NAME]"_s,
+         .summary = tr("list registered instances"),
+         .text = tr(
+             "Prints the service name of each instance in or under the connection's namespace. "
+             "NAME "
+             "selects one service. On a terminal, prints a table with URLs and, for up to 1,000 "
+             "leases, states and remaining TTLs.\n"
+             "JSON fields with --layout all: layout, namespace, name, url, key, state and "
+             "document.\n"
+             "With --at, prints the instances of a past moment, without states. A revision is read "
+             "from etcd or, if it is "
+             "compacted, from the history. A time must have been recorded. If a registry's "
+             "instances are not known for that "
+             "moment, the exit status is 3."),
+         .most = 1,
+         .options = QStringList{u"where"_s, u"at"_s, u"verbose"_s} + output,
+         .handler = ListCommand::parse,
+         .scope = Scopes::listing},
+        {.name = u"lookup"_s,
+         .arguments = u"NAME"_s,
+         .summary = tr("print a random instance of a service"),
+         .text = tr(
+             "A bare NAME is searched only in the connection's namespace: in the native registry, "
+             "then in the others. "
+             "To look in another namespace or below another key prefix, write a path such as "
+             "native/staging/db.\n"
+             "Instances that are out of traffic are skipped. In the native layout, names that "
+             "differ only in punctuation share a key prefix; an exact match of NAME is preferred.\n"
+             "--output url prints only the URL. With --layout all, the JSON object has the same "
+             "fields as in list."),
+         .least = 1,
+         .most = 1,
+         .options = QStringList{u"count"_s} + output,
+         .handler = LookupCommand::parse,
+         .scope = Scopes::lookup,
+         .traits = CommandInfo::PrintsUrl},
+        {.name = u"watch"_s,
+         .arguments = u"[NAME]"_s,
+         .summary = tr("print registry events as they happen"),
+         .text =
+             tr("Prints one line per event until SIGINT or SIGTERM. The event \"gone\" means that "
+                "an "
+                "instance either left or expired; --until accepts it for both.\n"
+                "With --until, the exit status is 0 if the event occurs, and 1 if --for or a "
+                "signal "
+                "ends the watch first. An instance that is already registered satisfies --until "
+                "joined. Text output omits changes that the layout declares as noise.\n"
+                "JSON fields: time, event, namespace, name, url, key and document. A change adds "
+                "before (the previous document), a returning instance adds awayMs (its absence in "
+                "milliseconds), and --layout all adds layout. A change made from this machine adds "
+                "action: edited, drained, restored or deregistered.")
              + u'\n'
              + tr("With --expect, a change in a service's state is an event too: down, degraded or "
                   "healthy. Its JSON has time, event and the fields of status."),
-         0, 1,
-         QStringList{u"for"_s, u"until"_s, u"full"_s, u"record"_s, u"share"_s, u"expect"_s,
-                     u"metrics"_s, u"targets"_s, u"verbose"_s}
-             + output,
-         WatchCommand::parse, Scopes::events},
-        {u"history"_s, u"[NAME]"_s, tr("print past registry events"),
-         tr("First adds to the history what happened since the last recording, as far as etcd can "
-            "replay it without a long delay to writes. Then prints one line per event, the oldest "
-            "first, from all detected registries. Incidents, deploys and gaps are reported on "
-            "stderr. The exit status is "
-            "1 if there is no event.\n"
-            "JSON fields: those of watch, and revision. etcd stores no times, so time is null for "
-            "an event that was not "
-            "observed; earliest and latest then give its bounds, if known. Inside a gap, the "
-            "revision of a departure is null too. An event that only the shared history has adds "
-            "shared, and its secrets are masked."),
-         0, 1, QStringList{u"since"_s, u"url"_s, u"full"_s, u"yes"_s} + output,
-         HistoryCommand::parse, Scopes::survey},
-        {u"members"_s, u""_s, tr("list cluster members and their health"),
-         tr("Prints a row for each advertised client URL, and for any other host in the connection "
-            "string. An unreachable member is reported under STATUS and does not fail the "
-            "command."),
-         0, 0, output, MembersCommand::parse, Scopes::cluster},
-        {u"detect"_s, u"[PREFIX]"_s, tr("detect the service registries in a cluster"),
-         tr("Samples keys from across the cluster. With --json, prints the values to pass to "
-            "--layout and --root.\n"
-            "--print and --save make a layout file for the inferred registry, or for the keys "
-            "under PREFIX.\n"
-            "With PREFIX, you can correct the guess. A SOURCE is the number of a key segment, from "
-            "1, or the dotted path of a field, such as ports.tcp.0."),
-         0, 1,
-         QStringList{u"print"_s, u"save"_s, u"writable"_s, u"service-from"_s, u"host-from"_s,
-                     u"port-from"_s, u"split-at"_s, u"noise"_s, u"yes"_s}
-             + output,
-         DetectCommand::parse, Scopes::cluster, CommandInfo::TakesPrefix},
-        {u"layouts"_s,
-         {},
-         tr("list the supported registry layouts"),
-         tr("Shows the names that --layout accepts, and which layouts are writable. Add your own "
-            "as files in ~/.local/share/etcd-registry-browser/layouts."),
-         0,
-         0,
-         output,
-         listLayouts},
-        {u"doctor"_s, u""_s, tr("diagnose registry, cluster and connection problems"),
-         tr("Prints one line per finding. No data is changed: write access is tested with writes "
-            "that cannot succeed.\n"
-            "In a pipe, examines only the native registry, unless that is empty.\n"
-            "The exit status is 0 if no problem is found, 1 if there are warnings or errors, and 3 "
-            "if no node is reachable."),
-         0, 0, QStringList{u"expect"_s, u"verbose"_s} + output, DoctorCommand::parse,
-         Scopes::diagnosis},
-        {u"export"_s, u"[NAME]"_s, tr("export instances as JSON lines"),
-         tr("Prints one JSON object per instance, with its key, TTL in seconds and document, and "
-            "its layout unless that is native. The v2 API does not report the original TTL, so the "
-            "remaining TTL or the connection's is used, whichever is longer. Invalid values, and "
-            "keys that are not UTF-8, are skipped and counted on stderr."),
-         0, 1, QStringList{u"at"_s}, ExportCommand::parse, Scopes::backup},
-        {u"import"_s,
-         u"FILE"_s,
-         tr("register exported instances and keep them alive"),
-         tr("Reads FILE (- for stdin) and runs until SIGINT or SIGTERM, then deregisters the "
-            "instances. Permanent keys stay permanent. A key on another client's lease is skipped, "
-            "and is not deleted on exit.\n"
-            "FILE is the output of export, list --json, watch --json or etcdctl get -w json, and "
-            "may be indented.\n"
-            "Each instance keeps its layout, unless --layout converts it to another.\n"
-            "If the connection has a namespace, all instances must be in or under it."),
-         1,
-         1,
-         QStringList{u"write-only"_s, u"let-go"_s, u"no-take-over"_s},
-         parseImport,
-         Scopes::own,
-         {},
-         {},
-         true},
-        {u"diff"_s,
-         u"A B"_s,
-         tr("compare two clusters, export files or moments by service"),
-         tr("A side is an export file (- for stdin), now for the current connection, profile:NAME "
-            "for a saved one, or a connection string. Begin that with http:// or https://, unless "
-            "it has an IP address and a port, or the port 2379.\n"
-            "A moment of the current connection is rev:N, an age (90m) or a time (18:02), as for "
-            "list --at. The history is only read.\n"
-            "Shows services that only one side has, and those whose instance counts, versions or "
-            "fields differ. A cluster is compared with all detected registries, unless a layout is "
-            "given or its connection has a namespace.\n"
-            "The exit status is 0 if the sides are equal, 1 if they differ, and 3 if a cluster "
-            "can't be read or a side is incomplete or out of date.\n"
-            "JSON fields: layout, namespace, name, differences, a, b, fields and instances."),
-         2,
-         2,
-         QStringList{u"addresses"_s, u"namespace"_s, u"ignore"_s} + output,
-         DiffCommand::parse,
-         Scopes::own,
-         CommandInfo::TakesConnections,
-         {},
-         true},
-        {u"copy-as"_s,
-         u"FORMAT NAME"_s,
-         tr("print commands that recreate a service's instances"),
-         tr("FORMAT is one of %1. Passwords are omitted: set PASSWORD before running the commands.")
-             .arg(copyFormatNames().join(u", "_s)),
-         2,
-         2,
-         QStringList{u"url"_s},
-         CopyAsCommand::parse,
-         Scopes::copy,
-         {},
-         copyFormatNames()},
-        {u"profiles"_s,
-         {},
-         tr("list saved connections"),
-         tr("Shows the connections saved in etcd-registry-browser, for use with --profile. Saved "
-            "passwords are in the system keychain."),
-         0,
-         0,
-         output,
-         listProfiles},
-        {u"completion"_s,
-         u"SHELL"_s,
-         tr("generate shell completion"),
-         tr("SHELL is bash, zsh or fish. For zsh, save it as _etcd-registry in a folder of fpath. "
-            "For bash: source <(etcd-registry completion bash)"),
-         1,
-         1,
-         {},
-         printCompletion,
-         {},
-         CommandInfo::PrintsCode,
-         {u"bash"_s, u"zsh"_s, u"fish"_s}},
-        {u"manual"_s,
-         {},
-         tr("generate the manual page (view it with man -l -)"),
-         {},
-         0,
-         0,
-         {},
-         printManual,
-         {},
-         {CommandInfo::PrintsCode, CommandInfo::IgnoresOptions}},
-        {u"help"_s,
-         u"[COMMAND]"_s,
-         tr("show general help, or help for a command"),
-         {},
-         0,
-         1,
-         {},
-         printHelp},
+         .most = 1,
+         .options = QStringList{u"for"_s, u"until"_s, u"full"_s, u"record"_s, u"share"_s,
+                                u"expect"_s, u"metrics"_s, u"targets"_s, u"verbose"_s}
+                    + output,
+         .handler = WatchCommand::parse,
+         .scope = Scopes::events},
+        {.name = u"history"_s,
+         .arguments = u"[NAME]"_s,
+         .summary = tr("print past registry events"),
+         .text = tr(
+             "First adds to the history what happened since the last recording, as far as etcd can "
+             "replay it without a long delay to writes. Then prints one line per event, the oldest "
+             "first, from all detected registries. Incidents, deploys and gaps are reported on "
+             "stderr. The exit status is "
+             "1 if there is no event.\n"
+             "JSON fields: those of watch, and revision. etcd stores no times, so time is null for "
+             "an event that was not "
+             "observed; earliest and latest then give its bounds, if known. Inside a gap, the "
+             "revision of a departure is null too. An event that only the shared history has adds "
+             "shared, and its secrets are masked."),
+         .most = 1,
+         .options = QStringList{u"since"_s, u"url"_s, u"full"_s, u"yes"_s} + output,
+         .handler = HistoryCommand::parse,
+         .scope = Scopes::survey},
+        {.name = u"members"_s,
+         .summary = tr("list cluster members and their health"),
+         .text = tr("Prints a row for each advertised client URL, and for any other host in the "
+                    "connection "
+                    "string. An unreachable member is reported under STATUS and does not fail the "
+                    "command."),
+         .options = output,
+         .handler = MembersCommand::parse,
+         .scope = Scopes::cluster},
+        {.name = u"detect"_s,
+         .arguments = u"[PREFIX]"_s,
+         .summary = tr("detect the service registries in a cluster"),
+         .text =
+             tr("Samples keys from across the cluster. With --json, prints the values to pass to "
+                "--layout and --root.\n"
+                "--print and --save make a layout file for the inferred registry, or for the keys "
+                "under PREFIX.\n"
+                "With PREFIX, you can correct the guess. A SOURCE is the number of a key segment, "
+                "from "
+                "1, or the dotted path of a field, such as ports.tcp.0."),
+         .most = 1,
+         .options = QStringList{u"print"_s, u"save"_s, u"writable"_s, u"service-from"_s,
+                                u"host-from"_s, u"port-from"_s, u"split-at"_s, u"noise"_s, u"yes"_s}
+                    + output,
+         .handler = DetectCommand::parse,
+         .scope = Scopes::cluster,
+         .traits = CommandInfo::TakesPrefix},
+        {.name = u"layouts"_s,
+         .summary = tr("list the supported registry layouts"),
+         .text = tr(
+             "Shows the names that --layout accepts, and which layouts are writable. Add your own "
+             "as files in ~/.local/share/etcd-registry-browser/layouts."),
+         .options = output,
+         .handler = listLayouts},
+        {.name = u"doctor"_s,
+         .summary = tr("diagnose registry, cluster and connection problems"),
+         .text = tr(
+             "Prints one line per finding. No data is changed: write access is tested with writes "
+             "that cannot succeed.\n"
+             "In a pipe, examines only the native registry, unless that is empty.\n"
+             "The exit status is 0 if no problem is found, 1 if there are warnings or errors, and "
+             "3 "
+             "if no node is reachable."),
+         .options = QStringList{u"expect"_s, u"verbose"_s} + output,
+         .handler = DoctorCommand::parse,
+         .scope = Scopes::diagnosis},
+        {.name = u"export"_s,
+         .arguments = u"[NAME]"_s,
+         .summary = tr("export instances as JSON lines"),
+         .text = tr(
+             "Prints one JSON object per instance, with its key, TTL in seconds and document, and "
+             "its layout unless that is native. The v2 API does not report the original TTL, so "
+             "the "
+             "remaining TTL or the connection's is used, whichever is longer. Invalid values, and "
+             "keys that are not UTF-8, are skipped and counted on stderr."),
+         .most = 1,
+         .options = QStringList{u"at"_s},
+         .handler = ExportCommand::parse,
+         .scope = Scopes::backup},
+        {.name = u"import"_s,
+         .arguments = u"FILE"_s,
+         .summary = tr("register exported instances and keep them alive"),
+         .text = tr(
+             "Reads FILE (- for stdin) and runs until SIGINT or SIGTERM, then deregisters the "
+             "instances. Permanent keys stay permanent. A key on another client's lease is "
+             "skipped, "
+             "and is not deleted on exit.\n"
+             "FILE is the output of export, list --json, watch --json or etcdctl get -w json, and "
+             "may be indented.\n"
+             "Each instance keeps its layout, unless --layout converts it to another.\n"
+             "If the connection has a namespace, all instances must be in or under it."),
+         .least = 1,
+         .most = 1,
+         .options = QStringList{u"write-only"_s, u"let-go"_s, u"no-take-over"_s},
+         .handler = parseImport,
+         .scope = Scopes::own,
+         .file = true},
+        {.name = u"diff"_s,
+         .arguments = u"A B"_s,
+         .summary = tr("compare two clusters, export files or moments by service"),
+         .text = tr(
+             "A side is an export file (- for stdin), now for the current connection, profile:NAME "
+             "for a saved one, or a connection string. Begin that with http:// or https://, unless "
+             "it has an IP address and a port, or the port 2379.\n"
+             "A moment of the current connection is rev:N, an age (90m) or a time (18:02), as for "
+             "list --at. The history is only read.\n"
+             "Shows services that only one side has, and those whose instance counts, versions or "
+             "fields differ. A cluster is compared with all detected registries, unless a layout "
+             "is "
+             "given or its connection has a namespace.\n"
+             "The exit status is 0 if the sides are equal, 1 if they differ, and 3 if a cluster "
+             "can't be read or a side is incomplete or out of date.\n"
+             "JSON fields: layout, namespace, name, differences, a, b, fields and instances."),
+         .least = 2,
+         .most = 2,
+         .options = QStringList{u"addresses"_s, u"namespace"_s, u"ignore"_s} + output,
+         .handler = DiffCommand::parse,
+         .scope = Scopes::own,
+         .traits = CommandInfo::TakesConnections,
+         .file = true},
+        {.name = u"copy-as"_s,
+         .arguments = u"FORMAT NAME"_s,
+         .summary = tr("print commands that recreate a service's instances"),
+         .text = tr("FORMAT is one of %1. Passwords are omitted: set PASSWORD before running the "
+                    "commands.")
+                     .arg(copyFormatNames().join(u", "_s)),
+         .least = 2,
+         .most = 2,
+         .options = QStringList{u"url"_s},
+         .handler = CopyAsCommand::parse,
+         .scope = Scopes::copy,
+         .choices = copyFormatNames()},
+        {.name = u"profiles"_s,
+         .summary = tr("list saved connections"),
+         .text = tr(
+             "Shows the connections saved in etcd-registry-browser, for use with --profile. Saved "
+             "passwords are in the system keychain."),
+         .options = output,
+         .handler = listProfiles},
+        {.name = u"completion"_s,
+         .arguments = u"SHELL"_s,
+         .summary = tr("generate shell completion"),
+         .text = tr(
+             "SHELL is bash, zsh or fish. For zsh, save it as _etcd-registry in a folder of fpath. "
+             "For bash: source <(etcd-registry completion bash)"),
+         .least = 1,
+         .most = 1,
+         .handler = printCompletion,
+         .traits = CommandInfo::PrintsCode,
+         .choices = {u"bash"_s, u"zsh"_s, u"fish"_s}},
+        {.name = u"manual"_s,
+         .summary = tr("generate the manual page (view it with man -l -)"),
+         .handler = printManual,
+         .traits = {CommandInfo::PrintsCode, CommandInfo::IgnoresOptions}},
+        {.name = u"help"_s,
+         .arguments = u"[COMMAND]"_s,
+         .summary = tr("show general help, or help for a command"),
+         .most = 1,
+         .handler = printHelp},
     };
     return table;
 }

@@ -19,8 +19,8 @@ namespace EtcdRegistry::Cli {
 struct OptionInfo
 {
     QString name;
-    QString letter; ///< empty: none
-    QString value;  ///< its name in help, as "PORT"; empty: a switch
+    QString letter = {}; ///< empty: none
+    QString value = {};  ///< its name in help, as "PORT"; empty: a switch
     QString text;
     QStringList choices = {};             ///< all allowed values; empty: any
     QString preset = {};                  ///< the value if the option is not given
@@ -50,11 +50,11 @@ struct CommandInfo
     };
 
     QString name;
-    QString arguments; ///< "NAME [-- COMMAND...]"
-    QString summary;   ///< one line
-    QString text;      ///< further sentences; a line break begins a paragraph
-    int least, most;   ///< number of arguments
-    QStringList options;
+    QString arguments = {};  ///< "NAME [-- COMMAND...]"
+    QString summary;         ///< one line
+    QString text = {};       ///< further sentences; a line break begins a paragraph
+    int least = 0, most = 0; ///< number of arguments
+    QStringList options = {};
     std::variant<Parse, Print> handler;
     CommandScope scope = {};
     QFlags<Trait> traits = {};
