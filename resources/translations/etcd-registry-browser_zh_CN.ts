@@ -2878,8 +2878,8 @@ JSON fields: those of watch, and revision. etcd stores no times, so time is null
 JSON 字段：watch 的各字段，以及 revision。etcd 不存储时间，因此未被观察到的事件的 time 为 null；若已知其范围，则由 earliest 和 latest 给出。在缺口之内，实例消失事件的 revision 也为 null。仅共享历史中才有的事件会增加 shared 字段，其中的敏感信息已被隐藏。</translation>
     </message>
     <message>
-        <source>With --record, also leave the history in etcd, where every window and command finds it. The exit status is 3 without v3 or the permission.</source>
-        <translation>与 --record 一起使用，将历史同时保存到 etcd 中，供所有窗口和命令读取。没有 v3 或没有权限时，退出状态为 3。</translation>
+        <source>With --record, also leave the history in etcd, where windows, status and history find it. The exit status is 3 without v3 or the permission.</source>
+        <translation>与 --record 一起使用，将历史同时保存到 etcd 中，供窗口、status 和 history 读取。没有 v3 或没有权限时，退出状态为 3。</translation>
     </message>
     <message>
         <source>With --where, drains the matching instances that allow it. NAME is optional beside an exact host, such as host=10.4.2.7. The exit status is 1 if nothing matches, and 3 if an instance stays in traffic or a registry can&apos;t be read.</source>
@@ -14645,8 +14645,8 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>大小上限(&amp;A)</translation>
     </message>
     <message>
-        <source>Per cluster. The oldest entries are deleted first.</source>
-        <translation>按集群计算。最旧的条目最先删除。</translation>
+        <source>Per cluster. At this size, old entries are deleted.</source>
+        <translation>按集群计算。达到此大小时会删除旧条目。</translation>
     </message>
     <message>
         <source>&amp;Delete entries</source>

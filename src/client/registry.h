@@ -31,8 +31,7 @@ namespace EtcdRegistry {
 /// it arrives. The client uses no more memory than for a listing of 256 MiB or of a million
 /// instances, and no error quotes more than a thousand characters of a response. There is one
 /// exception: Qt buffers the head of an HTTP response, and the body of a 401, without a size limit.
-/// Only time ends these: the deadline, 30 s for authentication, and 15 s for a listing, or three
-/// deadlines if that is longer. Without gRPC, a listing therefore has to begin within that time.
+/// Only time ends these: the deadline, 30 s for authentication, and a minute for a listing.
 ///
 /// A Service carries its whole namespace, while list() and lookup() look below the connection's. A
 /// service of another layout than the connection's is held and written in that one, as if it were
