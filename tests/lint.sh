@@ -12,9 +12,12 @@ cd "$(dirname "$0")/.."
 
 if [ "${1-}" = --format ]; then
     if clang-format --version 2>/dev/null | grep -q 'version 14\.'; then
-        git ls-files -z '*.cpp' '*.h' | xargs -0 clang-format --dry-run -Werror
+        git ls-files -z '*.cpp' '*.h' | xargs -0 clang-format --dry-run -Werror || {
+            echo "To fix the formatting: git ls-files '*.cpp' '*.h' | xargs clang-format -i" >&2
+            exit 1
+        }
     else
-        echo "The formatting was NOT checked. Put clang-format 14 in PATH." >&2
+        echo "The formatting was NOT checked. Put clang-format 14 in PATH; on Debian 12, run installer/setup.sh --lint." >&2
         [ -z "${CI-}" ] || exit 1
     fi
     exit 0

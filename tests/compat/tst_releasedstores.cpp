@@ -573,8 +573,10 @@ void TestReleasedStores::keepsTheScenarioAndTable()
     Session session(*ConnectionString::parse(etcd.connectionString()));
     session.storeServicesIn(released.data.filePath(u"services"_s), ServiceFile::Access::ReadWrite);
     session.start();
-    InstanceTable now{.columns = std::vector<int>(InstanceColumn::count() + 2), .fields = fields};
+    // The columns that those releases had, and two fields
+    InstanceTable now{.columns = std::vector<int>(InstanceColumn::Store + 1), .fields = fields};
     std::iota(now.columns.begin(), now.columns.end(), 0);
+    now.columns.insert(now.columns.end(), {InstanceColumn::count(), InstanceColumn::count() + 1});
     const auto exported = [&] {
         now.rows = session.update()->rows;
         now.now = session.now();

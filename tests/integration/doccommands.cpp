@@ -69,6 +69,7 @@ QMap<QString, QString> DocCommands::exemptions()
             {u"./installer/demo.sh"_s, u"installs packages and builds"_s},
             {u"./installer/setup.sh"_s, u"installs packages"_s},
             {u"./tests/bench.sh"_s, u"builds and runs benchmarks"_s},
+            {u"./tests/lint.sh --format"_s, u"is a step of .ci/run"_s},
             {u"./tests/pictures.sh --manual"_s, u"overwrites files in the checkout"_s},
             {u"./tests/run.sh"_s, u"runs this test"_s},
             {u"SEED=7 MONKEY_SECONDS=300 ./tests/run.sh "_s, u"runs other tests"_s},

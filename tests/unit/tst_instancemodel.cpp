@@ -22,6 +22,15 @@ QString textAt(const InstanceModel &model, int row, int column)
     return model.index(row, column).data().toString();
 }
 
+/// -1: there is none.
+int columnTitled(const InstanceModel &model, const QString &title)
+{
+    int column = model.columnCount() - 1;
+    while (column >= 0 && model.headerData(column, Qt::Horizontal, Qt::DisplayRole) != title)
+        --column;
+    return column;
+}
+
 } // namespace
 
 class TestInstanceModel : public QObject
@@ -95,7 +104,7 @@ void TestInstanceModel::showsWhatIsKnown()
              model.headerData(InstanceModel::UpFor, Qt::Horizontal, Qt::ToolTipRole));
     QCOMPARE(textAt(model, 0, InstanceModel::LivesOn), u"5 s"_s);
     QCOMPARE(textAt(model, 0, InstanceModel::LastBeat), u"5 s"_s);
-    QCOMPARE(textAt(model, 0, InstanceModel::Store), u"v2"_s);
+    QCOMPARE(textAt(model, 0, columnTitled(model, u"API"_s)), u"v2"_s);
     QCOMPARE(model.index(0, 0).data(InstanceModel::LifeRole).toDouble(), 0.5);
 
     const Rows later = continuedRows(
