@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 // clazy:excludeall=lambda-in-connect,use-static-qregularexpression
 #include "cli.h"
+#include "etcd/leaseid.h"
 #include "etcdcluster.h"
 #include "files.h"
 #include "layout/layouts.h"
@@ -10,6 +11,7 @@
 #include "model/history/historyfile.h"
 #include "model/history/journaltable.h"
 #include "model/history/report.h"
+#include "model/history/storedevents.h"
 #include "model/items/instanceexport.h"
 #include "model/rows/instancecolumn.h"
 #include "model/session/ownrecords.h"
@@ -78,10 +80,10 @@ struct ReleasedHome
             install("own-keys.json", u"services/own-keys.json"_s);
         if (release == "1.4.0"_ba)
             install("fleet.json", u"layouts/fleet.json"_s);
-        if (number >= QVersionNumber(1, 2)) {
+        if (number >= QVersionNumber(1, 2) && number < QVersionNumber(1, 5))
             install("acme.json", u"layouts/acme.json"_s);
+        if (number >= QVersionNumber(1, 2))
             install("own-exits.json", u"services/own-exits.json"_s);
-        }
         history = install("history.sqlite", u"etcd-registry-browser/journal/%1.sqlite"_s.arg(name));
         services = install("services.json", u"services/%1.json"_s.arg(name));
         install("edits.json", u"services/edits/%1.json"_s.arg(name));
@@ -194,6 +196,7 @@ private Q_SLOTS:
     void opensTheVerdictsOfRelease140();
     void opensTheHistoryAndLayoutsOfRelease140();
     void opensTheNewFormatsOfRelease140();
+    void opensTheNewFormatsOfRelease150();
     void importsExportsAndScenarios();
     void opensSettingsAndConnections();
     void keepsEveryOption();
@@ -269,14 +272,16 @@ void TestReleasedStores::opensTheVerdictsOfRelease110()
 
 /// `finished`: services whose series remain only in a watch that saw them end.
 static void compareMetrics(const ReleasedHome &released, const QByteArray &endpoint,
-                           qsizetype lineCount, const QByteArrayList &finished = {})
+                           qsizetype lineCount, const QByteArrayList &finished = {},
+                           const QStringList &more = {})
 {
     const EtcdCluster &etcd = released.etcd;
     const char *release = released.release;
     const QString metrics = released.home.filePath(u"m.prom"_s);
     const QString targets = released.home.filePath(u"t.json"_s);
-    Cli watch({u"-e"_s, etcd.connectionString(), u"watch"_s, u"--metrics"_s, metrics,
-               u"--targets"_s, targets});
+    Cli watch(QStringList{u"-e"_s, etcd.connectionString(), u"watch"_s, u"--metrics"_s, metrics,
+                          u"--targets"_s, targets}
+              + more);
     watch.start();
     const QByteArrayList lines =
         bytesInFile(sample("metrics.prom", release))
@@ -674,6 +679,51 @@ void TestReleasedStores::opensTheNewFormatsOfRelease140()
              exported);
 }
 
+void TestReleasedStores::opensTheNewFormatsOfRelease150()
+{
+    ReleasedHome released;
+    const EtcdCluster &etcd = released.etcd;
+    QVERIFY2(released.restore("1.5.0"), qPrintable(etcd.error())); // its store is compacted
+    const QString services = released.data.filePath(u"services"_s);
+    QCOMPARE(troubled(etcd), u"db down,payment down"_s); // db was deleted at another address
+    const QString exitsFile = services + "/own-exits.json"_L1;
+    QCOMPARE(saveFile(exitsFile, bytesInFile(exitsFile).replace("localhost:42150  ",
+                                                                released.address.toUtf8())),
+             QString());
+    QCOMPARE(
+        verdictsOf(etcd),
+        u"cache healthy 1/1, feed healthy 1/1, payment down 0/1, trial healthy 1/1, web healthy 2/1"_s);
+    QCOMPARE(eventCounts(etcd, {"joined", "left", "expired"}),
+             (QList<qsizetype>{107, 10, 4, 1, 99}));
+
+    // The size limit has deleted the earlier documents of feed, but not the instance.
+    QVERIFY(run(etcd, u"list --layout kratos --at rev:50"_s).contains("feed\n"));
+    Cli thinned({u"-e"_s, etcd.connectionString(), u"export"_s, u"--layout"_s, u"kratos"_s,
+                 u"--at"_s, u"rev:50"_s});
+    QCOMPARE(thinned.run().status(), 3);
+    QVERIFY(run(etcd, u"export --layout kratos --at rev:150"_s).contains(R"("load":"137")"));
+    Database database(released.history, Database::Mode::ReadOnly);
+    const HistorySource kratos{RegistryId(Api::V3, u"kratos"_s), u"/microservices/"_s};
+    QCOMPARE(storedTtls(Feed::current(database, kratos)).value({kratos.registry, {}, u"payment"_s}),
+             std::chrono::seconds(4));
+
+    const Result<OwnExits> exits = readOwnExits(services, {released.id, {released.address}});
+    QVERIFY(exits);
+    QCOMPARE(exits->size(), 4);
+    const OwnExit cart = exits->value(u"/microservices/cart/3"_s);
+    QCOMPARE(cart.lease, 7587900025538781452);
+    QCOMPARE(cart.deletion, (OwnExit::Deletion{Api::V3, 4, false}));
+    QCOMPARE(readOwnExits(services, {released.id + 1, {}})->size(), 0);
+    QVERIFY(
+        markOf(exits->value(u"services/rehearsal/b8529f370bcc60df380ff6bd96a03168d4e1f2c4"_s).lease)
+            .isSimulated);
+
+    compareMetrics(released, "127.0.0.1:42150", 119, {"cart", "db", "rehearsal", "trial2"},
+                   {u"--record"_s, u"--share"_s});
+    const QByteArray result = run(etcd, u"undrain --yes --json --where host=127.9.0.2"_s);
+    QVERIFY2(result.count(R"("result":"done")") == 1, result);
+}
+
 void TestReleasedStores::importsExportsAndScenarios()
 {
     EtcdCluster etcd({.v2 = false});
@@ -735,6 +785,7 @@ void TestReleasedStores::keepsEveryOption()
                                      .append(bytesInFile(sample("options.txt", "1.1.0")))
                                      .append(bytesInFile(sample("options.txt", "1.3.0")))
                                      .append(bytesInFile(sample("options.txt", "1.4.0")))
+                                     .append(bytesInFile(sample("options.txt", "1.5.0")))
                                      .trimmed()
                                      .split('\n');
     QVERIFY(lines.size() > 20);

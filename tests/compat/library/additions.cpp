@@ -54,6 +54,8 @@ static_assert(std::same_as<decltype(Service::isPermanent), bool>);
 static_assert(std::same_as<decltype(Service::restores), bool>);
 static_assert(std::same_as<decltype(Service::yieldsToOwner), bool>);
 static_assert(std::same_as<decltype(Service::abandonedRevision), qint64>);
+static_assert(std::same_as<decltype(Service::isSimulated), bool>);
+static_assert(std::same_as<decltype(ConnectionString::hasLocalHistory), bool>);
 static_assert(std::same_as<decltype(Snapshot::hasLeader), bool>);
 static_assert(std::same_as<decltype(Snapshot::isPartial), bool>);
 static_assert(std::same_as<decltype(LiveInstance::isUnchecked), bool>);
