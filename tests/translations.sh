@@ -51,6 +51,6 @@ for file in resources/translations/*.ts; do
         END { print file ": " missing + 0 " missing"; exit missing > 0 }' "$updated" || status=1
 done
 if [ $status -ne 0 ]; then
-    echo "See docs/development/translating.md for how to update the translations." >&2
+    echo "See RELEASING.md for how to update the translations." >&2
 fi
 exit $status

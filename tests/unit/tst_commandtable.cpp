@@ -272,9 +272,6 @@ static QString reference()
         if (!names.isEmpty())
             text += u"\n[Shared options](#shared-options): %1\n"_s.arg(names.join(u", "));
     }
-    text +=
-        u"\n## Connection string\n\n`%1`\n\n%2\n"_s.arg(connectionSyntax, connectionDescription());
-    text += u"\n[Connections](connections.md#options) lists the options.\n"_s;
     text += u"\n## Environment\n"_s + markdownTable(u"Variable"_s, environmentTable());
     text += u"\n## Exit status\n"_s + markdownTable(u"Status"_s, exitStatusTable());
     text += u"\n## Where each command looks\n\nIf you name neither a layout nor a namespace:\n\n"_s;
