@@ -111,6 +111,7 @@ private Q_SLOTS:
     void sortsAgainAfterChanges();
     void fillsWithoutSorting();
     void newestFilterWins();
+    void unsharedFilterMatchesAlike();
     void goesWhileItIsSorted();
     void worksOnManyAsIfTheyWereFew();
 };
@@ -186,6 +187,26 @@ void TestManyRows::newestFilterWins()
     QCOMPARE(model.rowCount(), 2000);
     QTest::qWait(20);
     QCOMPARE(model.rowCount(), 2000);
+}
+
+void TestManyRows::unsharedFilterMatchesAlike()
+{
+    Rows rows = manyRows(300);
+    edit(rows[7], [](Instance &each) { each.nameSpace.clear(); });
+    edit(rows[9], [](Instance &each) { each.service = u"s1"_s + QChar(0xdc80); }); // not UTF-8
+    const QList<std::pair<QString, qsizetype>> cases{
+        {u"/^s1$/"_s, 60}, {u"/^$/"_s, 1}, {u"!/^n[01]$/"_s, 101}, {u"zone:/^z1.$/"_s, 10}};
+    for (const auto &[text, count] : cases) {
+        const InstanceFilter shared = filterOf(text);
+        const InstanceFilter own = shared.unshared();
+        qsizetype matches = 0;
+        for (const Row &row : std::as_const(rows)) {
+            QCOMPARE(own.matches(row), shared.matches(row));
+            matches += own.matches(row) ? 1 : 0;
+        }
+        QCOMPARE(matches, count);
+        QCOMPARE(own.fault(), QString());
+    }
 }
 
 void TestManyRows::goesWhileItIsSorted()

@@ -248,6 +248,18 @@ InstanceFilter::Pattern::Pattern(const QString &text)
 void InstanceFilter::Pattern::unshare()
 {
     m_regex = QRegularExpression(m_regex.pattern(), m_regex.patternOptions());
+    m_lastMisses.emplace();
+}
+
+bool InstanceFilter::Pattern::isIn(QStringView text) const
+{
+    const bool isRemembered = m_lastMisses && !text.isEmpty(); // an unused place is empty
+    if (isRemembered && (m_lastMisses->front() == text || m_lastMisses->back() == text))
+        return false;
+    const bool isFound = findIn(text).has_value();
+    if (isRemembered && !isFound)
+        m_lastMisses->back() = std::exchange(m_lastMisses->front(), text.toString());
+    return isFound;
 }
 
 bool InstanceFilter::Pattern::isIn(QByteArrayView utf8) const

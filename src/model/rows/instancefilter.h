@@ -8,6 +8,7 @@
 #include <QRegularExpression>
 #include <QString>
 
+#include <array>
 #include <atomic>
 #include <memory>
 #include <optional>
@@ -54,8 +55,8 @@ public:
     /// mostly waits for memory. Call it before matches() of row `i`.
     static void fetchAhead(const Rows &rows, qsizetype i);
 
-    /// A copy for a thread that filters many rows. Plain copies share each regular expression's
-    /// lock, which makes two threads hardly faster than one.
+    /// A copy for one thread only, which filters many rows. Plain copies share each regular
+    /// expression's lock, which makes two threads hardly faster than one.
     InstanceFilter unshared() const;
 
     bool operator==(const InstanceFilter &) const = default;
@@ -94,7 +95,7 @@ private:
         const QRegularExpression &regex() const { return m_regex; }
         /// The start and length of the first match.
         std::optional<std::pair<qsizetype, qsizetype>> findIn(QStringView text) const;
-        bool isIn(QStringView text) const { return findIn(text).has_value(); }
+        bool isIn(QStringView text) const;
         bool isIn(QByteArrayView utf8) const;
         void unshare();
         bool hasGivenUp() const { return m_hasGivenUp && *m_hasGivenUp; }
@@ -107,6 +108,8 @@ private:
         QString m_text;
         QRegularExpression m_regex;
         std::shared_ptr<std::atomic_bool> m_hasGivenUp;
+        /// Only in an unshared copy. Neighbouring rows have the same service and namespace.
+        mutable std::optional<std::array<QString, 2>> m_lastMisses;
     };
     struct Spelling
     {
