@@ -55,7 +55,7 @@ struct Service
     /// registration is given up, and leaving does not delete the key. Since 1.4.0.
     bool yieldsToOwner = false;
     /// With `restores`, in v3: no real service stands behind it, as in a scenario. Its lease says
-    /// so, and `status` on any machine then takes its departure for no loss. Since 1.5.0.
+    /// so, and its departure is then no loss unless it was seen to expire. Since 1.5.0.
     bool isSimulated = false;
 
     bool operator==(const Service &) const = default;
