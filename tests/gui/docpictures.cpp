@@ -64,13 +64,16 @@ int main(int argc, char *argv[])
     QTest::mouseClick(tabs, Qt::LeftButton, {}, tabs->tabRect(tabs->currentIndex()).center());
     save(window, "document"_L1 + suffix);
     Theme::apply(application, Theme::Scheme::Light);
+    tree->setCurrentIndex(tree->model()->index(0, 0));
+    trigger(u"showHistory"_s);
+    const QSize size = window.size();
+    window.resize(size.width(), 540); // the rest would be empty
+    save(window, "history"_L1 + suffix);
+    window.resize(size);
     if (isChinese)
         return 0;
-    tree->setCurrentIndex(tree->model()->index(0, 0));
     trigger(u"showProblems"_s);
     save(window, u"problems"_s);
-    trigger(u"showHistory"_s);
-    save(window, u"history"_s);
 
     trigger(u"showKeys"_s);
     child(window, u"keySearch"_s)->setText(u"/microservices/checkout/"_s);
@@ -85,7 +88,7 @@ int main(int argc, char *argv[])
     const SourcePicker::Choice tab = child<SourcePicker>(*compare, u"sideA"_s)->choice();
     compare->choose({tab.kind, tab.tab, {}, {.nameSpace = u"shop"_s}},
                     {tab.kind, tab.tab, {}, {.nameSpace = u"shop/eu"_s}});
-    compare->resize(1100, 600);
+    compare->resize(1100, 720);
     save(*compare, u"compare"_s);
     return 0;
 }
