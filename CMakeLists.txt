@@ -1,6 +1,6 @@
 cmake_minimum_required(VERSION 3.21)
 include(${CMAKE_CURRENT_LIST_DIR}/cmake/EtcdRegistryCompiler.cmake)
-project(etcd-registry-browser VERSION 1.4.0 LANGUAGES CXX
+project(etcd-registry-browser VERSION 1.5.0 LANGUAGES CXX
     DESCRIPTION "See every service registered in an etcd cluster")
 
 option(ETCD_REGISTRY_GUI "Build the etcd-registry-browser window" ON)

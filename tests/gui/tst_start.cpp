@@ -52,8 +52,8 @@ private Q_SLOTS:
             QTest::addRow("%s", qPrintable(arguments.join(u' ')))
                 << arguments << code << QByteArray(says);
         };
-        row({u"--version"_s}, 0, "etcd-registry-browser 1.4.0\n");
-        row({u"-v"_s}, 0, "etcd-registry-browser 1.4.0\n");
+        row({u"--version"_s}, 0, "etcd-registry-browser 1.5.0\n");
+        row({u"-v"_s}, 0, "etcd-registry-browser 1.5.0\n");
         row({u"--help"_s}, 0, "--screenshot");
         row({u"--help-all"_s}, 0, "--screenshot");
         row({u"--demo"_s, u"--help"_s}, 0, "--screenshot");
