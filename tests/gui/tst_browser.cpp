@@ -1063,11 +1063,12 @@ void TestBrowser::explainsItsWords()
 void TestBrowser::restoresALayoutWithoutTheRegistryColumn()
 {
     using enum InstanceColumn::Column;
-    QStandardItemModel former(0, InstanceColumn::count() + 1);
+    constexpr int formerCount = Store + 1; // the fixed columns of the releases that saved this
+    QStandardItemModel former(0, formerCount + 1);
     QTreeView saved;
     saved.setModel(&former);
-    saved.header()->moveSection(InstanceColumn::count(), UpFor);
-    saved.setColumnWidth(InstanceColumn::count(), 133);
+    saved.header()->moveSection(formerCount, UpFor);
+    saved.setColumnWidth(formerCount, 133);
     ViewSettings view = m_settings->view(u"former"_s);
     view.instanceFields.set({u"zone"_s});
     view.hasDefaultFields.set(false);

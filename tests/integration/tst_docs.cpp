@@ -340,7 +340,7 @@ static QString exemptionOf(const QString &command)
 void TestDocs::exemptionsAreUsed()
 {
     // Any other language, such as "bash", would hide its commands from commandsRun().
-    const QStringList languages = u"sh text json jsonc cmake cpp yaml"_s.split(u' ');
+    const QStringList languages = u"sh text json jsonc cmake cpp c++ yaml"_s.split(u' ');
     QStringList used;
     for (const auto pages = DocPage::all(); const DocPage &page : pages) {
         for (auto block = page.code.cbegin(); block != page.code.cend(); ++block)

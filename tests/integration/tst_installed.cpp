@@ -64,7 +64,8 @@ private Q_SLOTS:
                           u"-DCMAKE_CXX_FLAGS=-Wall -Wextra -Werror"_s},
               QStringList{u"--build"_s, build}}) {
             const QString failure = failureOf(u"cmake"_s, arguments);
-            QVERIFY2(failure.isEmpty(), qPrintable(failure));
+            // The error is at the end, and QTest cuts a long message.
+            QVERIFY2(failure.isEmpty(), qPrintable(failure.right(900)));
         }
     }
 
