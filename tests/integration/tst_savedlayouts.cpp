@@ -205,13 +205,17 @@ private Q_SLOTS:
                 const QString &service = services.at(i - 1);
                 Json::Fields fields = Json::fields(filled(value, service, i)).value();
                 std::shuffle(names.begin(), names.end(), random);
-                for (const QString &name : names.first(1 + random.bounded(6))) {
+                QStringList added = names.first(1 + random.bounded(6));
+                // Both make it gRPC naming's own document, which wins over an address in the key.
+                if (key.endsWith(":80"_L1) && added.contains("Addr"_L1, Qt::CaseInsensitive))
+                    added.removeOne("Op"_L1);
+                for (const QString &name : std::as_const(added)) {
                     const QString &text = values.at(random.bounded(int(values.size())));
                     fields.insert(random.bounded(int(fields.size()) + 1),
                                   {name, filled(text, service, i)});
                 }
                 QVERIFY(put(filled(key, service, i), Json::object(fields)));
-                written += Json::object(fields).left(300) + '\n';
+                written += Json::object(fields).replace(QByteArray(70000, 'x'), "...") + '\n';
             }
             const QString after = verdict();
             if (after != before) // too long for a failure's message
