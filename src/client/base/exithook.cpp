@@ -127,9 +127,11 @@ void watchThisThread()
     thread_local bool isWatched = false;
     if (std::exchange(isWatched, true))
         return;
-    // QThread::wait() returns before thread_local objects are destroyed.
+    // QThread::wait() returns before thread_local objects are destroyed. A lasting connection would
+    // keep the QThread that Qt creates for a std::thread alive forever.
     QThread *thread = QThread::currentThread();
-    QObject::connect(thread, &QThread::finished, thread, &runHooksOfThread, Qt::DirectConnection);
+    QObject::connect(thread, &QThread::finished, thread, &runHooksOfThread,
+                     Qt::ConnectionType(Qt::DirectConnection | Qt::SingleShotConnection));
     thread_local const ThreadEnd end;
 }
 
