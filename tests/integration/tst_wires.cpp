@@ -10,6 +10,7 @@
 #include "nginx.h"
 #include "plainhttp.h"
 #include "process/freeport.h"
+#include "recordingrelay.h"
 #include "registry.h"
 #include "seen.h"
 #include "testmain.h"
@@ -39,6 +40,7 @@ private Q_SLOTS:
     void behindNginxWithTls_data();
     void behindNginxWithTls();
     void behindEtcdsGrpcProxy();
+    void grpcProxyReturns();
     void gatewayIsOff();
     void gatewayIsElsewhere();
 
@@ -159,6 +161,24 @@ void TestWires::behindEtcdsGrpcProxy()
     GrpcProxy proxy;
     QVERIFY(proxy.start(m_etcd));
     worksBy(proxy.host(), Wire::Grpc);
+}
+
+/// While a balancer hangs up, gRPC looks unsupported, but the proxy has no gateway to fall back to.
+void TestWires::grpcProxyReturns()
+{
+    GrpcProxy proxy;
+    QVERIFY(proxy.start(m_etcd));
+    const int proxyPort = QUrl(u"//"_s + proxy.host()).port();
+    RecordingRelay balancer;
+    balancer.setTarget(proxyPort);
+    Registry registry(balancer.url().toString() + "?timeout=3000"_L1);
+    QTRY_VERIFY(await(registry.list()));
+
+    balancer.setTarget(0);
+    QVERIFY(!await(registry.list()));
+    balancer.setTarget(proxyPort);
+    const auto listed = await(registry.list());
+    QVERIFY2(listed, qPrintable(listed ? QString() : listed.error().message()));
 }
 
 void TestWires::gatewayIsOff()

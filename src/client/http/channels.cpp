@@ -97,14 +97,19 @@ std::unique_ptr<Exchange> Channels::exchange(const QUrl &endpoint, const HttpReq
         return kind ? m_grpc.call(endpoint, sent, login, *kind)
                     : m_grpc.stream(endpoint, sent, login);
     }
+    std::unique_ptr<Exchange> http1;
     if (needsOwnClient(endpoint, sent)) {
-        return std::make_unique<Http1Exchange>(endpoint, http1Request(endpoint, sent, login),
-                                               m_route, kind ? &m_idle[endpoint] : nullptr);
+        http1 = std::make_unique<Http1Exchange>(endpoint, http1Request(endpoint, sent, login),
+                                                m_route, kind ? &m_idle[endpoint] : nullptr);
+    } else {
+        ManagerPool &pool =
+            kind ? m_managers[endpoint]
+                 : m_streamManagers.try_emplace(endpoint, ManagerPool::Use::Streams).first->second;
+        http1 = std::make_unique<ReplyExchange>(endpoint, sent, login, m_route, pool);
     }
-    ManagerPool &pool =
-        kind ? m_managers[endpoint]
-             : m_streamManagers.try_emplace(endpoint, ManagerPool::Use::Streams).first->second;
-    return std::make_unique<ReplyExchange>(endpoint, sent, login, m_route, pool);
+    if (!sent.grpcMethod.isEmpty())
+        m_grpc.watchFallback(endpoint, *http1);
+    return http1;
 }
 
 std::unique_ptr<Exchange> Channels::send(const QUrl &endpoint, const HttpRequest &request)

@@ -88,6 +88,16 @@ bool GrpcNodes::tryAgain(const QUrl &endpoint)
     return !m_wire;
 }
 
+void GrpcNodes::watchFallback(const QUrl &endpoint, Exchange &call)
+{
+    if (!m_nodes.value(endpoint).hasEverSpoken)
+        return;
+    connect(&call, &Exchange::finished, this, [this, endpoint, &call] {
+        if (call.status() != 200)
+            tryAgain(endpoint);
+    });
+}
+
 Http2Connection *GrpcNodes::connectTo(const QUrl &endpoint)
 {
     // Only a plain HTTP/1.1 server may refuse HTTP/2 by silence; over TLS, ALPN tells. In all other
@@ -100,7 +110,7 @@ Http2Connection *GrpcNodes::connectTo(const QUrl &endpoint)
     auto *connection = new Http2Connection(endpoint, m_route, greeting, isSpokenBy(endpoint), this);
     connect(connection, &Http2Connection::answered, this, [this, endpoint] {
         Node &node = m_nodes[endpoint];
-        node.speaks = true;
+        node.speaks = node.hasEverSpoken = true;
         node.whyNot.clear();
         node.othersUntil = QDeadlineTimer(0);
     });

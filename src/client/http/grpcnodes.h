@@ -52,6 +52,9 @@ public:
     void retire(const QUrl &endpoint, std::optional<Kind> kind = {});
     /// Tries gRPC with the next call, although it has failed lately. False: `wire` rules it out.
     bool tryAgain(const QUrl &endpoint);
+    /// Tries gRPC again if this call to the gateway fails on a node that has ever spoken gRPC. It
+    /// may have no gateway, and have refused gRPC only because it was down.
+    void watchFallback(const QUrl &endpoint, Exchange &call);
 
     void closeAll();
 
@@ -62,6 +65,7 @@ private:
         QPointer<Http2Connection> streams;
         BootClock::time_point streamsOpened;
         bool speaks = false;
+        bool hasEverSpoken = false;
         QString whyNot;
         QDeadlineTimer othersUntil{0}; ///< until then its requests go by HTTP/1.1
     };

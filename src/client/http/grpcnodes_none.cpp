@@ -48,6 +48,8 @@ bool GrpcNodes::tryAgain(const QUrl &)
     return false;
 }
 
+void GrpcNodes::watchFallback(const QUrl &, Exchange &) {}
+
 void GrpcNodes::closeAll() {}
 
 } // namespace EtcdRegistry

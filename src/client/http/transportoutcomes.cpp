@@ -102,13 +102,18 @@ Error Transport::noteRefusal(const HttpRequest &request, Error error)
     return error;
 }
 
-/// Whether to send the request again, once, because the gateway has refused the client's
-/// certificate, and gRPC may have failed only by accident.
+/// Whether to send the request again, once, because the gateway is missing or has refused the
+/// client's certificate, and gRPC may have failed only by accident.
 bool Transport::needsGrpc(const QUrl &endpoint, Operation &operation, const HttpReply &reply)
 {
-    return reply.status == 400 && !reply.grpcStatus && !operation.request.grpcMethod.isEmpty()
-           && m_judge.classifier().errorOf(reply).code == Error::Code::Tls
-           && !std::exchange(operation.hasRetriedGrpc, true) && grpc().tryAgain(endpoint);
+    if (reply.grpcStatus || operation.request.grpcMethod.isEmpty())
+        return false;
+    const auto fails = [&](int status, Error::Code code) {
+        return reply.status == status && m_judge.classifier().errorOf(reply).code == code;
+    };
+    const bool mayHelp = fails(400, Error::Code::Tls)
+                         || (fails(404, Error::Code::NotServed) && grpc().isTried(endpoint));
+    return mayHelp && !std::exchange(operation.hasRetriedGrpc, true) && grpc().tryAgain(endpoint);
 }
 
 /// The answer counts: other nodes that were asked as well are let go.
