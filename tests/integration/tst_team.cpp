@@ -70,7 +70,8 @@ private Q_SLOTS:
         QVERIFY(laptop.output.contains("\"shared\":true") && server.output.contains("hunter2"));
         QCOMPARE(laptop.run(u"list --json --at rev:%1"_s.arg(whileRunning)), 3);
         QCOMPARE(laptop.run(u"export --at rev:%1"_s.arg(whileRunning)), 3);
-        laptop.connection += "?history=local"_L1; // nothing of it was stored as its own
+        // Nothing of it was stored as its own.
+        laptop.connection = etcd.connectionString(u"?history=local"_s);
         QCOMPARE(laptop.run(u"status"_s), 0);
         QCOMPARE(laptop.run(u"detect --json"_s), 0);
         QVERIFY2(laptop.output.startsWith(detected.trimmed().chopped(2)),
