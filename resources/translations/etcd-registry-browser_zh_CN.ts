@@ -8574,7 +8574,7 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
     <message>
         <source>%1, created at %2</source>
-        <translation>%1（创建时为 %2）</translation>
+        <translation>%1，创建于 %2</translation>
     </message>
     <message>
         <source>TTL</source>
@@ -8586,7 +8586,7 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
     <message>
         <source>%1; version %2 of %3</source>
-        <translation>%1；第 %2 个版本，共 %3 个</translation>
+        <translation>%1；版本 %2/%3</translation>
     </message>
     <message>
         <source>Revision</source>
