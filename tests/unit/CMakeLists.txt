@@ -103,20 +103,20 @@ etcd_registry_tests(unit
 
 if(NOT WIN32)
     target_link_libraries(unit_tests PRIVATE util) # forkpty(), before glibc 2.34
-endif()
 
-# The classes that the step "threads" of tests/long.sh runs, in a program that is quick to build
-add_executable(thread_tests EXCLUDE_FROM_ALL
-    tst_instancemodel.cpp tst_manyrows.cpp tst_picks.cpp tst_rowkeeper.cpp tst_servicemodel.cpp
-    tst_stores.cpp tst_watch.cpp
-    ../integration/tst_exits.cpp ../integration/tst_live.cpp ../integration/tst_liveproof.cpp
-    ../integration/tst_manyresolvers.cpp ../integration/tst_secure.cpp
-    ../support/tsanclone.cpp)
-set_source_files_properties(../support/tsanclone.cpp PROPERTIES
-    SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
-add_dependencies(thread_tests exitingservice)
-target_link_libraries(thread_tests PRIVATE testmain testoptions testsupport)
-target_precompile_headers(thread_tests REUSE_FROM pch-tests)
+    # The classes that the step "threads" of tests/long.sh runs, in a program that is quick to build
+    add_executable(thread_tests EXCLUDE_FROM_ALL
+        tst_instancemodel.cpp tst_manyrows.cpp tst_picks.cpp tst_rowkeeper.cpp tst_servicemodel.cpp
+        tst_stores.cpp tst_watch.cpp
+        ../integration/tst_exits.cpp ../integration/tst_live.cpp ../integration/tst_liveproof.cpp
+        ../integration/tst_manyresolvers.cpp ../integration/tst_secure.cpp
+        ../support/tsanclone.cpp)
+    set_source_files_properties(../support/tsanclone.cpp PROPERTIES
+        SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
+    add_dependencies(thread_tests exitingservice)
+    target_link_libraries(thread_tests PRIVATE testmain testoptions testsupport)
+    target_precompile_headers(thread_tests REUSE_FROM pch-tests)
+endif()
 
 # Which room may include which; and that a wrong include is seen.
 set(layers ${PROJECT_SOURCE_DIR}/tests/layers.cmake)
