@@ -290,6 +290,12 @@ private Q_SLOTS:
             }
 
             Rows rows = expectedRows(treeRow);
+            // Only opening a host sets a filter here. All of its instances stand for the host.
+            const bool isHost =
+                &table == panel().hosts()
+                || (&table == panel().table() && !panel().model().source().filter().isEmpty()
+                    && rows.size() > 1
+                    && table.selectionModel()->selectedRows().size() == table.model()->rowCount());
             rows.removeIf([&](const Row &row) {
                 return id != "inspect"_L1 && row.state == InstanceState::Down;
             });
@@ -298,7 +304,7 @@ private Q_SLOTS:
             const bool isGroup = treeRow.isValid() && tree().model()->hasChildren(treeRow);
             // The menu of a host or a namespace omits what is meant for one instance or service.
             const bool isOmitted = menu && (id == "edit"_L1 || id == "inspect"_L1)
-                                   && (treeRow.isValid() ? isGroup : &table == panel().hosts());
+                                   && (treeRow.isValid() ? isGroup : isHost);
             Ports expected;
             if ((id != "edit"_L1 || rows.size() == 1) && (id != "drain"_L1 || canDrain)
                 && !isOmitted
