@@ -74,7 +74,8 @@ inline QString paintedCell(QTreeView &view, int row, int column)
 {
     const QModelIndex index = view.model()->index(row, column);
     view.scrollTo(index);
-    return textIn(paintedTexts(*view.viewport()), view.visualRect(index));
+    const QList<PaintedText> texts = paintedTexts(*view.viewport()); // may resize the columns
+    return textIn(texts, view.visualRect(index));
 }
 
 } // namespace EtcdRegistry

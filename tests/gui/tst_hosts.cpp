@@ -180,8 +180,10 @@ private Q_SLOTS:
         QCOMPARE(found(m_cluster.busiestHost()).value(0),
                  u"%1 Host | %2 instances"_s.arg(m_cluster.busiestHost()).arg(countOnHost()));
         QCOMPARE(found(u"doctor"_s), QStringList{u"Problems Go | Ctrl+4"_s});
-        for (const QString &synonym : {u"wall"_s, u"full screen"_s})
-            QVERIFY2(found(synonym).contains(u"Present View | F5"_s), qPrintable(synonym));
+        for (const QString &synonym : {u"wall"_s, u"full screen"_s}) {
+            const QStringList rows = found(synonym);
+            QVERIFY2(rows.contains(u"Present View | F5"_s), qPrintable(rows.join(u'\n')));
+        }
     }
 
     void isAsHighAsItsResults()
