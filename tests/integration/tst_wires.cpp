@@ -40,6 +40,7 @@ private Q_SLOTS:
     void behindNginxWithTls_data();
     void behindNginxWithTls();
     void behindEtcdsGrpcProxy();
+    void grpcProxyReturns_data();
     void grpcProxyReturns();
     void gatewayIsOff();
     void gatewayIsElsewhere();
@@ -49,6 +50,8 @@ private:
     bool isFollowed(const Node &node);
     /// Joins, sees, keeps alive and leaves.
     void worksBy(const QString &host, Wire wire);
+    /// Lists through a balancer that has just hung up on every connection to this local port.
+    static void returnsAt(int port, bool wasUp);
 
     EtcdCluster m_etcd;
     Certificates m_certificates;
@@ -163,20 +166,33 @@ void TestWires::behindEtcdsGrpcProxy()
     worksBy(proxy.host(), Wire::Grpc);
 }
 
+void TestWires::grpcProxyReturns_data()
+{
+    QTest::addColumn<bool>("wasUp");
+    QTest::newRow("down after a request") << true;
+    QTest::newRow("down from the start") << false;
+}
+
 /// While a balancer hangs up, gRPC looks unsupported, but the proxy has no gateway to fall back to.
 void TestWires::grpcProxyReturns()
 {
+    QFETCH(bool, wasUp);
     GrpcProxy proxy;
     QVERIFY(proxy.start(m_etcd));
-    const int proxyPort = QUrl(u"//"_s + proxy.host()).port();
+    returnsAt(QUrl(u"//"_s + proxy.host()).port(), wasUp);
+}
+
+void TestWires::returnsAt(int port, bool wasUp)
+{
     RecordingRelay balancer;
-    balancer.setTarget(proxyPort);
+    balancer.setTarget(port);
     Registry registry(balancer.url().toString() + "?timeout=3000"_L1);
-    QTRY_VERIFY(await(registry.list()));
+    if (wasUp)
+        QTRY_VERIFY(await(registry.list()));
 
     balancer.setTarget(0);
     QVERIFY(!await(registry.list()));
-    balancer.setTarget(proxyPort);
+    balancer.setTarget(port);
     const auto listed = await(registry.list());
     QVERIFY2(listed, qPrintable(listed ? QString() : listed.error().message()));
 }
@@ -210,6 +226,8 @@ void TestWires::gatewayIsElsewhere()
     QVERIFY(etcd.waitForStarted());
     QTRY_COMPARE(PlainHttp(QUrl(http)).ask({"GET", "/health", {}}).status, 200);
     worksBy(QUrl(grpc).authority(), Wire::Grpc);
+    returnsAt(QUrl(grpc).port(), true);
+    returnsAt(QUrl(grpc).port(), false);
     etcd.kill();
     etcd.waitForFinished();
 }

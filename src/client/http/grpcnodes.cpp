@@ -90,10 +90,12 @@ bool GrpcNodes::tryAgain(const QUrl &endpoint)
 
 void GrpcNodes::watchFallback(const QUrl &endpoint, Exchange &call)
 {
-    if (!m_nodes.value(endpoint).hasEverSpoken)
+    if (m_nodes.value(endpoint).hasGateway)
         return;
     connect(&call, &Exchange::finished, this, [this, endpoint, &call] {
-        if (call.status() != 200)
+        if (call.status() == 200)
+            m_nodes[endpoint].hasGateway = true;
+        else if (!m_nodes.value(endpoint).hasGateway)
             tryAgain(endpoint);
     });
 }
@@ -110,7 +112,8 @@ Http2Connection *GrpcNodes::connectTo(const QUrl &endpoint)
     auto *connection = new Http2Connection(endpoint, m_route, greeting, isSpokenBy(endpoint), this);
     connect(connection, &Http2Connection::answered, this, [this, endpoint] {
         Node &node = m_nodes[endpoint];
-        node.speaks = node.hasEverSpoken = true;
+        node.speaks = true;
+        node.hasGateway = false;
         node.whyNot.clear();
         node.othersUntil = QDeadlineTimer(0);
     });

@@ -52,7 +52,7 @@ public:
     void retire(const QUrl &endpoint, std::optional<Kind> kind = {});
     /// Tries gRPC with the next call, although it has failed lately. False: `wire` rules it out.
     bool tryAgain(const QUrl &endpoint);
-    /// Tries gRPC again if this call to the gateway fails on a node that has ever spoken gRPC. It
+    /// Tries gRPC again if this call to the gateway fails before any has succeeded. The node
     /// may have no gateway, and have refused gRPC only because it was down.
     void watchFallback(const QUrl &endpoint, Exchange &call);
 
@@ -65,7 +65,7 @@ private:
         QPointer<Http2Connection> streams;
         BootClock::time_point streamsOpened;
         bool speaks = false;
-        bool hasEverSpoken = false;
+        bool hasGateway = false; ///< a call to it has succeeded since gRPC last did
         QString whyNot;
         QDeadlineTimer othersUntil{0}; ///< until then its requests go by HTTP/1.1
     };
