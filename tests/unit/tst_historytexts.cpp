@@ -352,6 +352,48 @@ private Q_SLOTS:
                  QStringList{u"1 instance of checkout expired; recovered after 1 min"_s});
     }
 
+    void aWithdrawnCanaryIsNoRollout_data()
+    {
+        QTest::addColumn<bool>("isObserved");
+        QTest::addColumn<bool>("crashes");
+        QTest::addColumn<bool>("joinsFirst");
+        for (const bool isObserved : {true, false}) {
+            for (const bool crashes : {false, true}) {
+                for (const bool joinsFirst : {false, true}) {
+                    QTest::addRow("%s, %s, %s", isObserved ? "observed" : "unobserved",
+                                  crashes ? "crashes" : "leaves",
+                                  joinsFirst ? "surge" : "stop first")
+                        << isObserved << crashes << joinsFirst;
+                }
+            }
+        }
+    }
+
+    /// The restart after it has nothing to do with it, and a real deploy is still found.
+    void aWithdrawnCanaryIsNoRollout()
+    {
+        QFETCH(bool, isObserved);
+        QFETCH(bool, crashes);
+        QFETCH(bool, joinsFirst);
+        Story story({checkout(0, "v1"), checkout(1, "v1")});
+        const auto replace = [&](const Layout::Record &old, const Layout::Record &successor) {
+            story.happen(joinsFirst ? joined : left, joinsFirst ? successor : old, 1min,
+                         isObserved);
+            story.happen(joinsFirst ? left : joined, joinsFirst ? old : successor, 1s, isObserved);
+        };
+        const auto rollouts = [&story] { return story.summaries().filter(u" to v"_s); };
+        story.happen(joined, checkout(9, "v2"), 1min, isObserved);
+        story.happen(crashes ? expired : left, checkout(9, "v2"), 4s, isObserved);
+        replace(checkout(0, "v1"), checkout(2, "v1"));
+        QCOMPARE(rollouts(), QStringList());
+
+        replace(checkout(1, "v1"), checkout(3, "v3"));
+        replace(checkout(2, "v1"), checkout(4, "v3"));
+        QCOMPARE(rollouts().size(), 1);
+        QVERIFY2(rollouts().first().startsWith(u"checkout went from v1 to v3"),
+                 qPrintable(rollouts().first()));
+    }
+
     void listsOutagesOfEtcd()
     {
         using enum JournalEntry::What;

@@ -24,17 +24,21 @@ public:
 
     void run()
     {
+        for (const Row &row : m_service.first)
+            ++m_counts[versionOf(*row.instance)];
         for (const qsizetype i : m_service.events) {
             const TracedEvent &event = m_trace.events[i];
+            QString departed;
+            QString arrived;
+            (isGone(event.kind) ? departed : arrived) = versionOf(*event.instance);
+            if (!isGone(event.kind) && event.before)
+                departed = versionOf(*event.before);
             const bool isCrash =
                 event.hasFailed() && event.when.isExact() && !m_trace.isSoonReplaced(i);
-            if (isCrash || event.isLooping || event.event->ownChange != OwnChange::None)
-                continue;
-            const QString version = versionOf(*event.instance);
-            if (isGone(event.kind))
-                follow(i, version, {});
-            else
-                follow(i, event.before ? versionOf(*event.before) : QString(), version);
+            if (!isCrash && !event.isLooping && event.event->ownChange == OwnChange::None)
+                follow(i, departed, arrived);
+            --m_counts[departed];
+            ++m_counts[arrived];
         }
         finish();
     }
@@ -45,10 +49,22 @@ private:
         return m_trace.pause(first, second) <= rolloutPause;
     }
 
+    bool isRunning(const QString &version) const
+    {
+        return !version.isEmpty() && m_counts.value(version) > 0;
+    }
+
+    /// Whether the new version has gone again without replacing anything, like a canary.
+    bool isWithdrawn() const { return m_rollout.former.isEmpty() && !isRunning(m_rollout.version); }
+
     void follow(qsizetype event, const QString &departed, const QString &arrived)
     {
         if (arrived == departed)
             return;
+        if (isWithdrawn() && (isRunning(departed) || isRunning(arrived))) { // another outlived it
+            m_rollout = {};
+            m_stopped.clear();
+        }
         if (arrived.isEmpty() && departed == m_rollout.version)
             return m_stopped.append(event);
         const bool isOther =
@@ -102,7 +118,8 @@ private:
     const EventTrace &m_trace;
     const TracedService &m_service;
     Rows m_rows;
-    qsizetype m_applied = 0; ///< to m_rows
+    qsizetype m_applied = 0;            ///< to m_rows
+    QHash<QString, qsizetype> m_counts; ///< instances by version, before the current event
     QList<Rollout> &m_found;
     Rollout m_rollout;
     EventIndexes m_stopped; ///< departures of its version since the last arrival
