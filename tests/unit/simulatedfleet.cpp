@@ -139,7 +139,7 @@ void SimulatedFleet::endAt(int time, int service, bool isRetired)
 }
 
 /// A young service that has one or two outages of up to two days, and then dies.
-void SimulatedFleet::planRelapse(int death)
+int SimulatedFleet::planRelapse(int death)
 {
     std::vector<int> lengths(size_t(random(1, 2)) * 2 + 1); // of its runs and outages in turn
     std::ranges::generate(lengths, [this] { return random(hour, 2 * day); });
@@ -155,6 +155,7 @@ void SimulatedFleet::planRelapse(int death)
         });
     }
     endAt(death, service, false);
+    return service;
 }
 
 /// Shards that follow tests of ours and are resharded up to twice, of which up to three die.
@@ -191,19 +192,21 @@ void SimulatedFleet::planEvents()
         const int death = lately();
         endAt(death, launch({}, death - random(600, 20 * day)), false);
     }
-    planRelapse(lately());
+    const int relapsing = planRelapse(lately());
     planShards();
     for (int version = 1; version <= 4; ++version) {
         const int service = launch(u"api-v%1"_s.arg(version), 5 * day * version);
         endAt(version < 4 ? 5 * day * (version + 1) + hour : lately(), service, version < 4);
     }
     for (int time = random(hour, 10 * day); time < end - hour; time += random(hour, 10 * day)) {
-        after(time, [this, firstAdded] {
+        after(time, [this, firstAdded, relapsing] {
             const auto isStanding = [this, firstAdded](const Key &each) {
                 return each.service < services || each.service >= firstAdded;
             };
             for (const QList<int> all = alive(isStanding); const int key : all) {
-                if (tests.contains(key))
+                // With a third absence, the rule Recurring may take the relapsing service for a
+                // job.
+                if (tests.contains(key) || keys[key].service == relapsing)
                     continue;
                 stop(key);
                 after(ttl + random(5, 60),

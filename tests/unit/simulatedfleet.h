@@ -76,7 +76,7 @@ private:
     void planMinutes();
     void planMonth();
     void planEvents();
-    void planRelapse(int death);
+    int planRelapse(int death); ///< returns the service
     void planShards();
     int launch(const QString &name, int time);
     void endAt(int time, int service, bool isRetired);
