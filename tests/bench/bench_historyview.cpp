@@ -160,6 +160,7 @@ Opening medianOpening(qint64 events, Churn churn)
 
 int main(int argc, char **argv)
 {
+    qputenv("QT_QPA_PLATFORM", "offscreen");
     QApplication application(argc, argv);
     Theme::apply(application, Theme::Scheme::Light);
     for (const auto &[churn, deploys] : {std::pair(Churn::StartFirst, u"start first"_s),

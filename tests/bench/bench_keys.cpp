@@ -69,9 +69,14 @@ public:
             [&] { return model().key(model().index(0, 0)) == "/events/"_L1; });
         browse();
         showValues();
+        bool hasStarted = false; // only once no key has the text as its prefix
         const double search = step(
             "search", [&] { enter("keySearch", u"tenant-999/setting-999"_s); },
-            [&] { return !part<QWidget>("cancelSearchButton")->isVisible(); });
+            [&] {
+                const bool isRunning = part<QWidget>("cancelSearchButton")->isVisible();
+                hasStarted |= isRunning;
+                return hasStarted && !isRunning;
+            });
         if (part<QTreeView>("keyMatches")->model()->rowCount() != 1)
             return fail(u"the search has not found the key"_s);
         Line(u"keys-1m"_s)
