@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "etcd/values.h"
 #include "model/history/sharedbatch.h"
 #include "model/journal/journalentry.h"
 
