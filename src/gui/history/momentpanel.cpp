@@ -8,6 +8,8 @@
 #include "gui/widgets/noticebar.h"
 #include "gui/widgets/rowdelegate.h"
 #include "layout/semantics.h"
+#include "model/items/tablemodel.h"
+#include "model/rows/registrytitles.h"
 
 #include <QHeaderView>
 #include <QPainter>
