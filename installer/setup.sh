@@ -94,6 +94,10 @@ has_etcd() { # 3.4 or later
     [[ $("${ETCD_BINARY:-etcd}" --help 2>&1) == *--log-level* ]]
 }
 
+has_openssl() { # 3.0 or later, with which the tests sign certificates
+    [[ $(openssl req -help 2>&1) == *-CAkey* ]]
+}
+
 use_system_tools() {
     if has_apt && apt_has_qt; then
         uses_apt=true
@@ -103,7 +107,7 @@ use_system_tools() {
     else
         can_configure || return 1
     fi
-    has_etcd && { ! $for_tests || hash etcdctl openssl 2>/dev/null; }
+    has_etcd && { ! $for_tests || { hash etcdctl 2>/dev/null && has_openssl; }; }
 }
 
 print_apt_command() {
@@ -134,7 +138,7 @@ stop_with_advice() {
             "    sudo pacman -S --needed ccache clang cmake etcd gcc jemalloc libnghttp2 ninja openssl qt6-base qt6-svg qt6-tools qt6-translations qt6-wayland qtkeychain-qt6 ttf-dejavu" \
             "$other_way"
     fi
-    stop "The build needs a C++20 compiler, Qt 6.4 or later and etcd 3.4 or later, which set-up cannot get from this system's packages." \
+    stop "The build needs a C++20 compiler, Qt 6.4 or later and etcd 3.4 or later (the tests also OpenSSL 3), which set-up cannot get from this system's packages." \
         "To use conda-forge's (3 GB), $conda_advice, and try again." \
         "To use your own, see docs/start/installation.md."
 }

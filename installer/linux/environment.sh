@@ -56,10 +56,10 @@ use_conda_tools() {
     local program file
     install_conda_packages
     mkdir -p "$linux_cache/tools" "$cache/bin"
-    for program in ccache cmake ctest etcd etcdctl ninja; do
+    for program in ccache cmake ctest etcd etcdctl ninja openssl; do
         ln -sf "$conda/bin/$program" "$linux_cache/tools/"
     done
-    for program in curl etcd openssl; do # used only if the system has none
+    for program in curl etcd; do # used only if the system has none
         ln -sf "$conda/bin/$program" "$cache/bin/"
     done
     for file in build/{dev,quick,release,ci}/CMakeCache.txt; do # CMake keeps its first compiler
