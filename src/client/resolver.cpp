@@ -87,12 +87,14 @@ public:
 /// before the application, or by a std::thread that never gets one.
 void Resolver::Private::startSoon(const Result<ConnectionString> &connection)
 {
-    if (QAbstractEventDispatcher::instance()) {
-        if (!ExitHook::isTooLate())
-            return start(connection);
+    const bool hasDispatcher = QAbstractEventDispatcher::instance() != nullptr;
+    // Later versions of Qt delete the dispatcher before the static objects.
+    if (ExitHook::isTooLate() && (hasDispatcher || QCoreApplication::instance())) {
         exitHook.reset(); // another thread may still create resolvers during the exit
         return close();
     }
+    if (hasDispatcher)
+        return start(connection);
     const Error error = misuse(Resolver::tr("The resolver of %1 was created in a thread without an "
                                             "event loop. Create it in the main thread.")
                                    .arg(service));
