@@ -389,9 +389,10 @@ private Q_SLOTS:
 
         replace(checkout(1, "v1"), checkout(3, "v3"));
         replace(checkout(2, "v1"), checkout(4, "v3"));
-        QCOMPARE(rollouts().size(), 1);
-        QVERIFY2(rollouts().first().startsWith(u"checkout went from v1 to v3"),
-                 qPrintable(rollouts().first()));
+        const QStringList found = rollouts();
+        QCOMPARE(found.size(), 1);
+        QVERIFY2(found.first().startsWith(u"checkout went from v1 to v3"),
+                 qPrintable(found.first()));
     }
 
     void listsOutagesOfEtcd()
