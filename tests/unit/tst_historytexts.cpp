@@ -395,6 +395,48 @@ private Q_SLOTS:
                  qPrintable(found.first()));
     }
 
+    void tellsCanariesFromRollbacks_data()
+    {
+        QTest::addColumn<QString>("changes"); // +2: an instance of v2 joins; -2: one leaves
+        QTest::addColumn<QStringList>("rollouts");
+        const QStringList none;
+        const QStringList rollback{u"v1 to v2"_s, u"v2 to v1"_s};
+        QTest::newRow("after a restart") << "+1 -1 +2 -2" << none;
+        QTest::newRow("between restarts") << "+1 -1 +2 -2 +1 -1" << none;
+        QTest::newRow("two in turn") << "+2 -2 +3 -3 +1 -1" << none;
+        QTest::newRow("two at once") << "+2 +3 -2 -3 -1 +1" << none;
+        QTest::newRow("after a deploy")
+            << "+2 -1 +2 -1 +2 -2 +3 -3 +2 -2" << QStringList{u"v1 to v2"_s};
+        QTest::newRow("rollback, surge") << "+2 -1 +1 -2" << rollback;
+        QTest::newRow("rollback, stop first") << "-1 +2 -2 +1" << rollback;
+        QTest::newRow("rollback after a restart") << "+1 -1 -1 +2 -2 +1" << rollback;
+        QTest::newRow("rollback after growth") << "+1 +1 -1 +1 -1 -1 +2 -2 +1" << rollback;
+        QTest::newRow("rollback of two versions")
+            << "-1 +2 -2 +3 -3 +1" << QStringList{u"v1 to v2"_s, u"v2 to v3"_s, u"v3 to v1"_s};
+    }
+
+    void tellsCanariesFromRollbacks()
+    {
+        QFETCH(QString, changes);
+        const QList<Layout::Record> first{checkout(0, "v1"), checkout(1, "v1")};
+        Story story(first);
+        QHash<QByteArray, QList<Layout::Record>> running{{"v1", first}};
+        int host = 2;
+        for (const QStringList words = changes.split(u' '); const QString &change : words) {
+            const QByteArray version = "v" + change.sliced(1).toLatin1();
+            if (change.startsWith(u'+'))
+                story.happen(joined, running[version].emplaceBack(checkout(host++, version)), 5s);
+            else
+                story.happen(left, running[version].takeFirst(), 5s);
+        }
+        static const QRegularExpression versions(u"v\\d to v\\d"_s);
+        QStringList found;
+        for (const QStringList texts = story.summaries().filter(versions);
+             const QString &text : texts)
+            found += versions.match(text).captured();
+        QTEST(found, "rollouts");
+    }
+
     void listsOutagesOfEtcd()
     {
         using enum JournalEntry::What;

@@ -19,6 +19,7 @@ public:
         : m_trace(trace)
         , m_service(service)
         , m_rows(service.first)
+        , m_total(service.first.size())
         , m_found(found)
     {}
 
@@ -39,8 +40,10 @@ public:
                 follow(i, departed, arrived);
             --m_counts[departed];
             ++m_counts[arrived];
+            m_total += isGone(event.kind) ? -1 : event.before ? 0 : 1;
         }
-        finish();
+        if (!isWithdrawn())
+            finish();
     }
 
 private:
@@ -55,7 +58,13 @@ private:
     }
 
     /// Whether the new version has gone again without replacing anything, like a canary.
-    bool isWithdrawn() const { return m_rollout.former.isEmpty() && !isRunning(m_rollout.version); }
+    bool isWithdrawn() const
+    {
+        if (m_rollout.version.isEmpty() || isRunning(m_rollout.version))
+            return false;
+        // Departures that left the service no smaller were restarts, or other canaries.
+        return m_rollout.former.isEmpty() || (m_totalBefore > 0 && m_total >= m_totalBefore);
+    }
 
     void follow(qsizetype event, const QString &departed, const QString &arrived)
     {
@@ -65,6 +74,10 @@ private:
             m_rollout = {};
             m_stopped.clear();
         }
+        const bool isNextRestart =
+            m_rollout.former.isEmpty() && arrived == m_rollout.version && !m_stopped.isEmpty();
+        if (m_rollout.events.isEmpty() || isNextRestart)
+            m_totalBefore = m_total;
         if (arrived.isEmpty() && departed == m_rollout.version)
             return m_stopped.append(event);
         const bool isOther =
@@ -76,6 +89,8 @@ private:
             next.events.removeIf([&](qsizetype i) { return !areClose(i, event); });
             if (!next.events.isEmpty())
                 next.former += m_rollout.version;
+            if (!areClose(m_rollout.events.constLast(), event))
+                m_totalBefore = m_total + next.events.size();
             finish();
             m_rollout = next;
             m_stopped.clear();
@@ -120,6 +135,8 @@ private:
     Rows m_rows;
     qsizetype m_applied = 0;            ///< to m_rows
     QHash<QString, qsizetype> m_counts; ///< instances by version, before the current event
+    qsizetype m_total;                  ///< instances before the current event
+    qsizetype m_totalBefore = 0;        ///< before the rollout, and those that led up to it
     QList<Rollout> &m_found;
     Rollout m_rollout;
     EventIndexes m_stopped; ///< departures of its version since the last arrival
