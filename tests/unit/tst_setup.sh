@@ -87,6 +87,11 @@ expect 1 '*sudo dnf install*etcd*'
 program etcd 'echo --log-level'
 expect 0 ''
 expect 1 '*sudo dnf install*openssl*' --tests
+program etcdctl ''
+program openssl 'echo -x509' # 1.1
+expect 1 '*sudo dnf install*openssl*' --tests
+program openssl 'echo -x509 -CAkey'
+expect 0 '' --tests
 
 new_system arch
 program pacman ''
