@@ -63,7 +63,8 @@
 #                  named: leases-election kills the leader; leases-follower connects to one
 #                  follower; leases-restricted has a user who may not list leases, and needs
 #                  `tests/etcds.sh sid` first; leases-100k has 100,000 with four times the TTLs
-#   status-follower  status on 4,000 leases through one follower, and with every member named
+#   status-follower  status on 4,000 leases through one follower, against the time that the lease
+#                  budget allows for as many queries; and with every member named
 #   first-verdict  status on 20,000 and 100,000 instances, against etcdctl's read and BASELINE_COMMAND
 #   compacted-verdict  the same on 2,000 instances with one lease each and no past, in 7 times that
 #                  read
