@@ -52,6 +52,8 @@ private:
     void worksBy(const QString &host, Wire wire);
     /// Lists through a balancer that has just hung up on every connection to this local port.
     static void returnsAt(int port, bool wasUp);
+    /// Lists through one that hangs up only on the first attempt at gRPC.
+    static void returnsDuringARequest(int port);
 
     EtcdCluster m_etcd;
     Certificates m_certificates;
@@ -133,6 +135,7 @@ void TestWires::behindNginxThatPassesGrpc()
     if (!nginx.start())
         QSKIP("nginx is not installed");
     worksBy(nginx.host(), Wire::Grpc);
+    returnsDuringARequest(QUrl(u"//"_s + nginx.host()).port());
 }
 
 void TestWires::behindNginxWithTls_data()
@@ -164,6 +167,7 @@ void TestWires::behindEtcdsGrpcProxy()
     GrpcProxy proxy;
     QVERIFY(proxy.start(m_etcd));
     worksBy(proxy.host(), Wire::Grpc);
+    returnsDuringARequest(QUrl(u"//"_s + proxy.host()).port());
 }
 
 void TestWires::grpcProxyReturns_data()
@@ -193,6 +197,16 @@ void TestWires::returnsAt(int port, bool wasUp)
     balancer.setTarget(0);
     QVERIFY(!await(registry.list()));
     balancer.setTarget(port);
+    const auto listed = await(registry.list());
+    QVERIFY2(listed, qPrintable(listed ? QString() : listed.error().message()));
+}
+
+void TestWires::returnsDuringARequest(int port)
+{
+    RecordingRelay balancer;
+    balancer.setTarget(port);
+    balancer.dropOnceAt("PRI * HTTP/2.0");
+    Registry registry(balancer.url().toString() + "?api=v3&timeout=10000"_L1);
     const auto listed = await(registry.list());
     QVERIFY2(listed, qPrintable(listed ? QString() : listed.error().message()));
 }
@@ -228,6 +242,7 @@ void TestWires::gatewayIsElsewhere()
     worksBy(QUrl(grpc).authority(), Wire::Grpc);
     returnsAt(QUrl(grpc).port(), true);
     returnsAt(QUrl(grpc).port(), false);
+    returnsDuringARequest(QUrl(grpc).port());
     etcd.kill();
     etcd.waitForFinished();
 }

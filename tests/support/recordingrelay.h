@@ -32,6 +32,8 @@ public:
         m_sent.clear();
         qDeleteAll(findChildren<QTcpSocket *>(Qt::FindDirectChildrenOnly));
     }
+    /// Closes the next connection that sends this text, without passing it on.
+    void dropOnceAt(const QByteArray &text) { m_dropAt = text; }
     /// Passes on the body of a request with this text later than its head.
     void delayBodyAfter(const QByteArray &text, std::chrono::milliseconds delay)
     {
@@ -52,6 +54,10 @@ private:
         connect(client, &QTcpSocket::readyRead, server, [=, this] {
             const QByteArray bytes = client->readAll();
             m_sent += bytes;
+            if (!m_dropAt.isEmpty() && bytes.contains(m_dropAt)) {
+                m_dropAt.clear();
+                return client->deleteLater();
+            }
             forward(bytes, server);
         });
         connect(server, &QTcpSocket::readyRead, client, [=] { client->write(server->readAll()); });
@@ -78,6 +84,7 @@ private:
     }
 
     quint16 m_target = 0;
+    QByteArray m_dropAt;
     QByteArray m_delayedRequest;
     std::chrono::milliseconds m_delay{0};
     QByteArray m_sent;

@@ -100,6 +100,12 @@ void GrpcNodes::watchFallback(const QUrl &endpoint, Exchange &call)
     });
 }
 
+bool GrpcNodes::mayLackGateway(const QUrl &endpoint) const
+{
+    const Node node = m_nodes.value(endpoint);
+    return !m_wire && node.hasRefused && !node.hasGateway;
+}
+
 Http2Connection *GrpcNodes::connectTo(const QUrl &endpoint)
 {
     // Only a plain HTTP/1.1 server may refuse HTTP/2 by silence; over TLS, ALPN tells. In all other
@@ -113,7 +119,7 @@ Http2Connection *GrpcNodes::connectTo(const QUrl &endpoint)
     connect(connection, &Http2Connection::answered, this, [this, endpoint] {
         Node &node = m_nodes[endpoint];
         node.speaks = true;
-        node.hasGateway = false;
+        node.hasGateway = node.hasRefused = false;
         node.whyNot.clear();
         node.othersUntil = QDeadlineTimer(0);
     });
@@ -121,6 +127,7 @@ Http2Connection *GrpcNodes::connectTo(const QUrl &endpoint)
             [this, endpoint](const QString &why, bool hasAnswered) {
                 Node &node = m_nodes[endpoint];
                 const bool isKnown = std::exchange(node.speaks, false); // it may be shutting down
+                node.hasRefused = hasAnswered;
                 node.whyNot = why;
                 node.othersUntil =
                     QDeadlineTimer(hasAnswered && !isKnown ? untilAskedAgain : untilTriedAgain);

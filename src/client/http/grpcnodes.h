@@ -55,6 +55,8 @@ public:
     /// Tries gRPC again if this call to the gateway fails before any has succeeded. The node
     /// may have no gateway, and have refused gRPC only because it was down.
     void watchFallback(const QUrl &endpoint, Exchange &call);
+    /// Whether the node was reached but turned gRPC away, and its gateway has not worked either.
+    bool mayLackGateway(const QUrl &endpoint) const;
 
     void closeAll();
 
@@ -66,6 +68,7 @@ private:
         BootClock::time_point streamsOpened;
         bool speaks = false;
         bool hasGateway = false; ///< a call to it has succeeded since gRPC last did
+        bool hasRefused = false; ///< the last attempt at gRPC reached it, and failed
         QString whyNot;
         QDeadlineTimer othersUntil{0}; ///< until then its requests go by HTTP/1.1
     };

@@ -179,8 +179,11 @@ void Transport::failed(const Run &run, const std::shared_ptr<Operation> &operati
         operation->failures.add(error);
     operation->uncertain = true;
     // An endpoint that has worked gets a second chance: a balancer may have dropped one connection.
-    const bool mayRecover = operation->rounds == 0 && error.code == Error::Code::Unreachable
-                            && m_pool.hasBelonged(endpoint);
+    // So does one that may serve only gRPC, if the dropped connection was the one that tried it.
+    const bool mayRecover =
+        operation->rounds == 0 && error.code == Error::Code::Unreachable
+        && (m_pool.hasBelonged(endpoint)
+            || (!operation->request.grpcMethod.isEmpty() && grpc().mayLackGateway(endpoint)));
     operation->reached |= awaitsSpare(*operation, error) || mayRecover || mayChange(error, m_pool);
     Q_EMIT failedOver(endpoint, error);
     if (error.code == Error::Code::OtherCluster && m_pool.hasBelonged(endpoint))
