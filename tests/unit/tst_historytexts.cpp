@@ -407,6 +407,8 @@ private Q_SLOTS:
         QTest::newRow("two at once") << "+2 +3 -2 -3 -1 +1" << none;
         QTest::newRow("after a deploy")
             << "+2 -1 +2 -1 +2 -2 +3 -3 +2 -2" << QStringList{u"v1 to v2"_s};
+        QTest::newRow("a deploy, then no version")
+            << "+2 -1 +2 -1 + -2 + -2" << QStringList{u"v1 to v2"_s};
         QTest::newRow("rollback, surge") << "+2 -1 +1 -2" << rollback;
         QTest::newRow("rollback, stop first") << "-1 +2 -2 +1" << rollback;
         QTest::newRow("rollback after a restart") << "+1 -1 -1 +2 -2 +1" << rollback;
@@ -423,7 +425,7 @@ private Q_SLOTS:
         QHash<QByteArray, QList<Layout::Record>> running{{"v1", first}};
         int host = 2;
         for (const QStringList words = changes.split(u' '); const QString &change : words) {
-            const QByteArray version = "v" + change.sliced(1).toLatin1();
+            const QByteArray version = change.size() > 1 ? "v" + change.sliced(1).toLatin1() : "";
             if (change.startsWith(u'+'))
                 story.happen(joined, running[version].emplaceBack(checkout(host++, version)), 5s);
             else

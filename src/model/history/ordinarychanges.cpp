@@ -42,7 +42,9 @@ public:
             ++m_counts[arrived];
             m_total += isGone(event.kind) ? -1 : event.before ? 0 : 1;
         }
-        if (!isWithdrawn())
+        const bool isOutlived = std::ranges::any_of(
+            std::as_const(m_rollout.former), [this](const QString &old) { return isRunning(old); });
+        if (!isOutlived || !isWithdrawn())
             finish();
     }
 
