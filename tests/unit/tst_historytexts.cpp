@@ -397,7 +397,7 @@ private Q_SLOTS:
 
     void tellsCanariesFromRollbacks_data()
     {
-        QTest::addColumn<QString>("changes"); // +2: an instance of v2 joins; -2: one leaves
+        QTest::addColumn<QString>("changes"); // +2: v2 gains an instance; -2: loses one; ~: pause
         QTest::addColumn<QStringList>("rollouts");
         const QStringList none;
         const QStringList rollback{u"v1 to v2"_s, u"v2 to v1"_s};
@@ -405,6 +405,15 @@ private Q_SLOTS:
         QTest::newRow("between restarts") << "+1 -1 +2 -2 +1 -1" << none;
         QTest::newRow("two in turn") << "+2 -2 +3 -3 +1 -1" << none;
         QTest::newRow("two at once") << "+2 +3 -2 -3 -1 +1" << none;
+        QTest::newRow("around a restart") << "+2 +1 -1 -2" << none;
+        QTest::newRow("ends amid restarts") << "+2 +1 -1 -2 +1 -1" << none;
+        QTest::newRow("ends before a restart") << "+2 +1 -2 -1" << none;
+        QTest::newRow("outlives a restart, and is promoted")
+            << "+2 +1 -1 +2 -1 -1" << QStringList{u"v1 to v2"_s};
+        QTest::newRow("runs alone for a moment, and is promoted")
+            << "+2 ~ -1 -1 +1 +1 ~ +2 -1 -1" << QStringList{u"v1 to v2"_s};
+        QTest::newRow("around a restart, then a deploy")
+            << "+2 +1 -1 -2 +1 +3 -1 +3 -1 -1" << QStringList{u"v1 to v3"_s};
         QTest::newRow("after a deploy")
             << "+2 -1 +2 -1 +2 -2 +3 -3 +2 -2" << QStringList{u"v1 to v2"_s};
         QTest::newRow("a deploy, then no version")
@@ -413,6 +422,9 @@ private Q_SLOTS:
         QTest::newRow("rollback, stop first") << "-1 +2 -2 +1" << rollback;
         QTest::newRow("rollback after a restart") << "+1 -1 -1 +2 -2 +1" << rollback;
         QTest::newRow("rollback after growth") << "+1 +1 -1 +1 -1 -1 +2 -2 +1" << rollback;
+        QTest::newRow("rollback after an overlap") << "+2 +2 -1 -1 +1 +1 -2 -2" << rollback;
+        QTest::newRow("rollback of a slow deploy")
+            << "+2 +2 ~ -1 -1 ~ +1 +1 -2 -2" << QStringList{u"v2 to v1"_s};
         QTest::newRow("rollback of two versions")
             << "-1 +2 -2 +3 -3 +1" << QStringList{u"v1 to v2"_s, u"v2 to v3"_s, u"v3 to v1"_s};
     }
@@ -424,12 +436,16 @@ private Q_SLOTS:
         Story story(first);
         QHash<QByteArray, QList<Layout::Record>> running{{"v1", first}};
         int host = 2;
+        std::chrono::seconds pause = 5s;
         for (const QStringList words = changes.split(u' '); const QString &change : words) {
             const QByteArray version = change.size() > 1 ? "v" + change.sliced(1).toLatin1() : "";
-            if (change.startsWith(u'+'))
-                story.happen(joined, running[version].emplaceBack(checkout(host++, version)), 5s);
+            if (change == u"~")
+                pause = 1h;
+            else if (change.startsWith(u'+'))
+                story.happen(joined, running[version].emplaceBack(checkout(host++, version)),
+                             std::exchange(pause, 5s));
             else
-                story.happen(left, running[version].takeFirst(), 5s);
+                story.happen(left, running[version].takeFirst(), std::exchange(pause, 5s));
         }
         static const QRegularExpression versions(u"v\\d to v\\d"_s);
         QStringList found;

@@ -26,7 +26,8 @@ public:
     void run()
     {
         for (const Row &row : m_service.first)
-            ++m_counts[versionOf(*row.instance)];
+            count({}, versionOf(*row.instance));
+        m_established = {m_counts.keyBegin(), m_counts.keyEnd()};
         for (const qsizetype i : m_service.events) {
             const TracedEvent &event = m_trace.events[i];
             QString departed;
@@ -38,8 +39,7 @@ public:
                 event.hasFailed() && event.when.isExact() && !m_trace.isSoonReplaced(i);
             if (!isCrash && !event.isLooping && event.event->ownChange == OwnChange::None)
                 follow(i, departed, arrived);
-            --m_counts[departed];
-            ++m_counts[arrived];
+            count(departed, arrived);
             m_total += isGone(event.kind) ? -1 : event.before ? 0 : 1;
         }
         const bool isOutlived = std::ranges::any_of(
@@ -54,9 +54,16 @@ private:
         return m_trace.pause(first, second) <= rolloutPause;
     }
 
-    bool isRunning(const QString &version) const
+    bool isRunning(const QString &version) const { return m_counts.contains(version); }
+
+    void count(const QString &departed, const QString &arrived)
     {
-        return !version.isEmpty() && m_counts.value(version) > 0;
+        if (!departed.isEmpty() && --m_counts[departed] <= 0)
+            m_counts.remove(departed);
+        if (!arrived.isEmpty())
+            ++m_counts[arrived];
+        if (m_counts.size() == 1)
+            m_established += *m_counts.keyBegin();
     }
 
     /// Whether the new version has gone again without replacing anything, like a canary.
@@ -66,6 +73,16 @@ private:
             return false;
         // Departures that left the service no smaller were restarts, or other canaries.
         return m_rollout.former.isEmpty() || (m_totalBefore > 0 && m_total >= m_totalBefore);
+    }
+
+    /// Whether the former versions only ran beside this one, so that there is nothing to roll back.
+    bool replacesOnlyCanaries() const
+    {
+        const auto isEstablished = [this](const QString &version) {
+            return m_established.contains(version);
+        };
+        return isEstablished(m_rollout.version)
+               && std::ranges::none_of(m_rollout.former, isEstablished);
     }
 
     void follow(qsizetype event, const QString &departed, const QString &arrived)
@@ -112,8 +129,9 @@ private:
 
     void finish()
     {
-        if (m_rollout.version.isEmpty() || m_rollout.former.isEmpty())
+        if (m_rollout.version.isEmpty() || m_rollout.former.isEmpty() || replacesOnlyCanaries())
             return;
+        m_established += m_rollout.version;
         Rollout &rollout = m_found.emplaceBack(m_rollout);
         // Further instances at the end only scale it up, or make up for an earlier loss.
         const auto isJoin = [this](qsizetype i) {
@@ -137,6 +155,7 @@ private:
     Rows m_rows;
     qsizetype m_applied = 0;            ///< to m_rows
     QHash<QString, qsizetype> m_counts; ///< instances by version, before the current event
+    QSet<QString> m_established;        ///< versions that ran first, alone or after a rollout
     qsizetype m_total;                  ///< instances before the current event
     qsizetype m_totalBefore = 0;        ///< before the rollout, and those that led up to it
     QList<Rollout> &m_found;
