@@ -727,8 +727,8 @@
         <translation>添加 --layout all 以包含其他框架。</translation>
     </message>
     <message>
-        <source>%1 is already registered in %2 (%3). That registry&apos;s clients will not see this native instance, and lookup now returns it instead of theirs.</source>
-        <translation>%1 已注册在 %2（%3）中。该注册中心的客户端看不到这个原生实例，而 lookup 现在会返回它，不再返回那些实例。</translation>
+        <source>%1 is already registered in %2 (%3). That registry&apos;s clients will not see this native instance, and lookup returns only the native instances.</source>
+        <translation>%1 已注册在 %2（%3）中。该注册中心的客户端看不到这个原生实例，而 lookup 只返回原生实例。</translation>
     </message>
     <message>
         <source>%1 (with api=v2 in the connection string)</source>

@@ -300,7 +300,7 @@ QFuture<void> Command::warnIfNotNative()
             if (namesakes && std::ranges::count(*namesakes, each.id(), &Instance::registry) > 0) {
                 return warn(
                     tr("%1 is already registered in %2 (%3). That registry's clients will not see "
-                       "this native instance, and lookup now returns it instead of theirs.")
+                       "this native instance, and lookup returns only the native instances.")
                         .arg(m_options.name(), each.title, layoutOptions(each)));
             }
         }
