@@ -123,6 +123,7 @@ etcd_registry_library(model
         history/summarytexts.cpp history/summarytexts.h
         history/thinning.cpp history/thinning.h
         history/timeline.cpp history/timeline.h
+        history/versionchanges.cpp history/versionchanges.h
         items/columnmodel.h
         items/instanceexport.cpp items/instanceexport.h
         items/instancemodel.cpp items/instancemodel.h items/instancemodeltexts.cpp

@@ -73,6 +73,60 @@ Layout::Record checkout(int host, const QByteArray &version)
     return record(u"checkout"_s, u"10.0.0.%1"_s.arg(host), version);
 }
 
+/// The rollouts of a service that begins with two instances of v1. In `changes`, +2 adds an
+/// instance of v2, -2 removes one, !2 crashes one, and ~ is a long pause.
+QStringList rolloutsAfter(const QString &changes)
+{
+    const QList<Layout::Record> first{checkout(0, "v1"), checkout(1, "v1")};
+    Story story(first);
+    QHash<QByteArray, QList<Layout::Record>> running{{"v1", first}};
+    int host = 2;
+    std::chrono::seconds pause = 5s;
+    for (const QStringList words = changes.trimmed().split(u' '); const QString &change : words) {
+        const QByteArray version = change.size() > 1 ? "v" + change.sliced(1).toLatin1() : "";
+        if (change == u"~")
+            pause = 1h;
+        else if (change.startsWith(u'+'))
+            story.happen(joined, running[version].emplaceBack(checkout(host++, version)),
+                         std::exchange(pause, 5s));
+        else
+            story.happen(change.startsWith(u'!') ? expired : left, running[version].takeFirst(),
+                         std::exchange(pause, 5s));
+    }
+    static const QRegularExpression versions(u"v\\d to v\\d"_s);
+    QStringList found;
+    for (const QStringList texts = story.summaries().filter(versions); const QString &text : texts)
+        found += versions.match(text).captured();
+    return found;
+}
+
+/// Every order of up to `maxSteps` restarts of v1, and arrivals and departures of canaries.
+QStringList harmlessChanges(int maxSteps)
+{
+    QStringList complete;
+    QList<std::pair<QString, QString>> partial{{}}; // the changes, and the running canaries
+    for (int step = 0; step < maxSteps; ++step) {
+        for (const auto before = std::exchange(partial, {});
+             const auto &[changes, running] : before) {
+            partial.emplaceBack(changes + u" +1 -1"_s, running);
+            if (running.isEmpty()) // beside a canary, these are the events of a rollback
+                partial.emplaceBack(changes + u" -1 +1"_s, running);
+            for (const QChar version : QStringView(u"234")) {
+                if (running.contains(version))
+                    partial.emplaceBack(changes + u" -"_s + version,
+                                        QString(running).remove(version));
+                else
+                    partial.emplaceBack(changes + u" +"_s + version, running + version);
+            }
+        }
+        for (const auto &[changes, running] : std::as_const(partial)) {
+            if (running.isEmpty())
+                complete += changes;
+        }
+    }
+    return complete;
+}
+
 /// Times that users type, and the summaries and reports that they read.
 class TestHistoryTexts : public QObject
 {
@@ -397,7 +451,7 @@ private Q_SLOTS:
 
     void tellsCanariesFromRollbacks_data()
     {
-        QTest::addColumn<QString>("changes"); // +2: v2 gains an instance; -2: loses one; ~: pause
+        QTest::addColumn<QString>("changes");
         QTest::addColumn<QStringList>("rollouts");
         const QStringList none;
         const QStringList rollback{u"v1 to v2"_s, u"v2 to v1"_s};
@@ -418,10 +472,20 @@ private Q_SLOTS:
             << "+2 -1 +2 -1 +2 -2 +3 -3 +2 -2" << QStringList{u"v1 to v2"_s};
         QTest::newRow("a deploy, then no version")
             << "+2 -1 +2 -1 + -2 + -2" << QStringList{u"v1 to v2"_s};
+        QTest::newRow("after a restart of two at once") << "+1 +1 -1 +1 -1 -1 +2 -2" << none;
+        QTest::newRow("still running after a restart") << "+1 -1 +2" << none;
+        QTest::newRow("ends much later, before a restart") << "+2 ~ -2 +1 -1" << none;
+        QTest::newRow("first step of a deploy") << "-1 +2" << QStringList{u"v1 to v2"_s};
+        QTest::newRow("deploys beside an instance that stays")
+            << "+2 -1 ~ +3 -2 ~ +4 -3" << QStringList{u"v1 to v2"_s, u"v2 to v3"_s, u"v3 to v4"_s};
+        QTest::newRow("deploy after the first version crashed")
+            << "+2 +2 ~ !1 !1 ~ +3 -2 +3 -2" << QStringList{u"v2 to v3"_s};
+        QTest::newRow("deploy of a service that has just started")
+            << "-1 -1 ~ +2 +2 +3 -2 +3 -2" << QStringList{u"v2 to v3"_s};
         QTest::newRow("rollback, surge") << "+2 -1 +1 -2" << rollback;
         QTest::newRow("rollback, stop first") << "-1 +2 -2 +1" << rollback;
         QTest::newRow("rollback after a restart") << "+1 -1 -1 +2 -2 +1" << rollback;
-        QTest::newRow("rollback after growth") << "+1 +1 -1 +1 -1 -1 +2 -2 +1" << rollback;
+        QTest::newRow("rollback after growth") << "+1 ~ +1 -1 +1 -1 -1 +2 -2 +1" << rollback;
         QTest::newRow("rollback after an overlap") << "+2 +2 -1 -1 +1 +1 -2 -2" << rollback;
         QTest::newRow("rollback of a slow deploy")
             << "+2 +2 ~ -1 -1 ~ +1 +1 -2 -2" << QStringList{u"v2 to v1"_s};
@@ -432,27 +496,22 @@ private Q_SLOTS:
     void tellsCanariesFromRollbacks()
     {
         QFETCH(QString, changes);
-        const QList<Layout::Record> first{checkout(0, "v1"), checkout(1, "v1")};
-        Story story(first);
-        QHash<QByteArray, QList<Layout::Record>> running{{"v1", first}};
-        int host = 2;
-        std::chrono::seconds pause = 5s;
-        for (const QStringList words = changes.split(u' '); const QString &change : words) {
-            const QByteArray version = change.size() > 1 ? "v" + change.sliced(1).toLatin1() : "";
-            if (change == u"~")
-                pause = 1h;
-            else if (change.startsWith(u'+'))
-                story.happen(joined, running[version].emplaceBack(checkout(host++, version)),
-                             std::exchange(pause, 5s));
-            else
-                story.happen(left, running[version].takeFirst(), std::exchange(pause, 5s));
+        QTEST(rolloutsAfter(changes), "rollouts");
+    }
+
+    void canariesAndRestartsInAnyOrderAreNoRollout()
+    {
+        QStringList wrong;
+        const QStringList stories = harmlessChanges(5);
+        QVERIFY(stories.contains(u" +2 +3 +1 -1 -2 -3"_s));
+        for (const QString &changes : stories) {
+            if (!rolloutsAfter(changes).isEmpty())
+                wrong += changes;
+            if (const QString deploy = changes + u" +5 -1 +5 -1"_s;
+                rolloutsAfter(deploy) != QStringList{u"v1 to v5"_s})
+                wrong += deploy;
         }
-        static const QRegularExpression versions(u"v\\d to v\\d"_s);
-        QStringList found;
-        for (const QStringList texts = story.summaries().filter(versions);
-             const QString &text : texts)
-            found += versions.match(text).captured();
-        QTEST(found, "rollouts");
+        QVERIFY2(wrong.isEmpty(), qPrintable(wrong.join(u'\n')));
     }
 
     void listsOutagesOfEtcd()

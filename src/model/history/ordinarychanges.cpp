@@ -2,6 +2,7 @@
 #include "model/history/ordinarychanges.h"
 
 #include "layout/semantics.h"
+#include "model/history/versionchanges.h"
 
 namespace EtcdRegistry {
 
@@ -10,7 +11,6 @@ using namespace std::chrono_literals;
 namespace {
 
 constexpr EpochMs actionPause = inMs(10s);
-constexpr EpochMs rolloutPause = inMs(15min);
 
 class RolloutFinder
 {
@@ -19,33 +19,15 @@ public:
         : m_trace(trace)
         , m_service(service)
         , m_rows(service.first)
-        , m_total(service.first.size())
         , m_found(found)
     {}
 
     void run()
     {
-        for (const Row &row : m_service.first)
-            count({}, versionOf(*row.instance));
-        m_established = {m_counts.keyBegin(), m_counts.keyEnd()};
-        for (const qsizetype i : m_service.events) {
-            const TracedEvent &event = m_trace.events[i];
-            QString departed;
-            QString arrived;
-            (isGone(event.kind) ? departed : arrived) = versionOf(*event.instance);
-            if (!isGone(event.kind) && event.before)
-                departed = versionOf(*event.before);
-            const bool isCrash =
-                event.hasFailed() && event.when.isExact() && !m_trace.isSoonReplaced(i);
-            if (!isCrash && !event.isLooping && event.event->ownChange == OwnChange::None)
-                follow(i, departed, arrived);
-            count(departed, arrived);
-            m_total += isGone(event.kind) ? -1 : event.before ? 0 : 1;
-        }
-        const bool isOutlived = std::ranges::any_of(
-            std::as_const(m_rollout.former), [this](const QString &old) { return isRunning(old); });
-        if (!isOutlived || !isWithdrawn())
-            finish();
+        for (const QList<VersionChange> steps = rolloutSteps(m_trace, m_service);
+             const VersionChange &step : steps)
+            follow(step.event, step.departed.value_or(QString()), step.arrived.value_or(QString()));
+        finish();
     }
 
 private:
@@ -54,49 +36,10 @@ private:
         return m_trace.pause(first, second) <= rolloutPause;
     }
 
-    bool isRunning(const QString &version) const { return m_counts.contains(version); }
-
-    void count(const QString &departed, const QString &arrived)
-    {
-        if (!departed.isEmpty() && --m_counts[departed] <= 0)
-            m_counts.remove(departed);
-        if (!arrived.isEmpty())
-            ++m_counts[arrived];
-        if (m_counts.size() == 1)
-            m_established += *m_counts.keyBegin();
-    }
-
-    /// Whether the new version has gone again without replacing anything, like a canary.
-    bool isWithdrawn() const
-    {
-        if (m_rollout.version.isEmpty() || isRunning(m_rollout.version))
-            return false;
-        // Departures that left the service no smaller were restarts, or other canaries.
-        return m_rollout.former.isEmpty() || (m_totalBefore > 0 && m_total >= m_totalBefore);
-    }
-
-    /// Whether the former versions only ran beside this one, so that there is nothing to roll back.
-    bool replacesOnlyCanaries() const
-    {
-        const auto isEstablished = [this](const QString &version) {
-            return m_established.contains(version);
-        };
-        return isEstablished(m_rollout.version)
-               && std::ranges::none_of(m_rollout.former, isEstablished);
-    }
-
     void follow(qsizetype event, const QString &departed, const QString &arrived)
     {
         if (arrived == departed)
             return;
-        if (isWithdrawn() && (isRunning(departed) || isRunning(arrived))) { // another outlived it
-            m_rollout = {};
-            m_stopped.clear();
-        }
-        const bool isNextRestart =
-            m_rollout.former.isEmpty() && arrived == m_rollout.version && !m_stopped.isEmpty();
-        if (m_rollout.events.isEmpty() || isNextRestart)
-            m_totalBefore = m_total;
         if (arrived.isEmpty() && departed == m_rollout.version)
             return m_stopped.append(event);
         const bool isOther =
@@ -108,8 +51,6 @@ private:
             next.events.removeIf([&](qsizetype i) { return !areClose(i, event); });
             if (!next.events.isEmpty())
                 next.former += m_rollout.version;
-            if (!areClose(m_rollout.events.constLast(), event))
-                m_totalBefore = m_total + next.events.size();
             finish();
             m_rollout = next;
             m_stopped.clear();
@@ -129,9 +70,8 @@ private:
 
     void finish()
     {
-        if (m_rollout.version.isEmpty() || m_rollout.former.isEmpty() || replacesOnlyCanaries())
+        if (m_rollout.version.isEmpty() || m_rollout.former.isEmpty())
             return;
-        m_established += m_rollout.version;
         Rollout &rollout = m_found.emplaceBack(m_rollout);
         // Further instances at the end only scale it up, or make up for an earlier loss.
         const auto isJoin = [this](qsizetype i) {
@@ -153,11 +93,7 @@ private:
     const EventTrace &m_trace;
     const TracedService &m_service;
     Rows m_rows;
-    qsizetype m_applied = 0;            ///< to m_rows
-    QHash<QString, qsizetype> m_counts; ///< instances by version, before the current event
-    QSet<QString> m_established;        ///< versions that ran first, alone or after a rollout
-    qsizetype m_total;                  ///< instances before the current event
-    qsizetype m_totalBefore = 0;        ///< before the rollout, and those that led up to it
+    qsizetype m_applied = 0; ///< to m_rows
     QList<Rollout> &m_found;
     Rollout m_rollout;
     EventIndexes m_stopped; ///< departures of its version since the last arrival
