@@ -76,6 +76,9 @@ private Q_SLOTS:
     void asksForEachTabBeforeQuitting();
     void checksAgainBeforeClosingAnyway_data();
     void checksAgainBeforeClosingAnyway();
+    void closesAgainWhileLeaving_data();
+    void closesAgainWhileLeaving();
+    void ignoresAFailureAfterClosing();
     void followsARenamedProfile();
     void appliesQuietAtOnce();
     void advisesWithItsOwnActions();
@@ -413,6 +416,54 @@ void TestTabs::checksAgainBeforeClosingAnyway()
     QCOMPARE(window->sessions().size(), joinsAgain ? 1 : 0);
     QCOMPARE(window->findChild<CloseDialog *>() != nullptr, joinsAgain);
     drainEvents(); // an ended session goes before its journal's folder
+}
+
+void TestTabs::closesAgainWhileLeaving_data()
+{
+    QTest::addColumn<QByteArrayList>("actions");
+    for (const char *first : {"disconnect", "quit"}) {
+        for (const char *second : {"disconnect", "quit"})
+            QTest::addRow("%s, %s", first, second) << QByteArrayList{first, second};
+    }
+}
+
+void TestTabs::closesAgainWhileLeaving()
+{
+    QFETCH(const QByteArrayList, actions);
+    const TestWindow window;
+    QVERIFY(window.open(at(m_second)) && window.open(m_first.connectionString())
+            && window.open(at(m_first)));
+    QList<SessionPage *> others = window->tabs()->pages();
+    const QPointer page = others.takeLast();
+    QVERIFY(await(page->session()->registry().join(service(u"mine"_s))));
+    for (const QByteArray &action : actions) { // etcd's answer has to wait for the event loop
+        window.trigger(action.constData());
+        button(*page, u"Leave and "_s + QString::fromLatin1(action))->click();
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+    }
+    QTRY_VERIFY(!page);
+    const bool quits = actions.contains("quit");
+    QTRY_COMPARE(window->isVisible(), !quits);
+    QCOMPARE(window->tabs()->pages(), quits ? QList<SessionPage *>() : others);
+    QVERIFY(!m_first.get(Api::V3, keyOf(u"mine"_s)));
+    drainEvents(); // an ended session goes before its journal's folder
+}
+
+void TestTabs::ignoresAFailureAfterClosing()
+{
+    const TestWindow window;
+    QVERIFY(window.open(at(m_first)));
+    const QPointer page = &window.page();
+    RegistryModel &model = page->session()->model();
+    QVERIFY(await(page->session()->registry().join(service(u"mine"_s))));
+    window.trigger("disconnect");
+    button(*page, u"Leave and disconnect"_s)->click();
+    QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+    window.trigger("disconnect");
+    Q_EMIT child<CloseDialog>(*page, {})->expireChosen();
+    Q_EMIT model.leavingFailed(u"No answer."_s); // before the session has been deleted
+    QTRY_VERIFY(!page);
+    QVERIFY(window->sessions().isEmpty());
 }
 
 void TestTabs::followsARenamedProfile()

@@ -105,7 +105,7 @@ public:
     /// event loop: a signal of one of them may have led to this call.
     void end();
     /// Calls `next`, which is to end the page, after askToClose() and, if the user wants that,
-    /// deregisterAll().
+    /// deregisterAll(). It is not called if the page has ended meanwhile.
     void whenClosable(bool closing, const std::function<void()> &next);
     /// Calls `next` at once, or after the user has decided what becomes of an unsaved scenario and
     /// of the registrations; never if the user cancels. `closing`: the whole window closes.

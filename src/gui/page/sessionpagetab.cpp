@@ -126,11 +126,15 @@ bool SessionPage::asksBeforeClosing() const
 
 void SessionPage::whenClosable(bool closing, const std::function<void()> &next)
 {
-    const auto anyway = [this, closing, next] {
-        asksBeforeClosing() ? whenClosable(closing, next) : next();
+    const auto unlessEnded = [this, next] {
+        if (m_state != State::Ended) // the user can close it again while etcd has yet to answer
+            next();
     };
-    askToClose(closing, [this, closing, next, anyway](bool deregisters) {
-        deregisters ? deregisterAll(closing, next, anyway) : next();
+    const auto anyway = [this, closing, unlessEnded] {
+        asksBeforeClosing() ? whenClosable(closing, unlessEnded) : unlessEnded();
+    };
+    askToClose(closing, [this, closing, unlessEnded, anyway](bool deregisters) {
+        deregisters ? deregisterAll(closing, unlessEnded, anyway) : unlessEnded();
     });
 }
 
@@ -167,6 +171,8 @@ void SessionPage::deregisterAll(bool closing, const std::function<void()> &next,
     connect(&m_session->model(), &RegistryModel::leavingFailed, answer,
             [this, closing, anyway, answer](const QString &why) {
                 answer->deleteLater();
+                if (m_state == State::Ended)
+                    return;
                 for (const auto all = m_session->model().registrations();
                      const Registration &each : all) {
                     if (each.state == Registration::State::Leaving)
