@@ -50,6 +50,11 @@ bool GrpcNodes::tryAgain(const QUrl &)
 
 void GrpcNodes::watchFallback(const QUrl &, Exchange &) {}
 
+bool GrpcNodes::mayLackGateway(const QUrl &) const
+{
+    return false;
+}
+
 void GrpcNodes::closeAll() {}
 
 } // namespace EtcdRegistry
