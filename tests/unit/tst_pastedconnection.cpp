@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "base/connectionstring.h"
 #include "base/pastedconnection.h"
+#include "base/readonlyspelling.h"
 #include "seededrandom.h"
 #include "testmain.h"
 
@@ -225,11 +226,15 @@ void TestPastedConnection::anyTextIsStableOrExplained()
             continue;
         }
         const auto again = ConnectionString::parse(parsed->toString());
-        // Without its protocol, a host named readonly looks like the option: that fails closed.
-        const bool isGuarded =
-            again && again->readOnly && parsed->toString().contains(",readonly"_L1);
-        QVERIFY2(again && (isGuarded || again->toString() == parsed->toString())
-                     && !again->credentials,
+        // Without its protocol, a further host that is named like readonly looks like the option:
+        // that fails closed, and changes nothing else.
+        ConnectionString expected = *parsed;
+        if (again && again->readOnly) {
+            expected.readOnly |= std::ranges::any_of(parsed->endpoints.mid(1), [](const QUrl &url) {
+                return resemblesReadOnly(url.host());
+            });
+        }
+        QVERIFY2(again && again->toString() == expected.toString() && !again->credentials,
                  qPrintable(text));
     }
 }
