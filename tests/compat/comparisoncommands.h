@@ -109,9 +109,6 @@ struct Correction
 };
 
 /// Empty this list after each release.
-inline const QList<Correction> corrections{
-    // It refused documents that give a usable URL.
-    {"1.4.0", R"([^:]+: (join|leave) odd )"},
-};
+inline const QList<Correction> corrections{};
 
 } // namespace EtcdRegistry::Comparison

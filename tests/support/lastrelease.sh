@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: MIT
 # For scripts that compare with an earlier release. They need the git history.
 
-readonly last_release=431c5264 # 1.4.0
+readonly last_release=b1d3cee1 # 1.5.0
 
 # build_release COMMIT FOLDER TARGET [options for CMake...]: unoptimised, in FOLDER/build
 build_release() {
