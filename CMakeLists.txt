@@ -35,6 +35,7 @@ qt_standard_project_setup()
 set(CMAKE_INSTALL_RPATH "${requested_rpath}")
 option(CMAKE_INSTALL_RPATH_USE_LINK_PATH "Add the folders of non-system libraries to the run path" ON)
 set(CMAKE_AUTOUIC OFF) # only src/gui has forms
+include(EtcdRegistryUpdates)
 etcd_registry_precompile(core HEADERS ${core_headers} LIBRARIES Qt6::Network)
 
 include(GNUInstallDirs)

@@ -39,16 +39,24 @@ set(widget_headers <QApplication> <QBoxLayout> <QComboBox> <QDialog> <QHeaderVie
 # share by target_precompile_headers(target REUSE_FROM pch-NAME). They must link the same libraries.
 function(etcd_registry_precompile name)
     cmake_parse_arguments(ARG "" "" "HEADERS;LIBRARIES" ${ARGN})
-    file(CONFIGURE OUTPUT pch-${name}.cpp CONTENT "")
-    add_library(pch-${name} OBJECT EXCLUDE_FROM_ALL ${CMAKE_CURRENT_BINARY_DIR}/pch-${name}.cpp)
+    set(source ${CMAKE_CURRENT_BINARY_DIR}/pch-${name}.cpp)
+    file(CONFIGURE OUTPUT ${source} CONTENT "// ${ARG_HEADERS}\n")
+    add_library(pch-${name} OBJECT EXCLUDE_FROM_ALL ${source})
     set_target_properties(pch-${name} PROPERTIES AUTOMOC OFF UNITY_BUILD OFF)
     target_link_libraries(pch-${name} PRIVATE EtcdRegistry::Options ${ARG_LIBRARIES})
     target_precompile_headers(pch-${name} PRIVATE ${ARG_HEADERS})
+
+    # ccache hashes the .sum file in place of clang's precompiled header, which names files in the
+    # clone that built it. EtcdRegistryUpdates.cmake keeps the system's fingerprint current.
+    set(header ${CMAKE_CURRENT_BINARY_DIR}/CMakeFiles/pch-${name}.dir/cmake_pch.hxx)
+    add_custom_command(OUTPUT ${header}.pch.sum
+        COMMAND ${CMAKE_COMMAND} -E cat ${system_stamp} ${source} > ${header}.pch.sum
+        DEPENDS ${system_stamp} ${source}
+        VERBATIM)
+    add_dependencies(pch-${name} system-updates)
+    target_sources(pch-${name} PRIVATE ${header}.pch.sum)
+    set_property(SOURCE ${header}.cxx APPEND PROPERTY OBJECT_DEPENDS ${header}.pch.sum)
     if(CMAKE_CXX_COMPILER_ID MATCHES Clang)
-        # clang's precompiled header names files in the clone that built it, so it is not cached.
-        # For its users, ccache hashes the .sum file in its place, and the headers themselves.
         set_target_properties(pch-${name} PROPERTIES CXX_COMPILER_LAUNCHER "")
-        file(CONFIGURE OUTPUT CMakeFiles/pch-${name}.dir/cmake_pch.hxx.pch.sum
-            CONTENT "${ARG_HEADERS} ${Qt6_VERSION}")
     endif()
 endfunction()

@@ -129,7 +129,8 @@ set_tests_properties(layers layers_wrong PROPERTIES LABELS unit)
 
 add_test(NAME compiler COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/tst_compiler.sh)
 add_test(NAME setup COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/tst_setup.sh)
-set_tests_properties(compiler setup PROPERTIES LABELS unit)
+add_test(NAME updates COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/tst_updates.sh ${CMAKE_CXX_COMPILER})
+set_tests_properties(compiler setup updates PROPERTIES LABELS unit)
 
 set(futures ${PROJECT_SOURCE_DIR}/tests/futures.cmake)
 add_test(NAME futures COMMAND ${CMAKE_COMMAND}
