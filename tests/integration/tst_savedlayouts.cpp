@@ -479,11 +479,11 @@ private Q_SLOTS:
         QVERIFY2(run(u"detect /odd/ --print"_s) == 2 && m_text.contains("--host-from"), m_text);
     }
 
-    void anUnchangedGuessNeedsNoNewerRelease()
+    void writesTheCurrentFormat()
     {
         QVERIFY(put("/myco/cart/n1", R"({"ip":"127.7.0.1","port":80})"));
         QCOMPARE(run(u"detect --print --writable"_s), 0);
-        QVERIFY2(Json::compact(m_output).contains(R"("version":5)"), m_output);
+        QVERIFY2(Json::compact(m_output).contains(R"("version":6)"), m_output);
     }
 
     void terminalsShowPrefixesAndNaturalOrder()

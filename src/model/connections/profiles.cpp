@@ -30,7 +30,7 @@ struct ProfilesText
     Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::Profiles)
 };
 
-/// 2 adds "expect", and 3 "quiet". For older releases, the lowest version that fits is written.
+/// 2 adds "expect", and 3 "quiet".
 constexpr int version = 3;
 
 QJsonObject toJson(const Profile &profile)
@@ -331,11 +331,7 @@ QByteArray Profiles::exported(const QList<Profile> &profiles)
     QJsonArray array;
     for (const Profile &profile : profiles)
         array.append(toJson(profile));
-    const int needed = std::ranges::any_of(profiles, &Profile::isQuiet) ? version
-                       : std::ranges::all_of(profiles, &QString::isEmpty, &Profile::expectations)
-                           ? 1
-                           : 2;
-    return QJsonDocument(QJsonObject{{u"version"_s, needed}, {u"profiles"_s, array}}).toJson();
+    return QJsonDocument(QJsonObject{{u"version"_s, version}, {u"profiles"_s, array}}).toJson();
 }
 
 Result<Profile> loadProfile(const QString &name)

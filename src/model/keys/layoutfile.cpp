@@ -66,6 +66,7 @@ public:
     {
         const LayoutDraft &draft = m_draft;
         Json::Fields fields{
+            {u"version"_s, QByteArray::number(LayoutDescription::formatVersion)},
             {u"name"_s, Json::quoted(draft.name)},
             {u"api"_s, draft.api == Api::V2 ? R"("v2")" : R"("v3")"},
             {u"root"_s, Json::quoted(m_roles.root())},
@@ -84,7 +85,6 @@ public:
         if (!draft.noise.isEmpty())
             fields.append({u"noise"_s, noise()});
         fields += layoutFieldsFor(patternOf(form.roles), m_roles.nameField) + form.fields;
-        fields.prepend({u"version"_s, QByteArray::number(versionFor(fields))});
         return Json::indented(Json::object(fields)) + '\n';
     }
 
@@ -197,21 +197,6 @@ private:
         for (const QString &path : m_draft.noise)
             pointers += Json::quoted(pointerStep(path).replace(u'.', u'/'));
         return '[' + pointers.join(',') + ']';
-    }
-
-    /// The lowest one with which no earlier release misreads the file.
-    int versionFor(const Json::Fields &fields) const
-    {
-        constexpr int withoutChoices = 5;
-        const bool hasEscape = std::ranges::any_of(fields, [](const Json::Field &each) {
-            return each.name != "write"_L1 && each.name != "savedFrom"_L1
-                   && each.value.contains('~');
-        });
-        const bool usesNewRule =
-            m_roles.nameField == KeyRoles::serviceIdField || m_port.endsWith("/0"_L1);
-        return !m_isAutomatic || hasEscape || usesNewRule || (m_host == "key"_L1 && !m_isWhole)
-                   ? LayoutDescription::formatVersion
-                   : withoutChoices;
     }
 
     const LayoutDraft &m_draft;
