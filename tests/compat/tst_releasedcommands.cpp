@@ -98,9 +98,6 @@ private Q_SLOTS:
             QCOMPARE(Released::loss(released["json"_L1], Released::values(cli.output)), QString());
         if (released["output"_L1].isString())
             QCOMPARE(output, released["output"_L1].toString());
-        if (released["header"_L1].isString())
-            QVERIFY2(output.simplified().startsWith(released["header"_L1].toString() + u' '),
-                     cli.output);
     }
 
     void importsExports_data()

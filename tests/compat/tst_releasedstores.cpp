@@ -12,8 +12,6 @@
 #include "model/history/journaltable.h"
 #include "model/history/report.h"
 #include "model/history/storedevents.h"
-#include "model/items/instanceexport.h"
-#include "model/rows/instancecolumn.h"
 #include "model/session/ownrecords.h"
 #include "model/session/previousregistrations.h"
 #include "model/session/session.h"
@@ -31,8 +29,6 @@
 #include <QTimer>
 #include <QUuid>
 #include <QVersionNumber>
-
-#include <numeric>
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
@@ -191,8 +187,8 @@ private Q_SLOTS:
     void opensTheOtherFiles();
     void opensTheHistoryAndExitsOfRelease130();
     void opensTheQuietConnectionAndViewOfRelease130();
-    void keepsTheScenarioAndTable_data();
-    void keepsTheScenarioAndTable();
+    void keepsTheScenario_data();
+    void keepsTheScenario();
     void opensTheVerdictsOfRelease140();
     void opensTheHistoryAndLayoutsOfRelease140();
     void opensTheNewFormatsOfRelease140();
@@ -536,19 +532,16 @@ void TestReleasedStores::opensTheQuietConnectionAndViewOfRelease130()
         QVERIFY(!saved.value().isEmpty());
 }
 
-void TestReleasedStores::keepsTheScenarioAndTable_data()
+void TestReleasedStores::keepsTheScenario_data()
 {
-    QTest::addColumn<int>("rowCount");
-    QTest::addColumn<QStringList>("fields");
-    QTest::newRow("1.3.0") << 10 << QStringList{u"version"_s, u"zone"_s};
-    QTest::newRow("1.4.0") << 15 << QStringList{u"zone"_s, u"version"_s};
+    QTest::addColumn<QByteArray>("release");
+    for (const char *release : {"1.3.0", "1.4.0"})
+        QTest::newRow(release) << QByteArray(release);
 }
 
-void TestReleasedStores::keepsTheScenarioAndTable()
+void TestReleasedStores::keepsTheScenario()
 {
-    QFETCH(int, rowCount);
-    QFETCH(QStringList, fields);
-    const char *release = QTest::currentDataTag();
+    QFETCH(QByteArray, release);
     ReleasedHome released;
     const EtcdCluster &etcd = released.etcd;
     QVERIFY2(released.restore(release), qPrintable(etcd.error()));
@@ -561,33 +554,6 @@ void TestReleasedStores::keepsTheScenarioAndTable()
         QVERIFY2(apply.output.contains(record[u"key"].toString().toUtf8())
                      && apply.output.contains(record[u"value"].toString().toUtf8()),
                  apply.output);
-
-    // The table, without its three columns of times
-    const auto timeless = [](const QByteArray &csv) {
-        QStringList lines = QString::fromUtf8(csv).remove(u'\r').trimmed().split(u'\n');
-        for (qsizetype i = 1; i < lines.size(); ++i)
-            lines[i] = lines[i].section(u',', 0, 5) + u',' + lines[i].section(u',', 9);
-        lines.sort();
-        return lines;
-    };
-    QStringList table = timeless(bytesInFile(sample("table.csv", release)));
-    // The store no longer has the window's own registrations.
-    table.removeIf([](const QString &line) { return line.contains("127.9.2."_L1); });
-    QCOMPARE(table.size(), 1 + rowCount);
-    reloadLayouts();
-    Session session(*ConnectionString::parse(etcd.connectionString()));
-    session.storeServicesIn(released.data.filePath(u"services"_s), ServiceFile::Access::ReadWrite);
-    session.start();
-    // The columns that those releases had, and two fields
-    InstanceTable now{.columns = std::vector<int>(InstanceColumn::Store + 1), .fields = fields};
-    std::iota(now.columns.begin(), now.columns.end(), 0);
-    now.columns.insert(now.columns.end(), {InstanceColumn::count(), InstanceColumn::count() + 1});
-    const auto exported = [&] {
-        now.rows = session.update()->rows;
-        now.now = session.now();
-        return timeless(instancesAs(u"csv"_s, now));
-    };
-    QTRY_COMPARE(exported(), table);
 }
 
 void TestReleasedStores::opensTheVerdictsOfRelease140()

@@ -432,8 +432,8 @@ void TestKeysView::namesWhoUsesEachPrefixAndLease()
     Q_EMIT part<QFileDialog>(window)->fileSelected(folder.filePath(u"leases.csv"_s));
     const QByteArray exported =
         bytesInFile(folder.filePath(u"leases.csv"_s)).simplified().replace('"', "");
-    QVERIFY2(exported.startsWith("Lease,Remaining,TTL,Keys,Used by ")
-                 && exported.endsWith(",go-zero/user.rpc"),
+    QVERIFY2(exported.startsWith("Lease,Remaining,TTL,Keys,Used by,Address ")
+                 && exported.endsWith(",go-zero/user.rpc,10.4.9.9:8430"),
              exported.constData());
 }
 

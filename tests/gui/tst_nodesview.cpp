@@ -69,11 +69,11 @@ private Q_SLOTS:
         dialog->reject();
         QVERIFY(file.open(QIODevice::ReadOnly));
         QCOMPARE(file.readLine().trimmed().replace('\t', ','),
-                 "Endpoint,Name,Status,Latency,Role,Version,"
-                 "Database / quota,Raft lag,Certificate expiry,Last error");
+                 "Node,Name,Role,Status,Latency,Database,Version,"
+                 "Raft lag,Certificate expiry,Last error");
         const QString exported = QString::fromUtf8(file.readLine().replace('\t', ','));
         TRY_MATCHES(exported,
-                    uR"(^http://%1,node1,Healthy,\S+ ms,Leader,.*%\),\d+,No TLS,)"_s.arg(address));
+                    uR"(^http://%1,node1,Leader,Healthy,\S+ ms,.*%\),[\d.]+,\d+,No TLS,)"_s.arg(address));
 
         QVERIFY(etcd.kill(0));
         TRY_MATCHES(paintedRow(table, 0),

@@ -321,7 +321,7 @@ void TestCliInput::showsTheTtlOfAJoin()
     Held held({u"-e"_s, host() + "?ttl=10m"_L1, u"join"_s, u"a"_s, u"--output"_s, u"table"_s});
     QVERIFY(held.joined);
     QCOMPARE(held.end(SIGTERM), 0);
-    static const QRegularExpression row(u"Alive +(59\\d|600) s"_s);
+    static const QRegularExpression row(u"alive +(59\\d|600) s"_s);
     QVERIFY2(QString::fromUtf8(held.cli.output).contains(row), held.cli.output);
 }
 

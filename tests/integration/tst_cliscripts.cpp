@@ -170,7 +170,7 @@ void TestCliScripts::tables()
     QCOMPARE(lines.size(), 3);
     QCOMPARE(lines[0].simplified(), "NAMESPACE NAME URL STATE EXPIRES IN");
     QVERIFY(
-        lines[1].startsWith("tables-" + store.toUtf8() + "  web   http://10.0.0.1:80  Alive  "));
+        lines[1].startsWith("tables-" + store.toUtf8() + "  web   http://10.0.0.1:80  alive  "));
     const int left = lines[1].mid(lines[1].size() - 4, 2).toInt();
     QVERIFY2(left > 15 && left <= 40, lines[1]);
     QCOMPARE(lines[0].indexOf("NAME", 5), lines[1].indexOf("web"));
@@ -192,7 +192,7 @@ void TestCliScripts::tableOfAll()
     const QByteArrayList lines =
         ask({u"-e"_s, etcd.connectionString(u"?api=v3"_s), u"list"_s, u"--output"_s, u"table"_s})
             .split('\n');
-    QVERIFY2(lines.value(1).startsWith("shop       web9  ") && lines[1].contains("Broken"),
+    QVERIFY2(lines.value(1).startsWith("shop       web9  ") && lines[1].contains("broken"),
              lines[1]);
     QVERIFY(lines.value(2).startsWith("shop       web10 "));
     QVERIFY(lines.value(3).startsWith("           db "));

@@ -123,7 +123,7 @@ void TestFrameworks::busyAndDeadServers()
     QVERIFY(put("dolphinscheduler/nodes/worker/127.0.0.1:1", busyWorker));
     QVERIFY2(prints("status", 1, {"degraded", "All busy (serverStatus is BUSY)"}), m_output);
     QVERIFY(put("/topology/tidb/127.0.0.1:4000/info", tidbInfo));
-    QVERIFY2(prints("list --layout tidb-topology --output table", 0, {"Failed"}), m_output);
+    QVERIFY2(prints("list --layout tidb-topology --output table", 0, {"failed"}), m_output);
     QVERIFY2(prints("lookup tidb --layout tidb-topology", 1, {}), m_output);
     QVERIFY(put("/topology/tidb/127.0.0.1:4000/ttl", "1"));
     QVERIFY2(prints("lookup tidb --layout tidb-topology", 0, {}), m_output);

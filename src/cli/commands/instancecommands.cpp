@@ -43,9 +43,8 @@ static QByteArray rowsWithStates(Rows rows, const Session &session, const Option
 {
     const InEnglish english;
     const RegistryTitles titles(session.services());
-    QStringList header{u"LAYOUT"_s, u"NAMESPACE"_s, u"NAME"_s, u"URL"_s, u"STATE"_s, u"VERSION"_s};
-    if (!options.namesLayout) // scripts may read the table of --layout all
-        header += u"EXPIRES IN"_s;
+    const QStringList header{u"LAYOUT"_s, u"NAMESPACE"_s, u"NAME"_s,      u"URL"_s,
+                             u"STATE"_s,  u"VERSION"_s,   u"EXPIRES IN"_s};
     if (isForPeople(options))
         std::ranges::stable_sort(rows, [](const Row &a, const Row &b) {
             return isShownBefore(*a.instance, *b.instance);
@@ -58,10 +57,10 @@ static QByteArray rowsWithStates(Rows rows, const Session &session, const Option
             instance.nameSpace,
             instance.service,
             instance.url,
-            releasedStateName(row.state),
+            stateWord(row.state),
             versionOf(instance),
             !instance.hasTtl || hasCountdown(row, session.now()) ? timeLeft(instance) : u"-"_s};
-        table.add(instance.service, cells.first(header.size()), [&] {
+        table.add(instance.service, cells, [&] {
             return Json::object(identityFields(instance)
                                 + Json::Fields{{u"state"_s, Json::quoted(stateWord(row.state))},
                                                {u"document"_s, documentJson(instance)}}

@@ -218,22 +218,7 @@ static Rows rowsOf(const QList<Instance> &instances)
 static QString stateText(const Row &row)
 {
     const bool isKnown = row.state != InstanceState::Alive || row.instance->expires;
-    return isKnown ? releasedStateName(row.state) : u"-"_s;
-}
-
-/// Scripts may read the common fields by position, so the layout's other columns follow them.
-static QStringList tableFields(const ConnectionString &connection)
-{
-    const LayoutDescription *about = descriptionOf(connection);
-    if (!about)
-        return {};
-    QStringList fields = about->commonFields();
-    const QStringList columns = about->columns.value_or(QStringList());
-    for (const QString &path : columns) {
-        if (!fields.contains(path.section(u'.', 0, 0)))
-            fields += path;
-    }
-    return fields;
+    return isKnown ? stateWord(row.state) : u"-"_s;
 }
 
 static QString cellText(const QByteArray &fields, const QString &path)
@@ -245,7 +230,9 @@ static QString cellText(const QByteArray &fields, const QString &path)
 static QByteArray table(const QList<Instance> &instances, const Options &options)
 {
     const InEnglish english;
-    const QStringList fields = tableFields(options.connection);
+    const QStringList fields = descriptionOf(options.connection)
+                                   ? defaultColumns(layoutOf(options.connection).id(Api::V3))
+                                   : QStringList();
     QStringList titles{u"NAMESPACE"_s, u"NAME"_s, u"URL"_s, u"STATE"_s, u"EXPIRES IN"_s};
     for (const QString &field : fields)
         titles.append((titles.contains(field.toUpper()) ? u"DOCUMENT."_s : QString())

@@ -143,9 +143,6 @@ std::vector<int> InstanceColumns::wanted() const
         if (column != m_model.registryColumn() && !isHidden)
             columns.push_back(column);
     }
-    if (m_fieldSource == FieldSource::Layouts) // scripts rely on the places of the fixed columns
-        std::stable_partition(columns.begin(), columns.end(),
-                              [](int column) { return column < InstanceColumn::count(); });
     return columns;
 }
 

@@ -233,16 +233,6 @@ QList<NodeModel::ColumnSpec> NodeModel::columns(const NodeModel *model)
         {tr("Last error"), error}};
 }
 
-/// Scripts rely on these titles and on this order, which are not those of the view.
-QStringList NodeModel::prepareExport(std::vector<int> &columns) const
-{
-    std::ranges::sort(columns);
-    QStringList titles = ColumnModel::prepareExport(columns);
-    titles[Endpoint] = tr("Endpoint");
-    titles[Database] = tr("Database / quota");
-    return titles;
-}
-
 NodeModel::NodeModel()
     : ColumnModel(columns(this), [](const Node &node) {
         return node.isOutOfReach || node.endpoint.isEmpty() ? node.id : node.endpoint.toString();

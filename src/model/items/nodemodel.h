@@ -36,7 +36,6 @@ public:
     QString badgeOf(const Node &node) const; ///< "in use" or "spare"; may be empty
     bool hasOutage() const; ///< whether a row shows a duration, which setNodes() renews
 
-    QStringList prepareExport(std::vector<int> &columns) const override;
     QVariant data(const QModelIndex &index, int role) const override;
 
 protected:

@@ -29,9 +29,8 @@ public:
     using QAbstractTableModel::QAbstractTableModel;
 
     virtual ColumnFormat format(int column) const = 0;
-    /// Turns all columns, in a view's order, into those of an export, and returns their titles.
-    /// By default these are the columns that have a title.
-    virtual QStringList prepareExport(std::vector<int> &columns) const;
+    /// Removes the columns that have no title, and returns the titles of the others.
+    QStringList prepareExport(std::vector<int> &columns) const;
     /// While held, changed values do not sort the rows again.
     void setHeld(bool isHeld);
     int rowCount(const QModelIndex &parent = {}) const override;

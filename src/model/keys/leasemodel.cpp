@@ -245,12 +245,6 @@ QString LeaseModel::addressOf(qint64 id) const
                : tr("%1 and %2 more").arg(first, QLocale().toString(hosts.size() - 1));
 }
 
-QStringList LeaseModel::prepareExport(std::vector<int> &columns) const
-{
-    std::erase(columns, Address);
-    return ColumnModel::prepareExport(columns);
-}
-
 LeaseModel::SortKey LeaseModel::sortKey(int item, int column) const
 {
     const qint64 id = items().at(item);

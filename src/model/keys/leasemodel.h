@@ -26,7 +26,6 @@ public:
     /// Shows the leases that have the text in their hexadecimal or decimal ID, a key, a service or
     /// an address.
     void setFilter(const QString &text);
-    QStringList prepareExport(std::vector<int> &columns) const override; ///< without Address
 
     void setFrozen(bool frozen);        ///< rows keep their places meanwhile
     void readRows(int first, int last); ///< before the others, if they were not read yet

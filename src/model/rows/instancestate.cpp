@@ -126,11 +126,6 @@ QString stateName(InstanceState state)
     Q_UNREACHABLE();
 }
 
-QString releasedStateName(InstanceState state)
-{
-    return state == InstanceState::Alive ? InstanceStateText::tr("Alive") : stateName(state);
-}
-
 QString stateWord(InstanceState state)
 {
     static constexpr std::array words{"alive"_L1,    "paused"_L1, "no TTL"_L1,  "late"_L1,

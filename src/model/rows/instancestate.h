@@ -56,8 +56,6 @@ Instance::Clock::time_point directoryEndsSoon(const PackedInstance &instance);
 
 /// "Alive", "Late", ... in the user's language.
 QString stateName(InstanceState state);
-QString
-releasedStateName(InstanceState state); ///< in the tables of the command, which scripts read
 
 /// The word for the state in filters and files, whatever the language: "late", "no TTL", ...
 QString stateWord(InstanceState state);
