@@ -69,8 +69,7 @@ NameFit nameFit(const QString &typed, const ServiceId &service, const QString &s
         return NameFit::Literal;
     if (!typed.contains(u'/'))
         return NameFit::None;
-    // Release 1.0.0 had a longer title for this layout.
-    QString path = QString(typed).replace("gRPC naming of etcd"_L1, "gRPC naming"_L1);
+    QString path = typed;
     if (path.endsWith(service.name) && path == servicePath(service))
         return NameFit::Literal;
     if (!service.name.contains(" / "_L1))
