@@ -25,7 +25,7 @@ class TestCommandTable : public QObject
     Q_OBJECT
 private Q_SLOTS:
     void acceptsAliases();
-    void offlineCommandsIgnoreWhatTheyDoNotUse();
+    void offlineCommandsRefuseWrongOptions();
     void takesTheScriptsOfNpm();
     void helpBeginsWithExamples();
     void suggestsACommand_data();
@@ -59,14 +59,14 @@ void TestCommandTable::acceptsAliases()
     QVERIFY(completionScript(u"zsh"_s).contains(u" deregister)\n"));
 }
 
-void TestCommandTable::offlineCommandsIgnoreWhatTheyDoNotUse()
+void TestCommandTable::offlineCommandsRefuseWrongOptions()
 {
-    for (const QString &options : {u"--json"_s, u"--output url"_s, u"--color x"_s, u"-- true"_s})
-        QCOMPARE(messageOf(u"manual "_s + options), manualPage());
-    QCOMPARE(messageOf(u"completion zsh --color x"_s), completionScript(u"zsh"_s));
-    for (const QString &line : {u"manual"_s, u"completion zsh"_s, u"layouts"_s, u"profiles"_s})
-        QCOMPARE(messageOf(line + u" --"_s), messageOf(line));
-    QVERIFY(messageOf(u"join web --"_s).contains(u"missing after --"));
+    for (const QString &line : {u"manual"_s, u"completion zsh"_s}) {
+        QVERIFY(messageOf(line + u" --json"_s).contains(u"has no option json"));
+        QVERIFY(messageOf(line + u" --color x"_s).contains(u"--color must be one of"));
+        QVERIFY(messageOf(line + u" -- true"_s).contains(u"does not run a command"));
+        QVERIFY(messageOf(line + u" --"_s).contains(u"missing after --"));
+    }
     QVERIFY(messageOf(u"manual --nothing"_s).contains(u"Unknown option"));
     QVERIFY(messageOf(u"manual web"_s).contains(u"Unexpected argument"));
 }

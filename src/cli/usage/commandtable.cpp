@@ -535,7 +535,7 @@ QList<CommandInfo> CommandTable::commands()
         {.name = u"manual"_s,
          .summary = tr("generate the manual page (view it with man -l -)"),
          .handler = printManual,
-         .traits = {CommandInfo::PrintsCode, CommandInfo::IgnoresOptions}},
+         .traits = CommandInfo::PrintsCode},
         {.name = u"help"_s,
          .arguments = u"[COMMAND]"_s,
          .summary = tr("show general help, or help for a command"),

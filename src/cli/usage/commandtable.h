@@ -44,9 +44,8 @@ struct CommandInfo
         PrintsFailure = 0x10,       ///< see failedWaitOutput()
         PrintsMetrics = 0x20,       ///< --output prometheus
         PrintsUrl = 0x40,           ///< --output url
-        IgnoresOptions = 0x80,      ///< those of other commands too, as in earlier releases
-        TakesPrefix = 0x100,        ///< of keys, which may look like a URL
-        FilterReplacesName = 0x200, ///< with --where, its parser decides whether NAME is needed
+        TakesPrefix = 0x80,         ///< of keys, which may look like a URL
+        FilterReplacesName = 0x100, ///< with --where, its parser decides whether NAME is needed
     };
 
     QString name;

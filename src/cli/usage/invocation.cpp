@@ -51,9 +51,7 @@ public:
                 || (!understood && arguments.endsWith(u"-h"_s) && words.size() == 1));
         if (isSet(u"help"_s) || isShortHelp || (asksForHelp && (row || words.size() == 1)))
             return Message{Done, helpText(row)};
-        if (understood && words.size() == 1 && has(words, CommandInfo::IgnoresOptions))
-            return prepare(*row, words);
-        if (endsWithDashes && !(row && std::holds_alternative<CommandInfo::Print>(row->handler)))
+        if (endsWithDashes)
             fail(tr("A command is missing after --."));
         // An unknown command explains its unknown options.
         if (!understood && (words.isEmpty() || std::ranges::any_of(words, findCommand)))
@@ -182,8 +180,7 @@ private:
             if (!option->value.isEmpty() && option->name != "etcd"_L1
                 && parser.values(name).contains(QString()))
                 return fail(tr("--%1 is empty: omit it or give a value.").arg(option->name));
-            const bool isUnused = row.traits.testFlag(CommandInfo::PrintsCode);
-            if (!isUnused && !option->choices.isEmpty() && !option->choices.contains(value(name)))
+            if (!option->choices.isEmpty() && !option->choices.contains(value(name)))
                 return fail(tr("--%1 must be one of %2, not %3.")
                                 .arg(option->name, option->choices.join(u", "_s), value(name)));
         }
