@@ -1,8 +1,8 @@
 #!/bin/bash
 # SPDX-License-Identifier: MIT
 # Runs every command of two releases on equal clusters, healthy and with dead services, with files
-# that the previous release stored. It fails on any difference in exit status, machine-readable
-# output or keys, except additions and the corrections in tests/compat/comparisoncommands.h.
+# that the previous release stored. It fails on any difference in exit status, JSON or
+# metrics, except additions and the corrections in tests/compat/comparisoncommands.h.
 #   tests/comparerelease.sh [previous commit, the last release] [new commit, the checkout]
 set -euo pipefail
 cd "$(dirname "$0")/.."

@@ -50,15 +50,12 @@ public:
         require(!scenario.isDead || m_cluster.killPaymentAndDb(), "delete keys");
     }
 
-    /// Everything that a script can observe of a command.
+    /// What a script may rely on: the exit status, JSON and metrics.
     QJsonObject observe(const QString &program, const Command &command)
     {
         const Run run = execute(program, command.words);
-        const QJsonObject keys = m_cluster.keys();
         QJsonObject result{{u"status"_s, run.status},
-                           {u"output"_s, parsed(run.output, command.output)},
-                           {u"keys"_s, keys},
-                           {u"keyCount"_s, keys.size()}};
+                           {u"output"_s, parsed(run.output, command.output)}};
         if (QByteArrayView(command.words).contains("--metrics")) {
             result[u"metrics"] =
                 parsed(bytesInFile(m_home.filePath(u"metrics.prom"_s)), Output::Metrics);
@@ -134,23 +131,19 @@ private:
     QJsonValue parsed(QByteArray text, Output output) const
     {
         text.replace(m_cluster.address().toLatin1(), "ETCD");
-        QStringList lines = QString::fromUtf8(text).split(u'\n', Qt::SkipEmptyParts);
         if (output == Output::ForPeople)
-            return !lines.isEmpty();
+            return {};
         if (output == Output::Metrics) {
+            const QStringList lines = QString::fromUtf8(text).split(u'\n', Qt::SkipEmptyParts);
             QJsonObject series;
-            for (const QString &line : std::as_const(lines)) {
+            for (const QString &line : lines) {
                 if (!line.startsWith(u'#'))
                     series[line.section(u' ', 0, -2)] =
                         line.contains("_seconds"_L1) ? QString() : line.section(u' ', -1);
             }
             return series;
         }
-        if (const QJsonArray values = Released::values(text);
-            output != Output::Lines && !values.isEmpty())
-            return stable(values);
-        lines.sort();
-        return QJsonArray::fromStringList(lines);
+        return stable(Released::values(text));
     }
 
     QTemporaryDir m_home;

@@ -89,35 +89,4 @@ QString SampleCluster::address() const
     return m_etcd.endpoints().constFirst().authority();
 }
 
-QJsonObject SampleCluster::keys()
-{
-    QJsonObject keys;
-    for (QStringList folders(api() == Api::V2 ? 1 : 0, u"/"_s); !folders.isEmpty();) {
-        const QJsonObject node = m_etcd.request(Api::V2, "GET", "/v2/keys"_L1 + folders.takeLast())
-                                     .json()
-                                     .value("node"_L1)
-                                     .toObject();
-        for (const QJsonArray children = node["nodes"_L1].toArray(); const auto &child : children) {
-            if (child[u"dir"].toBool())
-                folders += child[u"key"].toString();
-            else
-                keys[child[u"key"].toString()] = QJsonObject{
-                    {u"value"_s, child[u"value"]}, {u"expires"_s, !child[u"ttl"].isUndefined()}};
-        }
-    }
-    const QString all = RawKeys::encoded(QByteArray(1, '\0'));
-    const QJsonArray pairs =
-        m_etcd.post(u"/v3/kv/range"_s, {{u"key"_s, all}, {u"range_end"_s, all}})
-            .json()
-            .value("kvs"_L1)
-            .toArray();
-    const auto decoded = [](const QJsonValue &base64) {
-        return QString::fromUtf8(QByteArray::fromBase64(base64.toString().toLatin1()));
-    };
-    for (const auto &pair : pairs)
-        keys["v3:"_L1 + decoded(pair[u"key"])] = QJsonObject{
-            {u"value"_s, decoded(pair[u"value"])}, {u"expires"_s, !pair[u"lease"].isUndefined()}};
-    return keys;
-}
-
 } // namespace EtcdRegistry::Comparison

@@ -25,8 +25,6 @@ public:
 
     QString connection() const;
     QString address() const; ///< host and port
-    /// Each key with its value, and whether it expires.
-    QJsonObject keys();
 
 private:
     Api api() const { return m_kind == Kind::NativeV2 ? Api::V2 : Api::V3; }

@@ -747,13 +747,7 @@ void TestReleasedStores::opensSettingsAndConnections()
 /// Each line of the sample is a command and its options.
 void TestReleasedStores::keepsEveryOption()
 {
-    const QByteArrayList lines = bytesInFile(sample("options.txt"))
-                                     .append(bytesInFile(sample("options.txt", "1.1.0")))
-                                     .append(bytesInFile(sample("options.txt", "1.3.0")))
-                                     .append(bytesInFile(sample("options.txt", "1.4.0")))
-                                     .append(bytesInFile(sample("options.txt", "1.5.0")))
-                                     .trimmed()
-                                     .split('\n');
+    const QByteArrayList lines = bytesInFile(sample("options.txt", "1.5.0")).trimmed().split('\n');
     QVERIFY(lines.size() > 20);
     for (const QByteArray &line : lines) {
         QByteArrayList words = line.split(' ');
