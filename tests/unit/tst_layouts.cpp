@@ -373,8 +373,7 @@ void TestLayouts::saysWhereADescriptionIsWrong()
 
 void TestLayouts::takesTheUsersOwn()
 {
-    const auto saved = LayoutDescription::parse("\xef\xbb\xbf"
-                                                R"({"name":"x","key":"{service}","ttl":30.0})");
+    const auto saved = LayoutDescription::parse(R"({"name":"x","key":"{service}","ttl":30.0})");
     QVERIFY(saved);
     QCOMPARE(saved->ttl.count(), 30);
 

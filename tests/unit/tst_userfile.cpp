@@ -22,8 +22,8 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("bytes");
         using enum QStringConverter::Encoding;
         for (const auto encoding : {Utf8, Utf16LE, Utf16BE, Utf32LE, Utf32BE}) {
-            for (const QString &mark : {u""_s, u"\ufeff"_s, u"\ufeff\ufeff"_s}) {
-                if (mark.isEmpty() && (encoding == Utf32LE || encoding == Utf32BE))
+            for (const QString &mark : {u""_s, u"\ufeff"_s}) {
+                if (mark.isEmpty() && encoding != Utf8)
                     continue;
                 for (const QString &end : {u"\n"_s, u"\r\n"_s, u"\r"_s}) {
                     QStringEncoder encoder(encoding);
@@ -34,7 +34,6 @@ private Q_SLOTS:
                 }
             }
         }
-        QTest::newRow("joined files") << u"\ufeff{ä\r\n\ufeff🛒}\r\n"_s.toUtf8();
     }
 
     void decodes()
@@ -52,7 +51,7 @@ private Q_SLOTS:
         QTest::newRow("Latin-1") << "{\r\n\xc3\xa4 gr\xfcn}"_ba << u"line 2, column 5 is not"_s;
         QTest::newRow("cut UTF-8") << "ab\xe2\x82"_ba << u"line 1, column 3"_s;
         QTest::newRow("binary") << "PK\3\4\0\0"_ba << u"binary"_s;
-        QTest::newRow("cut UTF-16") << "\xff\xfe{\0}"_ba << u"not valid UTF-16"_s;
+        QTest::newRow("UTF-16 without a mark") << "{\0}\0"_ba << u"without a byte order mark"_s;
         QTest::newRow("half a pair") << "\xff\xfe\x3d\xd8}\0"_ba << u"not valid UTF-16"_s;
         QTest::newRow("ends in a pair") << "\xff\xfe{\0\x3d\xd8"_ba << u"not valid UTF-16"_s;
     }

@@ -10,7 +10,6 @@
 #include <QFile>
 #include <QStringConverter>
 
-#include <algorithm>
 #include <cerrno>
 
 #include <unistd.h>
@@ -37,29 +36,12 @@ public:
         Result<QByteArray> bytes = readBytes();
         if (!bytes || (m_kind == FileKind::Certificate && isDer(*bytes)))
             return bytes;
-        Result<QByteArray> decoded = toUtf8(std::move(bytes).value());
-        if (!decoded)
-            return decoded;
-        QByteArray text = std::move(decoded).value();
-        // Joined files have several marks, and so has a file that two tools have converted.
-        const QByteArrayView mark("\xef\xbb\xbf");
-        qsizetype start = 0;
-        while (QByteArrayView(text).sliced(start).startsWith(mark))
-            start += mark.size();
-        if (start > 0)
-            text.remove(0, start);
-        if (text.contains('\r'))
-            text.replace("\r\n", "\n").replace('\r', '\n');
-        text.replace("\n\xef\xbb\xbf", "\n");
-        if (text.contains('\0'))
-            return failure(tr("it is a binary file, not text"));
-        if (!text.isValidUtf8()) {
-            const auto [line, column] = Json::position(text, validUtf8Size(text));
-            return failure(tr("line %1, column %2 is not UTF-8. Save the file as UTF-8")
-                               .arg(line)
-                               .arg(column));
-        }
-        return text;
+        const Result<QString> text = decoded(QByteArray(std::move(bytes).value()));
+        if (!text)
+            return text.error();
+        QByteArray utf8 = text->toUtf8();
+        utf8.squeeze();
+        return utf8;
     }
 
 private:
@@ -99,8 +81,6 @@ private:
             return file.readAll();
         QByteArray bytes;
         bytes.reserve(file.size());
-        qint64 total = 0;
-        bool isBinary = false; // such a file is only measured, which takes no memory
         // Not QFile::read(), which waits on a terminal or a pipe until its buffer is full.
         for (QByteArray chunk(64 * kibibyte, Qt::Uninitialized);;) {
             const ssize_t size = ::read(file.handle(), chunk.data(), size_t(chunk.size()));
@@ -108,12 +88,9 @@ private:
                 continue;
             if (size < 0)
                 return failure(Platform::errnoText(errno));
-            if ((total += size) > limit)
+            if (bytes.size() + size > limit)
                 return tooLarge();
-            if (!isBinary)
-                bytes.append(chunk.constData(), size);
-            if (total == size && m_kind != FileKind::Certificate)
-                isBinary = bytes.contains(QByteArray(8, '\0'));
+            bytes.append(chunk.constData(), size);
             if (size == 0 || (m_kind == FileKind::Password && bytes.contains('\n')))
                 return bytes;
         }
@@ -126,54 +103,26 @@ private:
                && ((uchar(bytes[1]) >= 0x80 && uchar(bytes[1]) <= 0x84) || bytes[2] == '\x02');
     }
 
-    /// By the byte order mark, or else by the zero bytes in ASCII characters.
-    static QStringConverter::Encoding encodingOf(const QByteArray &bytes)
+    Result<QString> decoded(const QByteArray &bytes) const
     {
-        if (const auto marked = QStringConverter::encodingForData(bytes))
-            return *marked;
-        const auto hasZerosAt = [&bytes](int at) {
-            return bytes.size() >= 4 && !bytes[at] && !bytes[at + 2] && bytes[1 - at]
-                   && bytes[3 - at];
-        };
-        return hasZerosAt(1)   ? QStringConverter::Utf16LE
-               : hasZerosAt(0) ? QStringConverter::Utf16BE
-                               : QStringConverter::Utf8;
-    }
-
-    Result<QByteArray> toUtf8(QByteArray bytes) const
-    {
-        const QStringConverter::Encoding encoding = encodingOf(bytes);
-        if (encoding == QStringConverter::Utf8)
-            return bytes;
-        QStringDecoder decoder(encoding);
-        QStringEncoder encoder(QStringConverter::Utf8);
-        QByteArray text;
-        bool endsInPair = false;
-        for (qsizetype at = 0; at < bytes.size(); at += mebibyte) { // in pieces, to save memory
-            const QString piece = decoder(
-                QByteArrayView(bytes).sliced(at, std::min<qsizetype>(mebibyte, bytes.size() - at)));
-            text += QByteArray(encoder(piece));
-            endsInPair = !piece.isEmpty() && piece.back().isHighSurrogate();
-        }
-        if (decoder.hasError() || encoder.hasError() || endsInPair || bytes.size() % 2 != 0) {
+        QStringDecoder decoder(
+            QStringConverter::encodingForData(bytes).value_or(QStringConverter::Utf8),
+            QStringConverter::Flag::Stateless);
+        QString text = decoder(bytes);
+        text.replace("\r\n"_L1, "\n"_L1).replace(u'\r', u'\n');
+        if (text.contains(QChar::Null))
+            return failure(
+                tr("it is binary, or UTF-16 without a byte order mark. Save the file as UTF-8"));
+        if (!text.isValidUtf16())
             return failure(tr("it is not valid %1. Save the file as UTF-8")
                                .arg(QLatin1StringView(decoder.name())));
-        }
-        return text;
-    }
-
-    /// The offset of the first byte that is not UTF-8.
-    static qsizetype validUtf8Size(QByteArrayView text)
-    {
-        qsizetype at = 0;
-        while (at < text.size()) {
-            const auto lead = uchar(text[at]);
-            const qsizetype size = lead < 0x80 ? 1 : lead < 0xe0 ? 2 : lead < 0xf0 ? 3 : 4;
-            if (size > 1 && (at + size > text.size() || !text.sliced(at, size).isValidUtf8()))
-                break;
-            at += size;
-        }
-        return at;
+        if (!decoder.hasError())
+            return text;
+        const QByteArray valid =
+            QStringView(text).left(text.indexOf(QChar::ReplacementCharacter)).toUtf8();
+        const auto [line, column] = Json::position(valid, valid.size());
+        return failure(
+            tr("line %1, column %2 is not UTF-8. Save the file as UTF-8").arg(line).arg(column));
     }
 
     const QString m_path;

@@ -27,8 +27,9 @@ qint64 maxFileSize(FileKind kind); ///< in bytes
 QString expandedPath(const QString &path);
 
 /// Reads a file that a user may have written, as UTF-8 with LF line ends and no byte order mark.
-/// The file may be UTF-8, UTF-16 or UTF-32, with any line ends, and may be a pipe. The path may
-/// begin with `~/`; `-` is standard input for a Document, a Scenario and an Import.
+/// The file may be UTF-8, or UTF-16 or UTF-32 with a byte order mark. It may have any line ends,
+/// and may be a pipe. The path may begin with `~/`; `-` is standard input for a Document, a
+/// Scenario and an Import.
 ///
 /// Fails with InvalidArgument and a sentence that names the path if the file is unreadable, too
 /// large, binary or in another encoding. Blocks; any thread.

@@ -603,9 +603,7 @@ QString LayoutDescription::readOnlyReason() const
 
 Result<LayoutDescription> LayoutDescription::parse(const QByteArray &json)
 {
-    const QByteArrayView byteOrderMark("\xef\xbb\xbf");
-    const qsizetype start = json.startsWith(byteOrderMark) ? byteOrderMark.size() : 0;
-    return DescriptionParser(QByteArrayView(json).sliced(start)).parse();
+    return DescriptionParser(json).parse();
 }
 
 } // namespace EtcdRegistry
