@@ -94,11 +94,7 @@ void TestTlsFiles::initTestCase()
     for (const QString &name : {u"client.pem"_s, u"client.key"_s, u"ed.pem"_s, u"ed.key"_s}) {
         copy(name, u"crlf-"_s + name, [](QByteArray text) { return text.replace("\n", "\r\n"); });
         copy(name, u"open-"_s + name, [](QByteArray text) { return text.trimmed(); });
-        copy(name, u"indented-"_s + name,
-             [](QByteArray text) { return "cert: |\n  " + text.replace("\n", " \n  "); });
         copy(name, u"one-line-"_s + name, [](const QByteArray &text) { return text.simplified(); });
-        copy(name, u"json-"_s + name,
-             [](QByteArray text) { return '"' + text.replace("\n", "\\n") + '"'; });
         copy(name, u"base64-"_s + name, [](const QByteArray &text) { return text.toBase64(); });
         copy(name, u"utf16-"_s + name, [](const QByteArray &text) -> QByteArray {
             return QStringEncoder(QStringConverter::Utf16LE)(u'\ufeff' + QString::fromLatin1(text));
@@ -208,8 +204,7 @@ void TestTlsFiles::files_data()
         row(way + u"client.pem"_s, way + u"client.key"_s);
         row(way + u"ed.pem"_s, way + u"ed.key"_s);
     }
-    for (const QString &way :
-         {u"indented-"_s, u"one-line-"_s, u"json-"_s, u"base64-"_s, u"utf16-"_s}) {
+    for (const QString &way : {u"base64-"_s, u"utf16-"_s}) {
         row(way + u"client.pem"_s, way + u"client.key"_s);
         row(way + u"ed.pem"_s, way + u"ed.key"_s);
     }
@@ -241,6 +236,8 @@ void TestTlsFiles::files_data()
     row(u"client.pem"_s, u"client.pem"_s, u"%2 contains a certificate but no key"_s);
     row(u"bundle.p7b"_s, u"client.key"_s, u"%1 is a PKCS#7 bundle"_s);
     row(u"cut.p12"_s, u"client.key"_s, u"%1 is a damaged PKCS#12 file"_s);
+    row(u"one-line-client.pem"_s, u"client.key"_s, u"%1 contains no PEM or DER certificate"_s);
+    row(u"client.pem"_s, u"one-line-client.key"_s, u"%2 contains no PEM or DER key"_s);
     row(u"client.pem"_s, u"empty"_s, u"%2 contains no PEM or DER key"_s);
     row(u"empty"_s, u"client.key"_s, u"%1 contains no PEM or DER certificate"_s);
     row(u"client.pem"_s, u"missing"_s, u"Can't read %2"_s);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "http/pem.h"
 
-#include <QRegularExpression>
+#include <QString>
 
 using namespace Qt::StringLiterals;
 
@@ -34,39 +34,22 @@ QByteArray labelOf(QByteArrayView der)
     return first.isEmpty() ? "" : first.startsWith('\6') ? "ENCRYPTED PRIVATE KEY" : "CERTIFICATE";
 }
 
-QByteArray block(const QByteArray &label, const QByteArray &headers, const QByteArray &der)
+QByteArray block(const QByteArray &label, const QByteArray &der)
 {
     constexpr qsizetype lineLength = 64;
-    QByteArray text = "-----BEGIN " + label + "-----\n" + headers;
+    QByteArray text = "-----BEGIN " + label + "-----\n";
     const QByteArray base64 = der.toBase64();
     for (qsizetype at = 0; at < base64.size(); at += lineLength)
         text += base64.mid(at, lineLength) + '\n';
     return text + "-----END " + label + "-----\n";
 }
 
-QByteArray blocksIn(QByteArray text)
-{
-    static const QRegularExpression pattern(
-        uR"(-----BEGIN (?:TRUSTED |X509 )?([A-Z0-9 ]+)-----)"
-        uR"((?:\s*Proc-Type: *4,ENCRYPTED\s*DEK-Info: *(\S+))?([^-]*+)-----END )"_s);
-    QByteArray blocks;
-    text.replace("\\r", "").replace("\\n", "\n");
-    for (const QRegularExpressionMatch &match : pattern.globalMatch(QString::fromLatin1(text))) {
-        const QByteArray cipher = match.captured(2).toLatin1();
-        const QByteArray headers =
-            cipher.isEmpty() ? cipher : "Proc-Type: 4,ENCRYPTED\nDEK-Info: " + cipher + "\n\n";
-        blocks += block(match.captured(1).toLatin1(), headers,
-                        QByteArray::fromBase64(match.captured(3).toLatin1())); // skips blanks
-    }
-    return blocks;
-}
-
 QByteArray fromDerOrPem(const QByteArray &content)
 {
     if (content.contains("-----BEGIN "))
-        return blocksIn(content);
+        return content;
     const QByteArray label = labelOf(content);
-    return label.isEmpty() ? QByteArray() : block(label, {}, content);
+    return label.isEmpty() ? QByteArray() : block(label, content);
 }
 
 } // namespace

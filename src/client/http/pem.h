@@ -6,8 +6,8 @@
 /// The encodings of certificate and key files. Pure functions.
 namespace EtcdRegistry::Pem {
 
-/// The certificates and keys of a file as clean PEM. The file may be DER, or PEM that is indented,
-/// on one line, a JSON string, or base64-encoded again as in a Kubernetes secret. Empty: none.
+/// The certificates and keys of a file as PEM. The file may be PEM or DER, also base64-encoded
+/// as in a Kubernetes secret. Empty: none.
 QByteArray normalized(const QByteArray &content);
 
 bool isPkcs12(const QByteArray &content);
