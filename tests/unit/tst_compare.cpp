@@ -259,7 +259,7 @@ void TestCompare::refusesBadFiles_data()
     QTest::newRow("empty") << QByteArray() << u"file contains no instances"_s;
     QTest::newRow("cut") << QByteArray(line + line.first(30)) << u"file: line 2: invalid JSON"_s;
     QTest::newRow("layout") << other("none", "a/b", "{}") << u"line 1: Unknown layout none"_s;
-    QTest::newRow("CSV") << "name,url\n"_ba << u"CSV"_s;
+    QTest::newRow("CSV") << "name,url\n"_ba << u"invalid JSON"_s;
 }
 
 void TestCompare::refusesBadFiles()

@@ -59,9 +59,8 @@ void TestImport::namesTheCause_data()
         QTest::newRow(name) << QByteArray(text) << QString::fromUtf8(words);
     };
     row("scenario", R"({"registrations": [{"name": "a"}]})", "a scenario. Run it with apply");
-    row("commented scenario", "// mine\n{\n \"registrations\": []}", "Run it with apply");
-    row("YAML", "registrations:\n  - name: web\n", "YAML is not supported");
-    row("CSV", "state,service\nalive,web\n", "CSV and TSV are not supported");
+    row("YAML", "registrations:\n  - name: web\n", "line 1: invalid JSON");
+    row("CSV", "state,service\nalive,web\n", "import reads JSON");
     row("etcdctl's text", "services/a/1\n{}\n", "etcdctl get -w json");
     row("etcdctl's text, rooted", "/microservices/a/1\n{}\n", "etcdctl get -w json");
     row("addresses", R"(["10.0.0.1:80"])", "no service name or key");

@@ -8,7 +8,6 @@
 
 #include <QCoreApplication>
 #include <QHash>
-#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -158,31 +157,14 @@ private:
             tr("the file must be a JSON export, or the output of etcdctl get -w json."));
     }
 
-    static QString scenarioHint() { return tr("this is a scenario. Run it with apply."); }
-
     void failAsInvalid(QByteArrayView value, const Json::Fault &fault)
     {
-        static const QRegularExpression scenario(uR"(^\s*\{?\s*"registrations"\s*:)"_s,
-                                                 QRegularExpression::MultilineOption);
-        static const QRegularExpression yaml(uR"(^(#.*\s+)*(---|(- +)?[\w-]+:\s))"_s);
-        static const QRegularExpression table(uR"(^"?\w+"?[,;\t])"_s);
-        static const QRegularExpression key(uR"(^/?\w)"_s); // etcdctl's default output
-        const QString head =
-            QString::fromUtf8(value.first(std::min<qsizetype>(value.size(), 4096)));
-        if (head.contains(scenario))
-            return fail(value, scenarioHint());
-        if (head.contains(yaml))
-            return fail(value, tr("YAML is not supported: %1").arg(expectation()));
-        if (head.contains(table))
-            return fail(value, tr("CSV and TSV are not supported: %1").arg(expectation()));
-        if (head.contains(key))
-            return fail(value, tr("this is not a JSON object: %1").arg(expectation()));
         const qsizetype start = lineOf(value);
         const auto [line, column] =
             Json::position(m_text, value.data() - m_text.data() + fault.offset);
-        m_error = errorInLine(
-            start,
-            tr("invalid JSON: %1, at line %2, column %3.").arg(fault.reason).arg(line).arg(column));
+        m_error = errorInLine(start, tr("invalid JSON: %1, at line %2, column %3; %4")
+                                         .arg(fault.reason, QString::number(line),
+                                              QString::number(column), expectation()));
     }
 
     void readValue(QByteArrayView value)
@@ -213,7 +195,7 @@ private:
             if (object.has("action") && object["node"].startsWith('{'))
                 return readDumpV2(object["node"]);
             if (object.has("registrations") || object.has("marks"))
-                return fail(json, scenarioHint());
+                return fail(json, tr("this is a scenario. Run it with apply."));
         }
         m_result.records.append({.line = lineOf(json),
                                  .form = Form::Document,
