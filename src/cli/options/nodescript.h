@@ -6,8 +6,7 @@
 namespace EtcdRegistry::Cli {
 
 /// The argument with which node runs what npm's command would load for this word: a file, with or
-/// without its extension, or a package's folder. Empty if there is none, or it is evidently another
-/// kind of program.
+/// without its extension, or a package's folder. Empty if there is none.
 QString nodeScript(const QString &word);
 
 } // namespace EtcdRegistry::Cli
