@@ -38,7 +38,7 @@ exec 9>$work.lock && flock 9 # .ci/run starts a run ahead of time
 rm -rf $work
 mkdir -p $work "$cache/lint"
 
-# "FILE FIRST LAST" for each range of new lines. Test data and the frozen program are not our style.
+# "FILE FIRST LAST" for each range of new lines. Test data and users' programs are not our style.
 paths=(src/\*.{cpp,h} tests/\*.{cpp,h} ':!tests/unit/data' ':!tests/compat/*/*')
 {
     git diff -M -U0 --no-prefix "$base" -- "${paths[@]}" | awk '

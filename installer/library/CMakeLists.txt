@@ -15,7 +15,7 @@ include(CMakePackageConfigHelpers)
 set(package ${CMAKE_INSTALL_LIBDIR}/cmake/EtcdRegistryClient)
 configure_package_config_file(EtcdRegistryClientConfig.cmake.in EtcdRegistryClientConfig.cmake
     INSTALL_DESTINATION ${package})
-# The headers have only gained names since 0.1, so this version satisfies every earlier request.
+# The documented names stay across major versions, unless the changelog has an upgrade step.
 write_basic_package_version_file(EtcdRegistryClientConfigVersion.cmake
     COMPATIBILITY AnyNewerVersion)
 install(EXPORT client DESTINATION ${package} NAMESPACE EtcdRegistry::

@@ -110,20 +110,19 @@ private Q_SLOTS:
             QVERIFY(QFileInfo(m_folder.filePath(u"build/manual%1"_s.arg(i))).isExecutable());
     }
 
-    void runsAProgramOfTheLastRelease()
+    void runsEachDocumentedName()
     {
         EtcdCluster cluster;
         QVERIFY2(cluster.start(), qPrintable(cluster.error()));
-        QProcess frozen;
-        frozen.start(m_folder.filePath(u"build/frozen"_s),
-                     {cluster.connectionString(u"?api=v3"_s)});
-        QVERIFY(frozen.waitForFinished(hangLimit));
-        QCOMPARE(frozen.readAllStandardError(),
-                 "joined {\"port\":80,\"name\":\"frozen\",\"hostname\":\"10.0.0.1\","
-                 "\"host\":\"10.0.0.1:80\",\"url\":\"http://10.0.0.1:80\"}"
-                 "\nfound http://10.0.0.1:80\nwatching 1\nremaining 0\n");
-        QCOMPARE(frozen.exitStatus(), QProcess::NormalExit);
-        QCOMPARE(frozen.exitCode(), 0);
+        QProcess program;
+        program.start(m_folder.filePath(u"build/documented"_s),
+                      {cluster.connectionString(u"?api=v3&ttl=600"_s)});
+        QVERIFY(program.waitForFinished(hangLimit));
+        QCOMPARE(program.readAllStandardError(),
+                 "v3 true\nmembers 1\nfound http://10.0.0.1:80 true\n"
+                 "picked http://10.0.0.1:80 false\nremoved true\nremaining 0\n");
+        QCOMPARE(program.exitStatus(), QProcess::NormalExit);
+        QCOMPARE(program.exitCode(), 0);
     }
 
     void aProgramKeepsItsOwnFunctions()

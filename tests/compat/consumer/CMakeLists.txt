@@ -9,7 +9,7 @@ if(GIT_URL)
 elseif(CHECKOUT)
     add_subdirectory(${CHECKOUT} etcd-registry)
 else()
-    find_package(EtcdRegistryClient 0.1 REQUIRED)
+    find_package(EtcdRegistryClient 1.5 REQUIRED)
 
     get_target_property(include EtcdRegistry::Client INTERFACE_INCLUDE_DIRECTORIES)
     file(GLOB_RECURSE headers RELATIVE ${include} ${include}/EtcdRegistry/*.h)

@@ -6,16 +6,14 @@ project(compat LANGUAGES CXX)
 add_subdirectory(../../../examples/service example)
 add_subdirectory(../../../examples/consumer consumer)
 
-find_package(EtcdRegistryClient 0.1 REQUIRED)
-add_executable(frozen frozen.cpp additions.cpp addresses.cpp)
-target_link_libraries(frozen PRIVATE EtcdRegistry::Client)
+find_package(EtcdRegistryClient 1.5 REQUIRED)
+add_executable(documented documented.cpp)
+target_link_libraries(documented PRIVATE EtcdRegistry::Client)
 foreach(program ownfunctions ownfunctions-inside)
     add_executable(${program} ownfunctions.cpp)
     target_link_libraries(${program} PRIVATE EtcdRegistry::Client)
 endforeach()
 target_compile_definitions(ownfunctions-inside PRIVATE IN_OUR_NAMESPACE)
-# Deprecating a name or adding a field keeps the promise.
-target_compile_options(frozen PRIVATE -Wno-deprecated-declarations -Wno-missing-field-initializers)
 
 # The C++ blocks of the documentation, which tst_installed has written to this folder
 file(GLOB examples ${MANUAL_EXAMPLES}/manual*.cpp)
