@@ -16,6 +16,7 @@
 #include "model/session/previousregistrations.h"
 #include "model/session/session.h"
 #include "model/session/settings.h"
+#include "model/sharing/segmentcache.h"
 #include "rawkeys.h"
 #include "released.h"
 #include "scenario/scenario.h"
@@ -53,12 +54,14 @@ static QJsonArray arrayIn(const QString &path, QStringView field)
 /// A release's etcd store, with the files that belong to it in a new home folder.
 struct ReleasedHome
 {
-    bool restore(const char *version)
+    /// `member`: options for etcdctl that give the restored node the cluster ID of the sample.
+    bool restore(const char *version, const QString &member = {})
     {
         release = version;
         qputenv("XDG_DATA_HOME", home.path().toUtf8());
         const QString script =
-            uR"(cd "$0" && zcat "$1" >db && etcdctl snapshot restore db --data-dir etcd)"_s;
+            uR"(cd "$0" && zcat "$1" >db && etcdctl snapshot restore db --data-dir etcd )"_s
+            + member;
         if (QProcess::execute(
                 u"sh"_s, {u"-c"_s, script, home.path(), sample("etcd-snapshot.db.gz", release)})
                 != 0
@@ -193,6 +196,8 @@ private Q_SLOTS:
     void opensTheHistoryAndLayoutsOfRelease140();
     void opensTheNewFormatsOfRelease140();
     void opensTheNewFormatsOfRelease150();
+    void opensTheSharedHistoryOfRelease150();
+    void opensTheRecordersFilesOfRelease150();
     void importsExportsAndScenarios();
     void opensSettingsAndConnections();
     void keepsEveryOption();
@@ -688,6 +693,66 @@ void TestReleasedStores::opensTheNewFormatsOfRelease150()
                    {u"--record"_s, u"--share"_s});
     const QByteArray result = run(etcd, u"undrain --yes --json --where host=127.9.0.2"_s);
     QVERIFY2(result.count(R"("result":"done")") == 1, result);
+}
+
+static QString teamMember()
+{
+    return u"--name n0 --initial-cluster n0=http://127.0.0.1:55309 "
+           "--initial-advertise-peer-urls http://127.0.0.1:55309"_s;
+}
+
+void TestReleasedStores::opensTheSharedHistoryOfRelease150()
+{
+    ReleasedHome released;
+    const EtcdCluster &etcd = released.etcd;
+    QVERIFY2(released.restore("1.5.0-team", teamMember()), qPrintable(etcd.error()));
+    QVERIFY(QDir(released.data).removeRecursively());
+    const QTemporaryDir cache;
+    qputenv("XDG_CACHE_HOME", cache.path().toUtf8());
+    for (int visit = 0; visit < 2; ++visit) { // the second one reads the cache
+        QCOMPARE(eventCounts(etcd, {"joined", "changed", "left", "expired"}),
+                 (QList<qsizetype>{74, 19, 44, 6, 5, 60}));
+    }
+    const QByteArray history = run(etcd, u"history"_s);
+    QVERIFY2(history.contains("3 instances on 127.9.5.7 expired"), history);
+
+    const QDir cached(SegmentCache::folderFor(released.id, {released.address}));
+    const QDir samples(sample("cache", released.release));
+    QCOMPARE(cached.entryList(QDir::Files), samples.entryList(QDir::Files));
+    for (const QStringList names = samples.entryList(QDir::Files); const QString &name : names)
+        QCOMPARE(bytesInFile(cached.filePath(name)), bytesInFile(samples.filePath(name)));
+}
+
+void TestReleasedStores::opensTheRecordersFilesOfRelease150()
+{
+    ReleasedHome released;
+    EtcdCluster &etcd = released.etcd;
+    QVERIFY2(released.restore("1.5.0-team", teamMember()), qPrintable(etcd.error()));
+    Database database(released.history, Database::Mode::ReadOnly);
+    QCOMPARE(JournalTable().last(database, 1000).size(), 58);
+    // Without the shared history, which would answer for the files
+    const QJsonObject range{{u"key"_s, RawKeys::encoded("/etcd-registry-browser/")},
+                            {u"range_end"_s, RawKeys::encoded("/etcd-registry-browser0")}};
+    QCOMPARE(etcd.post(u"/v3/kv/deleterange"_s, range).json().value(u"deleted"), "22"_L1);
+    const QString exitsFile = released.data.filePath(u"services/own-exits.json"_s);
+    QCOMPARE(saveFile(exitsFile, bytesInFile(exitsFile).replace("localhost:49085  ",
+                                                                released.address.toUtf8())),
+             QString());
+    QCOMPARE(troubled(etcd), u"echo down,payment down,search degraded,web degraded"_s);
+    QCOMPARE(eventCounts(etcd, {"joined", "changed", "left", "expired"}),
+             (QList<qsizetype>{56, 19, 26, 6, 5, 42}));
+    QCOMPARE(run(etcd, u"list --layout all --at rev:60 --output jsonl"_s).count(R"("hits":"36")"),
+             1);
+    const QByteArray result = run(etcd, u"undrain --yes --json web"_s);
+    QVERIFY2(result.count(R"("result":"done")") == 1, result);
+    QVERIFY(run(etcd, u"export --layout all"_s).contains("grpc://127.9.0.2:9001"));
+
+    Profiles profiles(released.install("connections.json", u"connections.json"_s));
+    QCOMPARE(profiles.load(), QString());
+    QVERIFY(ConnectionString::parse(profiles.find(u"Shop local"_s)->connection)->hasLocalHistory);
+    Settings settings(released.install("etcd-registry-browser.conf", u"settings.conf"_s));
+    QCOMPARE(settings.problems(), QStringList());
+    QCOMPARE(settings.tabs.value(), QStringList{u"profile:Shop"_s});
 }
 
 void TestReleasedStores::importsExportsAndScenarios()
