@@ -100,7 +100,7 @@ inline const QList<Command> commands{
     {"import before.jsonl --write-only", Output::ForPeople},
 };
 
-/// A wrong result of one release. Each must be described in docs/reference/upgrading.md.
+/// A wrong result of one release. Each needs its upgrade step in CHANGELOG.md.
 struct Correction
 {
     const char *release;    ///< that has the wrong result
