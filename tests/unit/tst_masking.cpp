@@ -3,6 +3,7 @@
 #include "base/plaintext.h"
 #include "model/base/documentdifference.h"
 #include "model/base/linediff.h"
+#include "model/document/documentsource.h"
 #include "model/history/report.h"
 #include "seededrandom.h"
 #include "testmain.h"
@@ -61,6 +62,16 @@ void TestMasking::masks_data()
           "{`a`:`{'password': '^'} <token>^</token>`}",
           "{`max_tokens`:4096,`tokenLimit`:`10`,`a`:`maxTokens=5`,`password_min_length`:8}",
           "{`admin_password`:`^`,`secret_account`:`^`,`tokens`:[`^`]}",
+          "pg%3A%2F%2Fme%3A^%40h%3A5432%2Fdb",
+          "{`a`:`http://h/?next=pg%3a//me%3a^%40h&b=1`}",
+          "pg://me%3A^%40h/db",
+          "dubbo%3A%2F%2Fh%3A1%2Fa%3Fpassword%3D^%26side%3Dprovider",
+          "http%3A%2F%2Fh%3A80%2Fa%3Ab%40c",
+          "{`a`:`-----BEGIN PRIVATE KEY-----^-----END PRIVATE KEY-----\\n`,`b`:1}",
+          "{`a`:`-----BEGIN RSA PRIVATE KEY-----^`,`b`:`-----BEGIN CERTIFICATE-----x`}",
+          "{`traefik.http.middlewares.a.basicauth.users`:`^`}",
+          "[`traefik.http.middlewares.a.digestauth.users=^`,`traefik.frontend.auth.basic=^`]",
+          "{`basicAuth`:{`users`:[`^`,`^`]},`users`:`a`}",
           "Wrong password: https://root@h",
           "http://h:80/a@b",
           "http://[::1]:80/a:b@c",
@@ -108,6 +119,11 @@ void TestMasking::masksBeforeCutting()
     QCOMPARE(withoutLogin(u"a://u:b/c#d?@h/x"_s), u"a://h/x"_s);
     QCOMPARE(maskValue("db:\n  password: a b\n  port: 1"), "db:\n  password: ***\n  port: 1"_ba);
     QCOMPARE(maskValue("a b", u"password"_s), "***"_ba);
+    QCOMPARE(
+        maskValue("secret: -----BEGIN EC PRIVATE KEY-----\n  MH-c\r\n  AB==\n  -----END EC\na: 1"),
+        "secret: ***\n  ***\r\n  ***\n  -----END EC\na: 1"_ba);
+    QCOMPARE(maskValue("a:$apr1$H6us$IgXL,b:$$2y$$05$$x,c:{SHA}W6p="), "a:***,b:***,c:***"_ba);
+    QCOMPARE(maskValue("a:realm:0f", secretNameOf(u"traefik/a/digestAuth/users/0"_s)), "***"_ba);
     QCOMPARE(maskValue("https://t@h https://t:x-oauth-basic@h"),
              "https://***@h https://***:x-oauth-basic@h"_ba);
     QCOMPARE(maskField(u"llm.max_tokens"_s, u"4096"_s), u"4096"_s);

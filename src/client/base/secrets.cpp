@@ -22,6 +22,7 @@ bool isSecretName(QStringView name)
         u"(?i:(pass(word|wd|phrase)|secret|token|credential|authorization|pwd"
         "|(api|app|auth|access|private|secret|signing|encryption)[-_ ]?key)s?+)"
         "(?![a-z]|[-_]?(?i:file|path|ur[il]|name|ttl|type|endpoint|expir))"
+        "|(?i:((basic|digest)[-_]?auth|auth[./](basic|digest))([./_]users([./]\\d+)?)?$)"
         "|((^|[-_.])(?i:pass)|Pass)$|密码|密钥|令牌"_s);
     return name.toString().contains(secret);
 }
@@ -81,11 +82,31 @@ qsizetype endOfLogin(QStringView text, qsizetype from)
     return end;
 }
 
+/// Hides each line between the head and the foot of a PEM private key. This is a pass of its own,
+/// because the mask of a named value would hide only the head.
+QString withoutPrivateKeys(const QString &text)
+{
+    static const QRegularExpression key(
+        uR"((-----BEGIN [A-Z0-9 ]{0,30}PRIVATE KEY(?: BLOCK)?-----)()"
+        uR"((?:[^"\\-]++|\\++(?!")|-(?!----END ))*+))"_s);
+    static const QRegularExpression line(uR"([^\s][^\r\n]*+)"_s);
+    if (!text.contains("PRIVATE KEY"_L1))
+        return text;
+    QString result;
+    qsizetype copied = 0;
+    for (const QRegularExpressionMatch &match : key.globalMatch(text)) {
+        result += text.sliced(copied, match.capturedEnd(1) - copied)
+                  + match.captured(2).replace(line, secretMask);
+        copied = match.capturedEnd();
+    }
+    return result + text.sliced(copied);
+}
+
 class SecretMasker
 {
 public:
     SecretMasker(const QString &text, bool hasSettingLines)
-        : m_text(text)
+        : m_text(withoutPrivateKeys(text))
         , m_hasSettingLines(hasSettingLines)
         , m_isDocument(hasSettingLines)
     {}
@@ -99,6 +120,12 @@ public:
                 hideBareLogin(i);
             else if (at(i) == u':' && (startsAt(i, u"://") || startsAt(i, uR"(:\/\/)")))
                 hideUrlPassword(i + (at(i + 1) == u'/' ? 3 : 5));
+            else if (const qsizetype size = encodedSchemeEnd(i))
+                hideEncodedPassword(i + size);
+            else if (isEscape(i, u"%3D"))
+                hideEncodedValue(i);
+            else if (at(i) == u':' && isPasswordHash(i + 1))
+                hide(i + 1, endOfWord(i + 1, u" ,'\""));
             else if (at(i) == u':' || at(i) == u'=')
                 hideNamedValue(i);
             else if (at(i) == u'-' && !isNameCharacter(at(i - 1)))
@@ -154,7 +181,9 @@ private:
     void hideUrlPassword(qsizetype from)
     {
         const qsizetype end = endOfLogin(m_text, from);
-        const qsizetype colon = end < 0 ? -1 : part(from, end).indexOf(u':');
+        if (end < 0)
+            return hideEncodedPassword(from);
+        const qsizetype colon = part(from, end).indexOf(u':');
         // Our own connection strings have a user without a password too, but a short one.
         constexpr qsizetype minTokenSize = 20;
         const qsizetype scheme = skipAll(from - 1, -1, u":/\\");
@@ -163,6 +192,66 @@ private:
             hide(from + colon + 1, end);
         else if (isWeb && (m_isDocument || end - from >= minTokenSize))
             hide(from, colon < 0 ? end : from + colon);
+        else
+            hideEncodedPassword(from);
+    }
+
+    bool isEscape(qsizetype i, QStringView escape) const
+    {
+        return at(i) == u'%' && rest(i).startsWith(escape, Qt::CaseInsensitive);
+    }
+
+    /// The length of a :// at this index that is percent-encoded at least in part; 0: there is
+    /// none.
+    qsizetype encodedSchemeEnd(qsizetype i) const
+    {
+        const qsizetype colon = at(i) == u':' ? 1 : isEscape(i, u"%3A") ? 3 : 0;
+        return colon == 0                       ? 0
+               : isEscape(i + colon, u"%2F%2F") ? colon + 6
+               : startsAt(i + colon, u"//")     ? colon + 2
+                                                : 0;
+    }
+
+    /// pg%3A%2F%2Fuser%3Apassword%40host
+    void hideEncodedPassword(qsizetype from)
+    {
+        qsizetype to = from;
+        while (at(to) > u' ' && at(to) != u'"' && encodedSchemeEnd(to) == 0
+               && !startsAt(to, uR"(:\/\/)"))
+            ++to;
+        if (!part(from, to).contains(u"%40") && !part(from, to).contains(u'@'))
+            return;
+        QString decoded;
+        QList<qsizetype> places;
+        for (qsizetype i = from; i < to; ++i) {
+            places += i;
+            const ushort code = at(i) == u'%' ? part(i + 1, i + 3).toUShort(nullptr, 16) : 0;
+            decoded += code == 0 ? at(i) : code <= u'"' || code == u'\\' ? u'_' : QChar(code);
+            i += code == 0 ? 0 : 2;
+        }
+        const qsizetype end = endOfLogin(decoded, 0);
+        if (const qsizetype colon = decoded.indexOf(u':'); colon >= 0 && colon < end)
+            hide(places[colon + 1], places[end]);
+    }
+
+    /// %3Fpassword%3Dx%26a%3D1
+    void hideEncodedValue(qsizetype sign)
+    {
+        const qsizetype before = skip(sign - 1, -1, isNameCharacter);
+        const qsizetype name = std::min(before + (at(before) == u'%' ? 3 : 1), sign);
+        if (!isSecret(part(name, sign), {}))
+            return;
+        qsizetype end = sign + 3;
+        while (at(end) > u' ' && !QStringView(u"&\"\\").contains(at(end)) && !isEscape(end, u"%26"))
+            ++end;
+        hide(sign + 3, end);
+    }
+
+    /// As in the user:hash of htpasswd and Traefik.
+    bool isPasswordHash(qsizetype i) const
+    {
+        static const QRegularExpression hash(uR"(^(\$\$?(apr1|2[abxy]?|[156])\$|\{SHA\}))"_s);
+        return (at(i) == u'$' || startsAt(i, u"{S")) && part(i, i + 8).toString().contains(hash);
     }
 
     /// --password x, and "--password","x"
@@ -310,7 +399,7 @@ private:
         return i;
     }
 
-    const QString &m_text;
+    const QString m_text;
     const bool m_hasSettingLines;
     bool m_isDocument; ///< rather than a sentence of ours, which may mention a password
     QString m_result;
@@ -325,7 +414,9 @@ private:
 QString maskSecrets(const QString &text)
 {
     const bool mayHaveOne = text.contains(u'@') || text.contains(u'=') || text.contains(u'"')
-                            || text.contains("Bearer "_L1);
+                            || text.contains(u'%') || text.contains(u'$')
+                            || text.contains("Bearer "_L1) || text.contains("{SHA}"_L1)
+                            || text.contains("PRIVATE KEY"_L1);
     return mayHaveOne ? SecretMasker(text, false).run() : text;
 }
 

@@ -42,7 +42,8 @@ RenderedDocument renderDocument(const DocumentSource &source, bool reveals);
 /// For DocumentSource::name. A key such as config/db/password is a secret as a whole.
 inline QString secretNameOf(const QString &key)
 {
-    return key.section(u'/', -1);
+    return key.section(u'/',
+                       key.contains(u"auth/users", Qt::CaseInsensitive) ? -3 : -1); // Traefik's
 }
 
 DocumentSource::Format bestFormat(const QByteArray &value);
