@@ -110,6 +110,7 @@ etcd_registry_library(client
         layout/addresschange.cpp layout/addresschange.h
         layout/addresscopies.cpp layout/addresscopies.h
         layout/addresssearch.cpp layout/addresssearch.h
+        layout/allowlist.cpp layout/allowlist.h
         layout/claims.cpp layout/claims.h
         layout/contradiction.cpp layout/contradiction.h
         layout/decodedpages.cpp layout/decodedpages.h

@@ -117,6 +117,7 @@ etcd_registry_library(model
         history/sharedfeed.cpp history/sharedfeed.h
         history/sharedhistory.cpp history/sharedhistory.h
         history/sharedjoin.cpp history/sharedjoin.h
+        history/sharedversion.cpp history/sharedversion.h
         history/spanreader.cpp
         history/storedevents.cpp history/storedevents.h
         history/summaries.cpp history/summaries.h

@@ -6,6 +6,7 @@ etcd_registry_tests(compat
         releasedcommands
         releasedfiles
         releasedstores
+        takeover
 )
 add_dependencies(compat_tests etcd-registry)
 if(ETCD_REGISTRY_GUI)

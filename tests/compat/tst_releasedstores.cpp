@@ -280,9 +280,12 @@ static void compareMetrics(const ReleasedHome &released, const QByteArray &endpo
     const char *release = released.release;
     const QString metrics = released.home.filePath(u"m.prom"_s);
     const QString targets = released.home.filePath(u"t.json"_s);
+    QStringList labels; // which these releases wrote unasked
+    for (const char *field : {"id", "metadata", "metadata.load", "ports.tcp", "tags", "token"})
+        labels << u"--label"_s << QString::fromLatin1(field);
     Cli watch(QStringList{u"-e"_s, etcd.connectionString(), u"watch"_s, u"--metrics"_s, metrics,
                           u"--targets"_s, targets}
-              + more);
+              + labels + more);
     watch.start();
     const QByteArrayList lines =
         bytesInFile(sample("metrics.prom", release))

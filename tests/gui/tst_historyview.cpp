@@ -113,13 +113,13 @@ private Q_SLOTS:
         view.setPage(HistoryView::Page::Instances);
         QTRY_COMPARE(child<QTreeView>(view, u"pastInstances"_s)->model()->rowCount(), 1);
 
-        // The recorder's mask does not pass for the password.
+        // The password is not shared.
         const Rows lost = window->session()->update()->rows;
         QCOMPARE(instancesAs(u"json"_s, {.rows = lost,
                                          .columns = {InstanceColumn::Host, InstanceColumn::count()},
                                          .fields = {u"password"_s}}),
                  "[\n{\"hostname\":\"10.4.7.2\",\"password\":null}\n]\n");
-        QVERIFY(copyWarning(instancesOf(lost)).contains(u"*** in place of a secret"));
+        QVERIFY(lost.constFirst().instance->isStripped);
 
         // The open window follows the recorder's answers, and its end.
         QCOMPARE(server.run(u"dismiss mail"_s), 0);

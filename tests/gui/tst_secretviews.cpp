@@ -11,10 +11,13 @@
 #include "model/keys/keytext.h"
 #include "model/rows/instancecolumn.h"
 #include "rawkeys.h"
+#include "teamfixture.h"
 #include "testmain.h"
 #include "testwindow.h"
 
 #include <QAbstractItemView>
+#include <QClipboard>
+#include <QDialog>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QTest>
@@ -51,6 +54,7 @@ class TestSecretViews : public QObject
     Q_OBJECT
 private Q_SLOTS:
     void hidesARotatedSecret();
+    void marksWhatAColleagueLacks();
 };
 
 void TestSecretViews::hidesARotatedSecret()
@@ -128,6 +132,62 @@ void TestSecretViews::hidesARotatedSecret()
     drained.instance = session.rows().constFirst().instance;
     QVERIFY(instancesAs(u"json"_s, {{drained}, {InstanceColumn::UpFor}, {}, BootClock::now()})
                 .contains("null"));
+}
+
+void TestSecretViews::marksWhatAColleagueLacks()
+{
+    EtcdCluster etcd({.v2 = false});
+    QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+    QVERIFY(joinElsewhere(etcd, u"web"_s, 1));
+    TeamMachine server(etcd.connectionString());
+    server.startRecorder();
+    QVERIFY(server.awaitLog(sharingLog));
+    const qint64 lease = RawKeys::grant(etcd, 4);
+    for (const QByteArray &document : {R"({"sk":"MARK1"})"_ba, R"({"sk":"MARK2"})"_ba}) {
+        const Layout::Record record = *nativeLayout().encode(
+            {.name = u"db"_s, .document = document, .hostname = u"10.4.7.2"_s, .port = 80});
+        QVERIFY(RawKeys::put(etcd, record.key.toUtf8(), record.value, lease));
+    }
+    QTRY_COMPARE(sharedEndsIn(etcd), 1);
+    QVERIFY(RawKeys::compact(etcd));
+
+    const TestWindow window;
+    window->resize(1440, 900);
+    QVERIFY(window.open(etcd.connectionString()));
+    const auto shown = [&window] { return textsOf(*window.operator->()).join(u' '); };
+    const auto saysSo = [&window] {
+        return std::ranges::any_of(window->findChildren<QWidget *>(u"strippedNote"_s),
+                                   &QWidget::isVisible);
+    };
+    const auto select = [](QAbstractItemView *table, const QString &text) {
+        for (int cell = 0; cell < table->model()->rowCount() * table->model()->columnCount();
+             ++cell) {
+            const QModelIndex index = table->model()->index(cell / table->model()->columnCount(),
+                                                            cell % table->model()->columnCount());
+            if (index.data().toString().contains(text))
+                return table->setCurrentIndex(index), true;
+        }
+        return false;
+    };
+    window.trigger("showInstances");
+    auto *instances = child<QAbstractItemView>(window.page(), u"instances"_s);
+    QTRY_VERIFY(select(instances, u"10.4.7.2"_s));
+    QTRY_VERIFY(saysSo());
+    QGuiApplication::clipboard()->clear();
+    for (const char *action : {"joinLike", "copyDocument"})
+        window.trigger(action);
+    QVERIFY(shown().contains(u"Cannot copy a lost instance") && !window->findChild<QDialog *>());
+    QCOMPARE(QGuiApplication::clipboard()->text(), QString());
+    QVERIFY(select(instances, u"10.4.7.1"_s));
+    QTRY_VERIFY(!saysSo());
+
+    window.trigger("showHistory");
+    HistoryView &history = window.page().browser()->historyView();
+    history.setPage(HistoryView::Page::Events);
+    QTRY_VERIFY(select(child<QAbstractItemView>(history, u"historyEvents"_s),
+                       u"changed: only in fields that are not shared"_s));
+    QTRY_VERIFY(saysSo());
+    QVERIFY(!shown().contains(u"MARK") && !shown().contains(u"is unchanged"));
 }
 
 QTEST_MAIN(TestSecretViews)

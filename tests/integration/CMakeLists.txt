@@ -17,6 +17,7 @@ etcd_registry_tests(integration
         holdingfixture.h keysfixture.h
     LONG_SOURCES docpage.cpp
     CLASSES
+        allowedfields
         apply
         change
         cli

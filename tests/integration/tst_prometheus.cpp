@@ -120,7 +120,8 @@ void TestPrometheus::scrapesTargets()
                    + QByteArray::number(kept.serverPort())),
              0);
     QVERIFY(f.putService("pay", drained.serverPort()));
-    auto watch = f.command("watch --record --metrics m.prom --targets targets.json");
+    auto watch = f.command("watch --record --metrics m.prom --targets targets.json --label a-b "
+                           "--label a_b --label token");
     watch->start();
     QTRY_VERIFY(QFile::exists(metrics) && QFile::exists(targets));
     QVERIFY2(bytesInFile(targets).contains("field_a_b_2") && !bytesInFile(targets).contains("MARK"),
@@ -181,7 +182,8 @@ void TestPrometheus::scrapesTargets()
     QVERIFY(f.etcd.kill(0));
     QTRY_COMPARE(valueOf(bytesInFile(metrics), "up"), u"0"_s);
     QVERIFY(!bytesInFile(metrics).contains("healthy\"} 1"));
-    watch = f.command("watch --metrics m.prom --targets targets.json");
+    watch = f.command(
+        "watch --metrics m.prom --targets targets.json --label a-b --label a_b --label token");
     QCOMPARE(saveFile(metrics, earlier), QString());
     watch->start();
     QTRY_COMPARE(valueOf(bytesInFile(metrics), "up"), u"0"_s);

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "historyrecords.h"
+#include "layout/layouts.h"
 #include "model/health/healthmonitor.h"
 #include "model/history/sharedjoin.h"
+#include "model/history/sharedversion.h"
 #include "model/history/timeline.h"
 #include "model/sharing/segmentcache.h"
 #include "sharedsegments.h"
@@ -417,10 +419,108 @@ private Q_SLOTS:
             for (const auto events = batch.state + batch.events; const SharedEvent &each : events)
                 all += each.key + each.value;
         }
-        QVERIFY2(all.contains("\"password\":\"***\"") && !all.contains("hunter"), all.constData());
+        QVERIFY2(all.contains("\"zone\":\"b\"") && !all.contains("hunter"), all.constData());
         const Visit visit(team);
         QCOMPARE(visit.state(u"db"_s), u"down"_s);
         QCOMPARE(visit.state(u"mq"_s), u"down"_s);
+    }
+
+    void stripsValues_data()
+    {
+        QTest::addColumn<QString>("layout");
+        QTest::addColumn<QString>("key");
+        QTest::addColumn<QByteArray>("value");
+        QTest::addColumn<QByteArray>("kept");
+        const auto add = [](const char *layout, const char *key, QByteArray value,
+                            QByteArray kept) {
+            QTest::addRow("%s %s", layout, value.constData())
+                << QString::fromUtf8(layout) << QString::fromUtf8(key) << value.replace('`', '"')
+                << kept.replace('`', '"');
+        };
+        add("native", "services/a/1", "{`name`:`a`,`host`:`X@h:1`,`url`:`a://u:X X@h/p?X`,`b`:1}",
+            "{`name`:`a`,`host`:`h:1`,`url`:`a://h/p`}");
+        add("native", "services/a/1", "{`version`:{`a`:1},`zone`:[`X`],`dc`:`{\\`a\\`:1}`}", "{}");
+        add("native", "services/a/1", "{`a`:{`Zone`:`token=X`,`b`:1},`url`:`a://h:1;pw=X`}",
+            "{`a`:{`Zone`:`token=***`},`url`:`a://h:1`}");
+        add("kratos", "/microservices/a/1", "{`id`:`1`,`name`:`a`,`endpoints`:[]}",
+            "{`id`:`1`,`name`:`a`,`endpoints`:[]}");
+        add("kratos", "/microservices/a/1", "{`id`:`1`,`name`:`a`,`metadata`:{`b`:1}}",
+            "{`id`:`1`,`name`:`a`}");
+        add("kitex", "kitex/registry-etcd/a/h:1", "{`tags`:`X`}", "{}");
+        add("etcd-naming", "a/1", "{`Addr`:`h:1`,`Metadata`:`X`}", "{`Addr`:`h:1`}");
+        add("go-zero", "a/1", "h:80,X,i:80", "h:80,i:80");
+        add("go-zero", "a/1", "X", "");
+        add("rpcx", "/rpcx_test/a/tcp@h:1", "a=X&state=inactive", "state=inactive");
+        add("inferred", "a/1", "a=X ip=10.0.0.1 port=80", "10.0.0.1:80");
+        add("inferred", "a/10.0.0.1:80", "X", "");
+    }
+    void stripsValues()
+    {
+        QFETCH(QString, layout);
+        QFETCH(QString, key);
+        QFETCH(QByteArray, value);
+        const RegistryId registry{Api::V3, layout};
+        SharedEvent version{.key = key.toUtf8(), .value = value};
+        QVERIFY(stripVersion(registry, AllowList(registry), version));
+        QTEST(version.value, "kept");
+        const Instance whole = layoutOf(registry).decode({.key = key, .value = value}, Api::V3, {});
+        const Instance read = decodeMarked(registry, {.key = key, .value = markedValue(version)});
+        QVERIFY(read.isStripped);
+        QCOMPARE(read.problem, whole.problem);
+        QCOMPARE(read.isDrained, whole.isDrained);
+        QCOMPARE(read.service, whole.service);
+    }
+
+    void aRestartAtAStrippedAddressIsOneProcess()
+    {
+        Team team;
+        const Layout::Record web =
+            *nativeLayout().encode({.name = u"web"_s,
+                                    .document = "{\"url\":\"http://u:X@h:1/?a=X\"}",
+                                    .hostname = u"h"_s});
+        for (int minutes = 8; minutes > 2; --minutes) {
+            if (const InstancePtr former = team.registered.take(web.key))
+                team.changes.append({Change::Kind::Expired, former, ++team.revision});
+            team.shareAt(ago(minutes * 1min + 5s));
+            team.put(web);
+            team.shareAt(ago(minutes * 1min));
+        }
+        HealthMonitor recorder;
+        recorder.setDevelopment(false);
+        recorder.setListed(source().registry, true);
+        recorder.merge(joinedPast(team.recorder, {source()}), {});
+        const ServiceCounts truth = recorder.update({}, team.rows(), {}).services.first();
+        QVERIFY(truth.reasons);
+        QCOMPARE(Visit(team).service(u"web"_s).reasons, truth.reasons);
+    }
+
+    void replacesALargeOutdatedBatch()
+    {
+        QRandomGenerator random(1);
+        SharedBatch batch{.isBaseline = true, .from = 1, .to = 2, .writtenAt = ago(1h)};
+        batch.events.append(
+            {.beginning = Beginning::Joined,
+             .revision = 2,
+             .key = "services/a/1",
+             .value = "{\"a\":\"X\",\"zone\":\"" + randomHex(random, 1'200'000) + "\"}"});
+        SharedSegments outdated;
+        outdated.apply(
+            {.puts = encodeBatch(batch, source().registry, {.sequence = 1, .level = 9, .format = 1})
+                         .segments});
+        QCOMPARE(outdated.keys.size(), 3);
+        HistoryStore recorder;
+        recorder.open({}, {});
+        for (int puts = 0; puts <= 3; ++puts) {
+            SharedSegments etcd = outdated;
+            etcd.apply(etcd.plan(recorder, {}, {}).write, puts);
+            HistoryStore visitor;
+            etcd.readInto(visitor);
+            QCOMPARE(visitor.shared().status().warning, QString());
+            etcd.restart();
+            etcd.publish(recorder, {});
+            QCOMPARE(etcd.keys.size(), 3);
+            QVERIFY(batchesOf(etcd).value(0).events.value(0).value.startsWith("{\"zone\""));
+        }
     }
 
     void anUnusableSegmentIsAGap_data()
@@ -539,7 +639,7 @@ private Q_SLOTS:
             for (int i = 0; i < 50; ++i)
                 team.put(*nativeLayout().encode(
                     {.name = u"web"_s,
-                     .document = "{\"load\":\"" + randomHex(random, 2000) + "\"}",
+                     .document = "{\"zone\":\"" + randomHex(random, 2000) + "\"}",
                      .hostname = QString::number(i),
                      .port = 1}));
             if (round == 1) {
@@ -573,7 +673,7 @@ private Q_SLOTS:
         const auto churn = [&](qint64 compaction) {
             const Layout::Record big = *nativeLayout().encode(
                 {.name = u"job"_s,
-                 .document = "{\"a\":\"" + randomHex(random, 1'400'000) + "\"}",
+                 .document = "{\"zone\":\"" + randomHex(random, 1'400'000) + "\"}",
                  .hostname = u"j"_s,
                  .port = 80});
             team.put(big);
@@ -595,7 +695,8 @@ private Q_SLOTS:
         QCOMPARE(batchesOf(team.etcd).constLast().to, team.revision);
 
         for (int i = 0; i < 24; ++i)
-            team.put({u"services/big/%1"_s.arg(i), randomHex(random, 1'400'000)});
+            team.put({u"services/big/%1"_s.arg(i),
+                      "{\"zone\":\"" + randomHex(random, 1'400'000) + "\"}"});
         const Publisher::Plan plan = team.shareAt(team.time + 5000, {.compaction = 200});
         QVERIFY(plan.warnings.value(0).contains(u"does not fit"));
         QVERIFY(team.etcd.keys.isEmpty());

@@ -226,6 +226,10 @@ ExitStatus HistoryCommand::report(HistorySpan span)
     span.notes.removeIf([this](const JournalEntry &each) {
         return !hasUrl({.key = each.key, .host = each.instance}, m_options);
     });
+    if (std::ranges::any_of(std::as_const(span.events),
+                            [](const HistoryEvent &each) { return each.instance->isStripped; }))
+        complain(tr("Events from the shared history have only some fields of a document. The other "
+                    "fields are not shared."));
     const std::optional<QByteArray> output = historyText(span, m_options);
     if (!output)
         complain(
@@ -286,6 +290,8 @@ void ListAtCommand::report(PastState state)
     if (refuse(m_options.filter.fault()))
         return;
     tellBroken(instances);
+    if (std::ranges::any_of(std::as_const(instances), &Instance::isStripped))
+        complain(strippedText());
     instances.removeIf(
         [](const Instance &each) { return each.problem == Instance::Problem::NotAnObject; });
     for (const QString &sentence : std::as_const(state.unknown)) {

@@ -27,11 +27,12 @@ static std::chrono::milliseconds pauseAfter(const QElapsedTimer &work, qsizetype
 }
 
 PrometheusFiles::PrometheusFiles(Session &session, const Options &options, Paths paths,
-                                 const HistorySharer *sharer)
+                                 const QStringList &labels, const HistorySharer *sharer)
     : m_session(session)
     , m_options(options)
     , m_paths(std::move(paths))
     , m_sharer(sharer)
+    , m_targets(labels)
     , m_startLimit(firstVerdictPatience)
     , m_silenceLimit(firstVerdictPatience)
 {

@@ -23,8 +23,9 @@ public:
         bool isEmpty() const { return metrics.isEmpty() && targets.isEmpty(); }
     };
 
+    /// `labels`: further fields for the targets, as dotted paths.
     PrometheusFiles(Session &session, const Options &options, Paths paths,
-                    const HistorySharer *sharer);
+                    const QStringList &labels, const HistorySharer *sharer);
 
     void write(); ///< now; it also happens by itself
 

@@ -43,7 +43,10 @@ CommandFactory WatchCommand::parse(CommandLine &line)
         .replaysAll = line.isSet(u"full"_s),
         .records = line.isSet(u"record"_s),
         .shares = line.isSet(u"share"_s),
-        .files = {expandedPath(line.value(u"metrics"_s)), expandedPath(line.value(u"targets"_s))}};
+        .files = {expandedPath(line.value(u"metrics"_s)), expandedPath(line.value(u"targets"_s))},
+        .labels = line.parser.values(u"label"_s)};
+    if (!request.labels.isEmpty() && request.files.targets.isEmpty())
+        line.fail(CommandLine::tr("%1 needs %2.").arg(u"--label"_s, u"--targets"_s));
     if (request.files.metrics == u'-' || request.files.targets == u'-')
         line.fail(CommandLine::tr("--metrics and --targets need a file name, not -. To print the "
                                   "metrics, use status --output prometheus."));
@@ -133,7 +136,7 @@ void WatchCommand::start()
         share();
     if (!m_request.files.isEmpty()) {
         m_files = std::make_unique<PrometheusFiles>(*m_session, m_options, m_request.files,
-                                                    m_sharer.get());
+                                                    m_request.labels, m_sharer.get());
         connect(m_files.get(), &PrometheusFiles::failed, this, [this](const QString &error) {
             complain(error);
             finish(Failed);

@@ -28,6 +28,7 @@ public:
         bool records = false;
         bool shares = false;
         PrometheusFiles::Paths files;
+        QStringList labels; ///< of the targets
     };
 
     static CommandFactory parse(CommandLine &line);

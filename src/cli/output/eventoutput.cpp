@@ -3,6 +3,7 @@
 
 #include "cli/output/output.h"
 #include "model/base/documentdifference.h"
+#include "model/history/historyevent.h"
 #include "model/rows/registrytitles.h"
 
 using namespace Qt::StringLiterals;
@@ -63,7 +64,9 @@ QStringList eventColumns(const QString &event, const Instance &instance, const I
         servicePath({namesLayout(instance, options) ? instance.registry : RegistryId(),
                      instance.nameSpace, instance.service});
     QStringList columns{event.leftJustified(7), path, instance.url};
-    if (before)
+    if (const QString unshared = unsharedChangeText(before, instance); !unshared.isEmpty())
+        columns += unshared;
+    else if (before)
         columns += differenceText(instanceDifference(*before, instance));
     if (ownChange != OwnChange::None)
         columns += u"(%1 by this app)"_s.arg(ownChangeWord(ownChange));

@@ -34,6 +34,8 @@ static QByteArray eventJson(const HistoryEvent &event, const Options &options)
                                {u"latest"_s, eventTimeJson(when.latest)}};
     if (event.isShared)
         fields.append({u"shared"_s, "true"});
+    if (event.instance->isStripped)
+        fields.append({u"stripped"_s, "true"});
     return Json::object(fields);
 }
 

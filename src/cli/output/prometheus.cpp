@@ -5,6 +5,7 @@
 #include "base/plaintext.h"
 #include "cli/options/selection.h"
 #include "cli/output/output.h"
+#include "layout/fieldtype.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
 #include "layout/usability.h"
@@ -31,8 +32,8 @@ Labels serviceLabels(const ServiceId &id)
     return {{u"api"_s, id.registry.api() == Api::V2 ? u"v2"_s : u"v3"_s},
             {u"layout"_s, id.registry.layout()},
             {u"root"_s, id.registry.root()},
-            {u"namespace"_s, id.nameSpace},
-            {u"service"_s, id.name}};
+            {u"namespace"_s, maskSecrets(id.nameSpace)},
+            {u"service"_s, maskSecrets(id.name)}};
 }
 
 QByteArray labelsText(const Labels &labels)
@@ -51,14 +52,21 @@ QByteArray labelsText(const Labels &labels)
 }
 
 /// One invalid name would make Prometheus reject the whole list.
-void addFieldLabels(Labels &labels, const Instance &instance)
+void addFieldLabels(Labels &labels, RegistryId registry, const QByteArray &allowed,
+                    const QStringList &further)
 {
     constexpr qsizetype maxFields = 100;
     static const QRegularExpression invalid(u"[^a-zA-Z0-9_]"_s);
-    const Result<Json::Fields> flat = Json::flattened(maskValue(fieldsOf(instance)));
+    const LayoutDescription *about = descriptionOf(registry);
+    const QByteArrayView version =
+        Json::valueAt(allowed, u"version", about ? about->sensitivity() : Qt::CaseSensitive);
+    labels.insert(u"version"_s,
+                  isNull(version) || !isSingleValue(version) ? QString() : Json::text(version));
+    const Result<Json::Fields> flat = Json::flattened(allowed);
     Json::Fields fields = flat ? flat->mid(0, maxFields) : Json::Fields();
-    fields.removeIf([&instance](const Json::Field &field) {
-        return isNoiseField(instance.registry, field.name);
+    fields.removeIf([&](const Json::Field &field) {
+        return isNoiseField(registry, field.name)
+               && !further.contains(field.name, Qt::CaseInsensitive);
     });
     std::ranges::stable_sort(fields, {}, &Json::Field::name);
     for (const Json::Field &field : std::as_const(fields)) {
@@ -232,9 +240,10 @@ bool PrometheusTargets::update(const Rows &rows, const Options &options)
             {{u"host"_s,
               url.adjusted(QUrl::RemoveUserInfo | QUrl::RemovePort).authority(QUrl::FullyEncoded)},
              {u"port"_s, url.port() < 0 ? QString() : QString::number(url.port())},
-             {u"scheme"_s, url.scheme()},
-             {u"version"_s, versionOf(instance)}});
-        addFieldLabels(labels, instance);
+             {u"scheme"_s, url.scheme()}});
+        const AllowList &allowed =
+            m_allowed.try_emplace(instance.registry, instance.registry, m_further).first->second;
+        addFieldLabels(labels, instance.registry, allowed.fields(instance), m_further);
         Json::Fields fields;
         for (const auto &[name, value] : labels.asKeyValueRange())
             fields.append({"__meta_etcd_registry_"_L1 + name, Json::quoted(value)});

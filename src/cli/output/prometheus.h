@@ -2,6 +2,9 @@
 #pragma once
 
 #include "cli/output/servicestatus.h"
+#include "layout/allowlist.h"
+
+#include <map>
 
 namespace EtcdRegistry {
 class HistorySharer;
@@ -22,10 +25,15 @@ QByteArray sharingMetrics(const HistorySharer &sharer, const Options &options); 
 QByteArray lastKnownMetrics(const QByteArray &earlier, const Session &session,
                             const Options &options);
 
-/// The selected processes in traffic as a file_sd list. Secrets are masked. A value; any thread.
+/// The selected processes in traffic as a file_sd list, labelled with the fields that an AllowList
+/// keeps. A value; any thread.
 class PrometheusTargets
 {
 public:
+    explicit PrometheusTargets(QStringList further = {}) ///< see AllowList
+        : m_further(std::move(further))
+    {}
+
     /// Reads only the documents that have changed. Returns whether text() has.
     bool update(const Rows &rows, const Options &options);
     const QByteArray &text() const { return m_text; } ///< empty before the first update
@@ -39,6 +47,8 @@ private:
 
     QByteArrayList groups() const;
 
+    QStringList m_further;
+    std::map<RegistryId, AllowList> m_allowed;
     Rows m_rows;
     std::vector<Target> m_targets; ///< one for each row
     QByteArrayList m_groups;       ///< in m_text

@@ -380,7 +380,7 @@ QList<CommandInfo> CommandTable::commands()
                   "healthy. Its JSON has time, event and the fields of status."),
          .most = 1,
          .options = QStringList{u"for"_s, u"until"_s, u"full"_s, u"record"_s, u"share"_s,
-                                u"expect"_s, u"metrics"_s, u"targets"_s, u"verbose"_s}
+                                u"expect"_s, u"metrics"_s, u"targets"_s, u"label"_s, u"verbose"_s}
                     + output,
          .handler = WatchCommand::parse,
          .scope = Scopes::events},

@@ -189,6 +189,10 @@ QList<OptionInfo> CommandTable::options()
          .text = tr("Keep the instances in traffic of all detected registries in FILE, for "
                     "Prometheus's file_sd."),
          .file = true},
+        {.name = u"label"_s,
+         .value = u"FIELD"_s,
+         .text = tr("Also label the targets with this field, such as metadata.team, unless it is "
+                    "an object; may be repeated.")},
         {.name = u"optional"_s, .text = tr("The service may be absent, as a scheduled job is.")},
         {.name = u"baseline"_s,
          .text = tr("Instead of NAME: dismiss every question and note, but no alarm.")},

@@ -70,6 +70,9 @@ struct Instance
     /// The values of keys beside its own that belong to it, such as a Traefik server's weight, as a
     /// JSON object; usually empty.
     QByteArray siblings;
+    /// It is from a shared history, which has only some fields of the document. Never write that
+    /// to etcd. `problem` and `isDrained` are those of the whole document. Since 2.0.0.
+    bool isStripped = false;
 
     /// The instance's first usable address for a protocol, such as "http" or "grpc". `url` is only
     /// the first of any protocol. "http" also finds https, and "grpc" also grpcs and Dubbo's tri;

@@ -90,6 +90,7 @@ PackedInstance::PackedInstance(const Instance &instance, const Spans &spans)
     , ttlTold(instance.ttlTold)
     , isDrained(instance.isDrained)
     , mayBePermanent(instance.mayBePermanent)
+    , isStripped(instance.isStripped)
     , heartbeatPercent(instance.heartbeatPercent)
     , registry(instance.registry)
     , nameSpace(instance.nameSpace)
@@ -130,7 +131,8 @@ PackedInstance::operator Instance() const
             .heartbeatPercent = heartbeatPercent,
             .isDrained = isDrained,
             .mayBePermanent = mayBePermanent,
-            .siblings = siblingsView().toByteArray()};
+            .siblings = siblingsView().toByteArray(),
+            .isStripped = isStripped};
 }
 
 namespace {

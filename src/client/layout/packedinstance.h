@@ -51,6 +51,7 @@ public:
     bool ttlTold;
     bool isDrained;
     bool mayBePermanent;
+    bool isStripped;
     quint8 heartbeatPercent;
     RegistryId registry;
     QString nameSpace;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "layout/processidentity.h"
 
+#include "layout/allowlist.h"
 #include "layout/layouts.h"
 
 namespace EtcdRegistry {
@@ -8,6 +9,19 @@ namespace EtcdRegistry {
 static size_t hashOfText(QAnyStringView text)
 {
     return qHashBits(text.data(), text.size_bytes());
+}
+
+/// Without credentials and query, which a shared history lacks.
+static size_t hashOfUrl(QAnyStringView url)
+{
+    const auto mayEndAddress = [](char c) {
+        return c <= ' ' || c == '@' || c == '?' || c == '#' || c == ';' || c == ',' || c == '%';
+    };
+    const auto *const bytes = static_cast<const char *>(url.data());
+    if (url.size() == url.size_bytes() && std::none_of(bytes, bytes + url.size(), mayEndAddress))
+        return hashOfText(url);
+    const QByteArray address = publicAddress(url.toString()).toUtf8();
+    return qHashBits(address.data(), size_t(address.size()));
 }
 
 static bool lacksPort(const PackedInstance &instance)
@@ -31,18 +45,18 @@ size_t addressHash(const PackedInstance &instance)
     const LayoutDescription *about =
         lacksPort(instance) ? descriptionOf(instance.registry) : nullptr;
     if (!about)
-        return hashOfText(url);
+        return hashOfUrl(url);
     // A node has no port of its own. In v2, each key has its own TTL.
     if (hasSharedKeys(instance.registry) || (instance.api == Api::V2 && !about->mayBePermanent))
         return hashOfText(keyView(instance));
-    return qHashMulti(hashOfText(url), instance.lease);
+    return qHashMulti(hashOfUrl(url), instance.lease);
 }
 
 bool isSameAddress(const PackedInstance &a, const PackedInstance &b)
 {
     return addressHash(a) == addressHash(b)
            || (lacksPort(a) && keyView(a) == keyView(b)
-               && a.view(PackedInstance::Url) == b.view(PackedInstance::Url));
+               && hashOfUrl(a.view(PackedInstance::Url)) == hashOfUrl(b.view(PackedInstance::Url)));
 }
 
 } // namespace EtcdRegistry

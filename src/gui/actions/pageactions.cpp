@@ -132,7 +132,10 @@ void PageActions::setUpInstanceActions()
     });
     on("copyUrl"_L1, [this] { copy(&urlToCopy); });
     on("copyKey"_L1, [this] { copy(&keyToCopy); });
-    on("copyDocument"_L1, [this] { copy(&documentToCopy); });
+    on("copyDocument"_L1, [this] {
+        if (!m_page->commands()->refuseStripped(instancesOf(m_page->selection().rows)))
+            copy(&documentToCopy);
+    });
     on("copyRows"_L1, [this] {
         const InstancePanel *panel = m_page->browser()->instances();
         if (QAction *ofSummary = panel->currentTable()->copyAction())

@@ -191,8 +191,20 @@ void Commands::taken(JoinDialog *dialog, RegistryId registry, const Service &ser
                   freePortLike(wanted, m_session.rows(), &isPortTaken));
 }
 
+bool Commands::refuseStripped(const QList<Instance> &instances)
+{
+    const bool isRefused = std::ranges::any_of(instances, &Instance::isStripped);
+    if (isRefused)
+        m_notice->show(tr("Cannot copy a lost instance that only the shared history knows, because "
+                          "its other fields are not shared. Use the recorder's machine."),
+                       {}, {});
+    return isRefused;
+}
+
 void Commands::joinLike(const Instance &instance)
 {
+    if (refuseStripped({instance}))
+        return;
     if (JoinDialog *dialog = makeJoinDialog(
             serviceLike(instance, m_session.model().connectionOf(instance.registry)),
             instance.registry, freePortLike(instance, m_session.rows(), &isPortTaken)))
@@ -348,6 +360,8 @@ void Commands::whenLeft(const std::function<void()> &next)
 
 void Commands::copyAs(const CopyFormat &format, const QList<Row> &rows)
 {
+    if (refuseStripped(instancesOf(rows)))
+        return;
     QStringList texts;
     for (const Row &row : rows) {
         const ConnectionString connection = RegistryAccess::withChosenPorts(

@@ -40,7 +40,9 @@ public:
     /// `place` has the name and namespace to start from. The host and fields are those of the
     /// user's last registration there.
     void join(const Service &place, RegistryId registry = {});
-    void joinLike(const Instance &instance);                       ///< on a free port
+    void joinLike(const Instance &instance); ///< on a free port
+    /// Whether one of them has only a part of its document. A notice then says so.
+    bool refuseStripped(const QList<Instance> &instances);
     void copyAs(const CopyFormat &format, const QList<Row> &rows); ///< to the clipboard
     void openUrls(const QList<Row> &rows);                         ///< in a browser: see webUrls()
     /// Asks first, unless the settings say no. `groupName`, `hiddenInstances`: see Selection.

@@ -97,9 +97,10 @@ ComparisonView::Outcome ComparisonView::outcomeOf(Rows rows, const Rows &registe
         outcome.counts.add(row.state);
     }
     outcome.rows = rows;
-    // A lost instance whose document was not recorded would seem to lack every field.
+    // A lost instance whose document was not recorded, or is stripped, would seem to lack fields.
     rows.removeIf([](const Row &row) {
-        return row.state == InstanceState::Down && row.instance->documentView().isEmpty();
+        return row.state == InstanceState::Down
+               && (row.instance->documentView().isEmpty() || row.instance->isStripped);
     });
     if (isNew)
         outcome.comparison = compareInstances(rows, isCancelled);

@@ -158,6 +158,7 @@ bool DetailsPanel::assign(const std::optional<Row> &row)
         m_ui->title->setText(plainLine(row->instance->host().isEmpty() ? row->instance->service
                                                                        : row->instance->host()));
     m_row = row;
+    document().setStripped(row && row->instance->isStripped);
     m_ui->place->clear();
     m_comparison->setRows({});
     showParts();
@@ -370,8 +371,9 @@ void DetailsPanel::showState()
     m_ui->state->setText(sentence);
     m_keyLink->setEnabled(m_here);
     m_leaseLink->setEnabled(m_here);
-    for (QPushButton *button : {m_ui->findInDocument, m_ui->copyDocument})
-        button->setEnabled(!m_row->instance->documentView().isEmpty());
+    const bool hasDocument = !m_row->instance->documentView().isEmpty();
+    m_ui->findInDocument->setEnabled(hasDocument);
+    m_ui->copyDocument->setEnabled(hasDocument && !m_row->instance->isStripped);
     showRefusal(m_editButton, m_here ? m_session.edits().refusal(Edit::Action::Edit, {*m_row})
                                      : tr("It is no longer registered."));
 

@@ -8,11 +8,13 @@
 #include "gui/style/measures.h"
 #include "gui/widgets/elidedlabel.h"
 #include "gui/widgets/writeguards.h"
+#include "model/history/historyevent.h"
 
 #include <QAbstractTextDocumentLayout>
 #include <QBoxLayout>
 #include <QClipboard>
 #include <QGuiApplication>
+#include <QLabel>
 #include <QMenu>
 #include <QMimeData>
 #include <QPushButton>
@@ -32,11 +34,18 @@ DocumentView::DocumentView(QWidget *parent)
     : QWidget(parent)
     , m_edit(new DocumentEdit)
     , m_search(new SearchBar(searchTargetOf(m_edit)))
+    , m_stripped(new QLabel(strippedText()))
     , m_reveal(new QPushButton(tr("Show secrets")))
     , m_pathLine(new QWidget)
 {
     m_edit->setObjectName(u"documentText"_s);
     m_edit->setContextMenuPolicy(Qt::CustomContextMenu);
+    m_stripped->setObjectName(u"strippedNote"_s);
+    m_stripped->setTextFormat(Qt::PlainText);
+    m_stripped->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
+    m_stripped->setWordWrap(true);
+    m_stripped->setContentsMargins(Measures::narrowGap(), Measures::narrowGap(), 0, 0);
+    m_stripped->hide();
     m_reveal->setObjectName(u"revealButton"_s);
     m_reveal->setProperty("small", true);
     m_reveal->setCheckable(true);
@@ -48,6 +57,7 @@ DocumentView::DocumentView(QWidget *parent)
     auto *layout = Measures::withoutGaps(new QVBoxLayout(this));
     layout->setSpacing(Measures::narrowGap());
     layout->addWidget(m_search);
+    layout->addWidget(m_stripped);
     layout->addWidget(m_reveal, 0, Qt::AlignLeft);
     layout->addWidget(m_edit, 1);
     layout->addWidget(m_pathLine);
@@ -65,6 +75,11 @@ DocumentView::DocumentView(QWidget *parent)
     connect(m_edit, &DocumentEdit::contentChanged, this, &DocumentView::showPath);
     connect(m_edit, &QPlainTextEdit::cursorPositionChanged, this, &DocumentView::showPath);
     connect(m_edit, &QWidget::customContextMenuRequested, this, &DocumentView::showMenu);
+}
+
+void DocumentView::setStripped(bool isStripped)
+{
+    m_stripped->setVisible(isStripped);
 }
 
 void DocumentView::setUpPathLine()

@@ -7,6 +7,7 @@
 
 #include <QWidget>
 
+class QLabel;
 class QPushButton;
 
 namespace EtcdRegistry {
@@ -31,6 +32,7 @@ public:
     /// The same document in another format, from its top. Revealed secrets stay.
     void setPresentation(const DocumentSource &source);
     void setPlaceholder(const QString &text); ///< for an empty value
+    void setStripped(bool isStripped);        ///< whether it says so; see Instance
     void fitToDocument(); ///< from now on it is a card that is no higher than its text
 
     /// Lets the user change this text instead, and marks where it differs from `original`. The
@@ -67,6 +69,7 @@ private:
 
     DocumentEdit *m_edit;
     SearchBar *m_search;
+    QLabel *m_stripped;
     QPushButton *m_reveal;
     QWidget *m_pathLine;
     ElidedLabel *m_path = nullptr;

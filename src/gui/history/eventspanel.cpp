@@ -99,10 +99,14 @@ void EventsPanel::showDetails()
 {
     const HistoryEvent *event = selectedEvent();
     m_document->setVisible(event != nullptr);
-    if (event)
+    if (event) {
+        const bool showsChange =
+            event->before && unsharedChangeText(event->before.get(), *event->instance).isEmpty();
         m_document->setDocument(
             {.value = event->instance->document,
-             .before = event->before ? std::optional(event->before->document) : std::nullopt});
+             .before = showsChange ? std::optional(event->before->document) : std::nullopt});
+        m_document->setStripped(event->instance->isStripped);
+    }
     Q_EMIT selectionChanged();
 }
 

@@ -172,8 +172,7 @@ void MomentPanel::setState(PastState state, const QString &moment, const Registr
     if (state.hasOlderDocuments)
         sentences += tr("The size limit has deleted changes, so documents may be older.");
     if (state.hasSharedDocuments)
-        sentences +=
-            tr("From the shared history, which has no secrets and may have older documents.");
+        sentences += tr("From the shared history, which may have older documents.");
     m_banner->setState(sentences.join(u' '));
     constexpr qsizetype fewInstances = 30;
     const bool areFew = state.instances.size() <= fewInstances;
@@ -196,6 +195,7 @@ void MomentPanel::showDocument()
 {
     const Instance *instance = m_model->instanceAt(m_tree->currentIndex());
     m_document->setDocument({instance ? instance->document : QByteArray()});
+    m_document->setStripped(instance && instance->isStripped);
 }
 
 } // namespace EtcdRegistry

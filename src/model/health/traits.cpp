@@ -10,14 +10,6 @@ namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
 
-qsizetype locationRank(const QString &field)
-{
-    static const QStringList locations{u"node"_s,       u"nodename"_s, u"node_name"_s, u"rack"_s,
-                                       u"zone"_s,       u"az"_s,       u"dc"_s,        u"idc"_s,
-                                       u"datacenter"_s, u"region"_s};
-    return locations.indexOf(field);
-}
-
 static QString subnetOf(const QString &hostname)
 {
     const QString bare =
@@ -44,7 +36,7 @@ std::set<Trait> traitsOf(const PackedInstance &instance, Cause::Kind kind)
             const QString name = path.sliced(path.lastIndexOf(u'.') + 1).toLower();
             const bool isKnown = locationRank(name) >= 0 || name == "version"_L1
                                  || columns.contains(path, Qt::CaseInsensitive);
-            if (isKnown && json != "null" && json != "\"\"" && json != "{}")
+            if (isKnown && json != "null" && json != "\"\"" && isSingleValue(json))
                 traits.insert({kind, name, Json::text(json), path});
         }
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "layout/allowlist.h"
 #include "model/rows/verdict.h"
 
 #include <set>
@@ -22,10 +23,8 @@ struct Trait
     }
 };
 
-/// The narrowest first; -1: the field is not a location.
-qsizetype locationRank(const QString &field);
-
-/// The instance's host, its subnet, or those of its fields that can be a cause. Any thread.
+/// The instance's host, its subnet, or those of its fields that can be a cause. An AllowList
+/// keeps all of these. Any thread.
 std::set<Trait> traitsOf(const PackedInstance &instance, Cause::Kind kind);
 
 } // namespace EtcdRegistry

@@ -3,10 +3,9 @@
 
 #include "base/secrets.h"
 #include "etcd/gatewayjson.h"
-#include "layout/layouts.h"
-#include "layout/semantics.h"
 #include "live/observation.h"
 #include "model/history/journaltable.h"
+#include "model/history/sharedversion.h"
 
 namespace EtcdRegistry {
 
@@ -36,12 +35,6 @@ constexpr auto notedFacts = [] {
                                                                              {Watch, Replaced}});
 }();
 
-bool holdsSecret(const QByteArray &text)
-{
-    const QByteArray decoded = QByteArray::fromPercentEncoding(text);
-    return maskValue(text) != text || (decoded != text && maskValue(decoded) != decoded);
-}
-
 class BatchReader
 {
 public:
@@ -59,7 +52,7 @@ public:
         for (QList<SharedEvent> state = m_batch.isBaseline ? storedVersionsAt(m_feed, m_batch.from)
                                                            : QList<SharedEvent>();
              SharedEvent & each : state) {
-            if (mask(each))
+            if (strip(each))
                 m_batch.state += each;
         }
         readEnds();
@@ -72,7 +65,24 @@ public:
     }
 
 private:
-    bool mask(SharedEvent &version) const { return maskVersion(m_feed.source.registry, version); }
+    bool strip(SharedEvent &version) const
+    {
+        return stripVersion(m_feed.source.registry, m_allowed, version);
+    }
+
+    /// That of the key's version at the time of the entry.
+    QByteArray sharedKeyOf(const JournalEntry &entry) const
+    {
+        const QByteArray key = GatewayJson::bytesOf(entry.key);
+        if (strippedKey(m_feed.source.registry, key, -1) == key)
+            return key;
+        return strippedKey(
+            m_feed.source.registry, key,
+            m_database.integer(
+                "SELECT max(created) FROM versions INDEXED BY versions_by_key WHERE "
+                "hash = ? AND key = ? AND began <= ?",
+                {storedKeyHash(m_feed.id, key), key, entry.time.toMSecsSinceEpoch()}));
+    }
 
     qint64 instancesAt(qint64 revision) const
     {
@@ -185,7 +195,7 @@ private:
                             .lease = row.integer(4),
                             .ttl = row.integer(5),
                             .key = row.bytes(6)};
-            if (end.key.startsWith(m_prefix) && mask(end))
+            if (end.key.startsWith(m_prefix) && strip(end))
                 m_batch.events += end;
         }
     }
@@ -222,13 +232,14 @@ private:
                     ? ChangeWeight::Major
                     : m_rater.rate(m_feed.source.registry, version.key, before, version.value)
                           .weight;
-            if (weight == ChangeWeight::Noise || !version.key.startsWith(m_prefix))
+            if (weight == ChangeWeight::Noise || !version.key.startsWith(m_prefix)
+                || !strip(version))
                 continue;
             if (weight == ChangeWeight::Minor
                 && !takeRoom(version.key.size() + version.value.size(),
                              m_request.hasRoom ? maxMinorBytes : 0))
                 m_batch.thinned = version.revision;
-            else if (mask(version))
+            else
                 m_batch.events += version;
         }
     }
@@ -238,7 +249,7 @@ private:
     void refineListed()
     {
         using enum JournalEntry::Kind;
-        QMultiHash<QString, SharedEvent *> gone;
+        QMultiHash<QByteArray, SharedEvent *> gone;
         for (SharedEvent &each : m_batch.events) {
             const Stamp when = Stamp::of(0, m_feed.timeOf(each.revision, each.time));
             if (each.time != 0 || when.earliest == 0 || when.latest == 0
@@ -249,7 +260,7 @@ private:
                 each.beginning = Beginning::Joined;
             if (each.ending >= Ending::Gone) {
                 each.ending = Ending::Gone;
-                gone.insert(GatewayJson::keyFrom(each.key), &each);
+                gone.insert(each.key, &each);
             }
         }
         if (gone.isEmpty())
@@ -260,7 +271,7 @@ private:
                      JournalTable::ofKind(m_database, kind, m_began - Observation::maxPauseMs,
                                           m_batch.time + Observation::maxPauseMs, maxBatchVersions);
                  const JournalEntry &entry : entries) {
-                for (auto [each, end] = gone.equal_range(entry.key); each != end; ++each) {
+                for (auto [each, end] = gone.equal_range(sharedKeyOf(entry)); each != end; ++each) {
                     if (std::abs(entry.time.toMSecsSinceEpoch() - (*each)->time)
                         < Observation::maxPauseMs)
                         (*each)->ending = ending;
@@ -304,8 +315,8 @@ private:
                         .time = entry.time.toMSecsSinceEpoch(),
                         .duration = inMs(entry.duration.value_or(0ms)),
                         .count = entry.count};
-        note.subject =
-            GatewayJson::bytesOf(note.isAboutInstance() ? entry.key : maskSecrets(entry.instance));
+        note.subject = note.isAboutInstance() ? sharedKeyOf(entry)
+                                              : GatewayJson::bytesOf(maskSecrets(entry.instance));
         if (!note.isAboutInstance()
             || (entry.registry == m_feed.source.registry && note.subject.startsWith(m_prefix)
                 && !holdsSecret(note.subject)
@@ -333,6 +344,7 @@ private:
     const BatchRequest &m_request;
     ChangeRater &m_rater;
     const QByteArray m_prefix = GatewayJson::bytesOf(m_feed.source.prefix);
+    const AllowList m_allowed{m_feed.source.registry};
     SharedBatch m_batch;
     bool m_continues = false; ///< the last batch
     EpochMs m_began = 0;      ///< the time up to which that has covered
@@ -365,25 +377,6 @@ QList<SharedEvent> storedVersionsAt(const Feed &feed, qint64 revision)
     }
     std::ranges::sort(versions, {}, &SharedEvent::key); // they compress better
     return versions;
-}
-
-bool maskVersion(RegistryId registry, SharedEvent &version)
-{
-    const QString key = GatewayJson::keyFrom(version.key);
-    if (holdsSecret(version.key))
-        return false;
-    if (version.value.isEmpty())
-        return true;
-    const auto decode = [&] {
-        return layoutOf(registry).decode({.key = key, .value = version.value}, registry.api(), {});
-    };
-    // A value that is no document can be a secret by the name of its key.
-    const Instance instance = decode();
-    const bool isDocument = instance.isObject() || instance.problem == Instance::Problem::None;
-    const QByteArray exact =
-        std::exchange(version.value, maskValue(version.value, isDocument ? QString() : key));
-    const QByteArray fields = fieldsOf(exact == version.value ? instance : decode());
-    return fields == version.value || maskValue(fields) == fields;
 }
 
 JournalEntry journalEntryOf(const SharedNote &note)

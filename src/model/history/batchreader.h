@@ -21,15 +21,12 @@ struct BatchRequest
     EpochMs now = 0;
 };
 
-/// The next events, without noise and with their secrets masked. It is a baseline if one is wanted
+/// The next events, stripped and without noise. It is a baseline if one is wanted
 /// or due, or if the feed does not continue the last batch. No value: the feed is not that far yet.
 std::optional<SharedBatch> readBatch(const Feed &feed, const BatchRequest &request,
                                      ChangeRater &rater);
 
-QList<SharedEvent> storedVersionsAt(const Feed &feed, qint64 revision); ///< not masked
-
-/// Masks the value as the window does. False: a secret is in the key, or is encoded, and stays.
-bool maskVersion(RegistryId registry, SharedEvent &version);
+QList<SharedEvent> storedVersionsAt(const Feed &feed, qint64 revision); ///< whole
 
 JournalEntry journalEntryOf(const SharedNote &note); ///< without its service
 

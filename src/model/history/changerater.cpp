@@ -6,6 +6,7 @@
 #include "layout/semantics.h"
 #include "model/base/documentdifference.h"
 #include "model/health/review.h"
+#include "model/history/sharedversion.h"
 
 namespace EtcdRegistry {
 
@@ -52,7 +53,8 @@ std::optional<size_t> changedNumbers(QByteArrayView before, QByteArrayView after
 
 ChangeRater::Rating ratingOf(const Instance &before, const Instance &after)
 {
-    if (isNoise(before, after))
+    // A recorder shares no noise, but what has changed may be stripped.
+    if (!after.isStripped && (before.document == after.document || isNoise(before, after)))
         return {.weight = ChangeWeight::Noise};
     const auto essenceOf = [](const Instance &each) {
         return std::tuple(each.service, each.url, each.isDrained, each.problem, versionOf(each),
@@ -70,16 +72,18 @@ ChangeRater::Rating ratingOf(const Instance &before, const Instance &after)
 } // namespace
 
 ChangeRater::Rating ChangeRater::rate(RegistryId registry, const QByteArray &key,
-                                      const QByteArray &before, const QByteArray &after)
+                                      const QByteArray &before, const QByteArray &after,
+                                      bool areShared)
 {
     if (before.isNull())
         return {};
-    if (before == after)
+    if (before == after && !areShared)
         return {.weight = ChangeWeight::Noise};
     const auto examine = [&] {
         const auto decoded = [&, &layout = layoutOf(registry)](const QByteArray &value) {
-            return layout.decode({.key = GatewayJson::keyFrom(key), .value = value}, registry.api(),
-                                 {});
+            const Entry entry{.key = GatewayJson::keyFrom(key), .value = value};
+            return areShared ? decodeMarked(registry, entry)
+                             : layout.decode(entry, registry.api(), {});
         };
         return ratingOf(decoded(before), decoded(after));
     };

@@ -24,9 +24,9 @@ public:
         QString fields{}; ///< equal for minor changes of the same fields
     };
 
-    /// `before`: null if it is not stored.
+    /// `before`: null if it is not stored. `areShared`: each is a markedValue().
     Rating rate(RegistryId registry, const QByteArray &key, const QByteArray &before,
-                const QByteArray &after);
+                const QByteArray &after, bool areShared = false);
 
 private:
     /// Decoding is slow, and a time stamp or a counter changes in the same way again and again.

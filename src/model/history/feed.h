@@ -101,7 +101,7 @@ struct Feed
     QList<ClockJump> jumps{};     ///< set by all()
     Database *database = nullptr; ///< that has it
 
-    bool isShared = false;  ///< it is from a recorder, and only read; see SharedHistory
+    bool isShared = false;  ///< it is from a recorder, and only read; see markedValue()
     bool isPartial = false; ///< a shared feed lacks some of the source's keys
     /// The shared feed of the same registry and era, or of a shared feed the own one. It narrows
     /// boundsAt() and timeOf(), and closes gaps().

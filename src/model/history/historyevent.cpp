@@ -192,15 +192,31 @@ JournalEntry HistoryEvent::entry() const
     return result;
 }
 
+QString unsharedChangeText(const Instance *before, const Instance &after)
+{
+    return before && after.isStripped && instanceDifference(*before, after).fields.isEmpty()
+               ? HistoryEventText::tr("only in fields that are not shared")
+               : QString();
+}
+
+QString strippedText()
+{
+    return HistoryEventText::tr("From the shared history. The other fields are not shared.");
+}
+
 QString eventText(const HistoryEvent &event)
 {
     const JournalEntry entry = event.entry();
     if (event.kind == Change::Kind::Changed && !event.before)
         return HistoryEventText::tr("%1 changed").arg(entry.instance);
+    const QString unshared = unsharedChangeText(event.before.get(), *event.instance);
+    const QString text = unshared.isEmpty()
+                             ? plainLine(entry.text())
+                             : HistoryEventText::tr("%1 changed: %2").arg(entry.instance, unshared);
     if (event.repeats > 0)
         return HistoryEventText::tr("%1 (and %2 earlier changes of the same fields)")
-            .arg(plainLine(entry.text()), QLocale().toString(event.repeats));
-    return plainLine(entry.text());
+            .arg(text, QLocale().toString(event.repeats));
+    return text;
 }
 
 } // namespace EtcdRegistry

@@ -25,7 +25,7 @@ struct HistoryEvent
     ChangeWeight weight = ChangeWeight::Major; ///< less only for some changes
     qsizetype repeats = 0;  ///< earlier changes of the same fields; see HistoryQuery::foldsChanges
     bool isEarlier = false; ///< than the period, and only read to understand it
-    bool isShared = false;  ///< only the shared history has it, so its secrets are masked
+    bool isShared = false;  ///< only the shared history has it
 
     JournalEntry entry() const; ///< the same facts, without the time
     Moment moment() const { return {when.latest, revision, era}; } ///< just after it
@@ -131,6 +131,11 @@ struct PastState
     bool hasOlderDocuments = false; ///< see PastDocuments
     bool hasSharedDocuments = false;
 };
+
+/// For a change between two stripped documents that are alike, in place of their difference; else
+/// empty.
+QString unsharedChangeText(const Instance *before, const Instance &after);
+QString strippedText(); ///< a sentence about a document that Instance::isStripped
 
 QString eventText(const HistoryEvent &event); ///< "10.0.0.1:80 expired"; a plain line
 

@@ -4,6 +4,7 @@
 #include "base/percent.h"
 
 #include <QCryptographicHash>
+#include <QSet>
 #include <QtEndian>
 
 namespace EtcdRegistry {
@@ -51,6 +52,11 @@ void transfer(auto &archive, SharedEvent &event)
     archive.choice(event.ending, Ending::Vanished);
     archive(event.revision, event.time, event.created, AnyBits{event.lease}, event.ttl, event.key,
             event.value);
+    if (archive.format >= 2) {
+        archive.choice(event.isStripped, true);
+        archive.choice(event.problem, Instance::Problem::Unfit);
+        archive.choice(event.isDrained, true);
+    }
 }
 
 void transfer(auto &archive, Stamp &stamp)
@@ -105,6 +111,7 @@ public:
 
     QByteArray bytes;
     qint64 records = 0;
+    qint64 format = segmentFormatVersion;
 
 private:
     void putNumber(qint64 number)
@@ -148,6 +155,8 @@ public:
     }
     bool isValid() const { return m_isValid; }
     bool isAtEnd() const { return m_rest.isEmpty(); }
+
+    qint64 format = segmentFormatVersion;
 
 private:
     qint64 number(qint64 min, qint64 max)
@@ -239,7 +248,7 @@ std::optional<SegmentHeader> segmentHeaderOf(const QByteArray &value)
     SegmentHeader header;
     FieldReader reader(QByteArrayView(value).sliced(segmentMagic.size()), budget);
     reader(header);
-    const bool isKnown = reader.isValid() && header.version == segmentFormatVersion;
+    const bool isKnown = reader.isValid() && header.version >= 1;
     return isKnown || header.version > segmentFormatVersion ? std::optional(header) : std::nullopt;
 }
 
@@ -281,6 +290,7 @@ DecodedBatch::Fault decodeInto(DecodedBatch &decoded, quint64 clusterId, qint64 
             return Damaged;
         decoded.place.clusterId = quint64(header->clusterId);
         decoded.place.lease = header->lease;
+        decoded.place.format = header->version;
         if (clusterId != 0 && header->clusterId != 0 && decoded.place.clusterId != clusterId)
             return Foreign;
         parts = header->parts;
@@ -292,6 +302,7 @@ DecodedBatch::Fault decodeInto(DecodedBatch &decoded, quint64 clusterId, qint64 
     if (!plain)
         return Damaged;
     FieldReader reader(*plain, budget);
+    reader.format = decoded.place.format;
     reader(decoded.batch);
     return reader.isValid() && reader.isAtEnd() && isConsistent(decoded.batch) ? None : Damaged;
 }
@@ -321,17 +332,45 @@ bool isIntactSegment(const Entry &segment)
 qint64 leaseOfSegment(const QByteArray &value)
 {
     const std::optional<SegmentHeader> header = segmentHeaderOf(value);
-    return header && header->version == segmentFormatVersion ? header->lease : 0;
+    return header && header->version <= segmentFormatVersion ? header->lease : 0;
+}
+
+bool isOutdatedSegment(const QByteArray &value)
+{
+    const std::optional<SegmentHeader> header = segmentHeaderOf(value);
+    return header && header->version < segmentFormatVersion;
+}
+
+QList<Entry> takePendingCopies(QList<Entry> &segments)
+{
+    const auto sequenceOf = [](const Entry &each) {
+        return batchNameOf(each.key).section(u'-', 0, 0);
+    };
+    QSet<QString> outdated;
+    for (const Entry &each : std::as_const(segments)) {
+        if (isOutdatedSegment(each.value))
+            outdated += sequenceOf(each);
+    }
+    QList<Entry> copies;
+    for (const QList<Entry> all = std::exchange(segments, {}); const Entry &each : all) {
+        const std::optional<SegmentHeader> header = segmentHeaderOf(each.value);
+        const bool isCopy = header && header->version == segmentFormatVersion
+                            && outdated.contains(sequenceOf(each));
+        (isCopy ? copies : segments) += each;
+    }
+    return copies;
 }
 
 EncodedBatch encodeBatch(SharedBatch batch, RegistryId registry, const BatchPlace &place)
 {
     constexpr qsizetype partBytes = maxSegmentBytes - segmentHeaderBytes;
     FieldWriter plain;
+    plain.format = place.format;
     plain(batch);
     EncodedBatch encoded{.cost = plain.bytes.size() + plain.records * recordCost};
     const QByteArray packed = packedChunks(plain.bytes);
-    SegmentHeader header{.clusterId = qint64(place.clusterId),
+    SegmentHeader header{.version = place.format,
+                         .clusterId = qint64(place.clusterId),
                          .lease = place.lease,
                          .parts = (packed.size() + partBytes - 1) / partBytes};
     for (; header.part < header.parts; ++header.part) {

@@ -8,7 +8,7 @@ namespace EtcdRegistry {
 
 // The keys and values of a shared history; see docs/internals/shared-history.md. Pure; any thread.
 
-constexpr int segmentFormatVersion = 1;
+constexpr int segmentFormatVersion = 2;
 constexpr qsizetype maxSegmentBytes = 256 << 10;
 /// What a reader spends on all batches; see DecodedBatch::cost.
 constexpr qint64 maxSharedCost = 128 << 20;
@@ -18,7 +18,11 @@ QString sharedPrefixOf(RegistryId registry);
 RegistryId registryOfSegment(const QString &key); ///< null: it is not below such a prefix
 /// Whether the value is the one that its key was made for.
 bool isIntactSegment(const Entry &segment);
-qint64 leaseOfSegment(const QByteArray &value); ///< its writer's lock; 0: not known
+qint64 leaseOfSegment(const QByteArray &value);  ///< its writer's lock; 0: not known
+bool isOutdatedSegment(const QByteArray &value); ///< of format 1, whose documents are not stripped
+/// Removes and returns the copies that a writer has made of outdated batches which still exist.
+/// They may be unfinished. `segments`: of one registry.
+QList<Entry> takePendingCopies(QList<Entry> &segments);
 
 /// Where a batch belongs.
 struct BatchPlace
@@ -27,6 +31,7 @@ struct BatchPlace
     int level = 0;         ///< how often it was merged
     quint64 clusterId = 0; ///< 0: not known
     qint64 lease = 0;
+    qint64 format = segmentFormatVersion;
 };
 
 struct EncodedBatch

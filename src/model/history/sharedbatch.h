@@ -20,7 +20,11 @@ struct SharedEvent
     qint64 lease = 0;
     qint64 ttl = 0; ///< in ms; only of an end
     QByteArray key{};
-    QByteArray value{}; ///< masked; an end has none
+    QByteArray value{};      ///< an end has none
+    bool isStripped = false; ///< see AllowList; format 1 has whole documents, which are masked
+    // Of the whole document, if it is stripped
+    Instance::Problem problem = Instance::Problem::None;
+    bool isDrained = false;
 
     bool isEnd() const { return ending != Ending::Open; }
 };

@@ -5,6 +5,7 @@
 #include "etcd/keyranges.h"
 #include "layout/layouts.h"
 #include "model/history/batchreader.h"
+#include "model/history/sharedversion.h"
 
 namespace EtcdRegistry {
 
@@ -19,14 +20,12 @@ SharedFeed::SharedFeed(Database &database, RegistryId registry)
 
 Instance SharedFeed::decoded(const SharedEvent &event) const
 {
-    return layoutOf(m_registry)
-        .decode({.key = GatewayJson::keyFrom(event.key),
-                 .value = event.value,
-                 .createRevision = event.created,
-                 .modRevision = event.revision,
-                 .lease = event.lease,
-                 .hasTtl = event.lease != 0},
-                m_registry.api(), {});
+    return decodeMarked(m_registry, {.key = GatewayJson::keyFrom(event.key),
+                                     .value = markedValue(event),
+                                     .createRevision = event.created,
+                                     .modRevision = event.revision,
+                                     .lease = event.lease,
+                                     .hasTtl = event.lease != 0});
 }
 
 /// 0: it has none.
@@ -51,13 +50,15 @@ void SharedFeed::begin(const SharedEvent &event, bool mayAddService)
     const qint64 service = serviceOf(event, mayAddService);
     if (service == 0)
         return;
+    m_hasStrippedKeys |= strippedKey(m_registry, event.key, -1) != event.key;
     if (const OpenVersion former = m_open.value(event.key); former.row != 0)
         m_database->run("UPDATE versions SET until = ?, ending = ? WHERE id = ?",
                         {event.revision, int(Ending::Replaced), former.row});
     const qint64 row = m_database->insert(
         "INSERT INTO versions VALUES (NULL, ?, ?, ?, ?, ?, ?, ?, 0, 0, ?, ?, ?, ?)",
         {m_id, service, storedKeyHash(m_id, event.key), event.revision, openEnd,
-         int(event.beginning), event.time, event.created, event.lease, event.key, event.value});
+         int(event.beginning), event.time, event.created, event.lease, event.key,
+         markedValue(event)});
     m_open.insert(event.key, {row, event.revision, event.created, service});
 }
 
@@ -120,6 +121,8 @@ void SharedFeed::applyBaseline(const SharedBatch &batch)
     m_holeEnd = 0;
     m_missed = batch.missed;
     m_missedAt = batch.from;
+    for (const MissedInstance &each : batch.missed)
+        m_hasStrippedKeys |= strippedKey(m_registry, each.version.key, -1) != each.version.key;
 }
 
 std::optional<JournalEntry> SharedFeed::entryOf(const SharedNote &note) const
@@ -176,6 +179,32 @@ QList<JournalEntry> SharedFeed::apply(const SharedBatch &batch)
 bool SharedFeed::isPartial(const HistorySource &source) const
 {
     return m_last.isPartial || !source.prefix.startsWith(m_last.prefix);
+}
+
+void SharedFeed::restoreKeys(const Feed &own, QList<JournalEntry> &entries)
+{
+    if (!m_hasStrippedKeys || own.spans.isEmpty())
+        return;
+    QHash<QByteArray, QByteArray> whole;
+    for (auto row = own.database->query("SELECT DISTINCT key, created FROM versions WHERE feed = ?",
+                                        {own.id});
+         row.next();) {
+        const QByteArray key = row.bytes(0);
+        const QByteArray stripped = strippedKey(m_registry, key, row.integer(1));
+        if (stripped == key)
+            continue;
+        whole.insert(stripped, key);
+        m_database->run("UPDATE versions SET key = ?, hash = ? WHERE hash = ? AND key = ?",
+                        {key, storedKeyHash(m_id, key), storedKeyHash(m_id, stripped), stripped});
+        if (const OpenVersion open = m_open.take(stripped); open.row != 0)
+            m_open.insert(key, open);
+    }
+    for (MissedInstance &each : m_missed)
+        each.version.key = whole.value(each.version.key, each.version.key);
+    for (JournalEntry &each : entries) {
+        if (const auto key = whole.constFind(GatewayJson::bytesOf(each.key)); key != whole.cend())
+            each.key = GatewayJson::keyFrom(*key);
+    }
 }
 
 void SharedFeed::leadTo(const Feed &own, const Feed &earlier, bool isRecording)

@@ -17,6 +17,8 @@ public:
 
     /// Skips the events that it has already. Returns the notes as journal entries.
     QList<JournalEntry> apply(const SharedBatch &batch);
+    /// Gives the keys that `own` has their queries back, here and in `entries`; see publicKey().
+    void restoreKeys(const Feed &own, QList<JournalEntry> &entries);
     /// Adds the net effect of what happened between its end and the next state that `own` has.
     /// `earlier` has the older versions, if `own` lacks them. `isRecording`: the recorder would
     /// have shared an event.
@@ -52,6 +54,7 @@ private:
     RegistryId m_registry;
     qint64 m_id;
     bool m_isEmpty = true;
+    bool m_hasStrippedKeys = false;
     qint64 m_holeEnd = 0; ///< events up to here were unreadable since the last baseline; 0: none
     SharedBatch m_last;
     QList<CoveredSpan> m_spans;

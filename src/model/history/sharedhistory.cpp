@@ -168,6 +168,8 @@ bool SharedHistory::update(const QList<Entry> &segments, const Context &context)
         keys += each.key;
     }
     byRegistry.remove({});
+    for (QList<Entry> &each : byRegistry)
+        takePendingCopies(each);
     const auto isKept = [&keys](const QString &key) { return key.isEmpty() || keys.contains(key); };
     // Merges leave the first and the last segment alone, unlike a restore or the age limit.
     bool continues = m_database && m_context.clockAhead == context.clockAhead
@@ -245,6 +247,9 @@ void SharedHistory::read(Database &own, Database *earlier, const QList<HistorySo
                 shared.removeUnreadable(m_context.readable);
             const auto lead = [&] {
                 const Feed original = earlier ? Feed::current(*earlier, source) : Feed();
+                shared.restoreKeys(ownFeed, view.entries);
+                if (original.era == ownFeed.era)
+                    shared.restoreKeys(original, view.entries);
                 shared.leadTo(ownFeed, original.era == ownFeed.era ? original : Feed(),
                               isLive(chain->second));
             };

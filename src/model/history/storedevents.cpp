@@ -3,6 +3,8 @@
 
 #include "etcd/gatewayjson.h"
 #include "layout/layouts.h"
+#include "layout/snapshot.h"
+#include "model/history/sharedversion.h"
 
 namespace EtcdRegistry {
 
@@ -35,7 +37,8 @@ Entry storedEntry(const Database::Cursor &row)
 Instance decodedEntry(const Feed &feed, const Entry &entry)
 {
     const RegistryId registry = feed.source.registry;
-    return layoutOf(registry).decode(entry, registry.api(), {});
+    return feed.isShared ? decodeMarked(registry, entry)
+                         : layoutOf(registry).decode(entry, registry.api(), {});
 }
 
 InstancePtr storedInstance(const Feed &feed, const Entry &entry)
@@ -89,9 +92,9 @@ public:
             if (!m_services.contains(row.integer(serviceColumn)))
                 continue;
             const ChangeRater::Rating rating =
-                beginsWithChange(row)
-                    ? m_rater.rate(m_feed.source.registry, row.bytes(0), row.bytes(7), row.bytes(1))
-                    : ChangeRater::Rating{.weight = ChangeWeight::Major};
+                beginsWithChange(row) ? m_rater.rate(m_feed.source.registry, row.bytes(0),
+                                                     row.bytes(7), row.bytes(1), m_feed.isShared)
+                                      : ChangeRater::Rating{.weight = ChangeWeight::Major};
             const bool isMajor = rating.weight == ChangeWeight::Major;
             Run *run = nullptr;
             if (m_limits.foldsChanges && !isMajor) {
@@ -232,6 +235,13 @@ QList<Instance> storedState(const Feed &feed, qint64 revision)
     while (row.next()) {
         if (Entry entry = storedEntry(row); entry.key.startsWith(feed.source.prefix))
             entries.append(std::move(entry));
+    }
+    if (feed.isShared) { // a layout may not recognise what is stripped as its own
+        QList<Instance> instances;
+        for (const Entry &entry : std::as_const(entries))
+            instances += decodedEntry(feed, entry);
+        std::ranges::sort(instances, instanceLess);
+        return instances;
     }
     // The TTLs of v2 are not stored, but such a layout has only keys that expire.
     if (const LayoutDescription *about = descriptionOf(feed.source.registry);

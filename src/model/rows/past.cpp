@@ -2,6 +2,7 @@
 #include "model/rows/past.h"
 
 #include "etcd/leaseid.h"
+#include "layout/allowlist.h"
 #include "layout/usability.h"
 
 #include <QCryptographicHash>
@@ -84,18 +85,26 @@ bool KeyClaim::covers(qint64 keyLease, qint64 keyCreateRevision) const
            || (isSuccessor(keyLease, lease) && markOf(keyLease).mode == markOf(lease).mode);
 }
 
-QString Lifetime::fingerprint() const
+static QString fingerprintOf(const QString &key, qint64 lease)
 {
-    const QByteArray identity =
-        instance->key().toUtf8() + ' ' + QByteArray::number(instance->lease);
+    const QByteArray identity = key.toUtf8() + ' ' + QByteArray::number(lease);
     return QString::fromLatin1(
         QCryptographicHash::hash(identity, QCryptographicHash::Sha1).first(6).toHex());
 }
 
+QString Lifetime::fingerprint() const
+{
+    return fingerprintOf(publicKey(instance->key(), instance->api, instance->createRevision),
+                         instance->lease);
+}
+
 bool Dismissal::covers(const Lifetime &departure) const
 {
+    // Up to 1.5.0, stored fingerprints were of the whole key.
     return departure.instance->modRevision < revision
-           && fingerprints.contains(departure.fingerprint());
+           && (fingerprints.contains(departure.fingerprint())
+               || fingerprints.contains(
+                   fingerprintOf(departure.instance->key(), departure.instance->lease)));
 }
 
 void Dismissal::add(const Lifetime &departure)
@@ -126,6 +135,8 @@ void ServicePast::merge(const ServicePast &other)
             continue;
         }
         Lifetime &known = departures[*same];
+        if (known.instance->isStripped && !added.instance->isStripped)
+            known.instance = added.instance;
         if (!known.began.isExact() && added.began.latest != 0)
             known.began = added.began;
         if (added.isShared && known.wasObservedHere())

@@ -2,8 +2,10 @@
 #include "model/sharing/publisher.h"
 
 #include "etcd/gatewayjson.h"
+#include "etcd/keyranges.h"
 #include "model/health/ownership.h"
 #include "model/history/batchreader.h"
+#include "model/history/sharedversion.h"
 #include "model/rows/registrytitles.h"
 
 #include <QCoreApplication>
@@ -53,6 +55,7 @@ std::map<ServiceId, RecorderAnswer> answersIn(const RowsUpdate &verdict, Registr
 QList<MissedInstance> missedIn(const RowsUpdate &verdict, RegistryId registry, qint64 revision)
 {
     constexpr qsizetype maxPerService = 100;
+    const AllowList allowed(registry);
     QList<MissedInstance> missed;
     for (const ServiceCounts &service : verdict.services) {
         if (service.registry != registry || !service.downSince.isValid())
@@ -65,8 +68,11 @@ QList<MissedInstance> missedIn(const RowsUpdate &verdict, RegistryId registry, q
                                 .lease = instance.lease,
                                 .ttl = inMs(instance.ttl.value_or(0ms)),
                                 .key = GatewayJson::bytesOf(instance.key()),
-                                .value = instance.document()};
-            if (each.ended.revision <= revision && maskVersion(registry, version))
+                                .value = instance.document(),
+                                .isStripped = instance.isStripped,
+                                .problem = instance.problem,
+                                .isDrained = instance.isDrained};
+            if (each.ended.revision <= revision && stripVersion(registry, allowed, version))
                 missed.append({version, each.began, each.ended, each.exit});
         }
     }
@@ -95,7 +101,9 @@ Publisher::Publisher(Identity identity, const QList<Entry> &segments)
     byRegistry.remove({});
     qint64 budget = maxSharedCost;
     for (auto each = byRegistry.cbegin(); each != byRegistry.cend(); ++each) {
-        const QList<DecodedBatch> batches = decodeBatches(*each, m_identity.clusterId, budget);
+        QList<Entry> stored = *each;
+        const QList<Entry> copies = takePendingCopies(stored);
+        const QList<DecodedBatch> batches = decodeBatches(stored, m_identity.clusterId, budget);
         if (std::ranges::count(batches, DecodedBatch::Fault::Newer, &DecodedBatch::fault) > 0) {
             m_newer += each.key();
             continue;
@@ -108,12 +116,15 @@ Publisher::Publisher(Identity identity, const QList<Entry> &segments)
                          std::pair(decoded.batch.compaction, written));
         }
         Shared &shared = sharedOf(each.key());
-        shared.chain.resume(batches, m_repair);
+        for (const Entry &copy : copies)
+            m_repairs.first().deletions += rangeOfKey(copy.key);
+        shared.chain.resume(batches, m_repairs);
         shared.inherited = shared.chain.answers();
         std::erase_if(shared.inherited, [this](const auto &answer) {
             return answer.second.origin == m_identity.origin;
         });
     }
+    m_repairs.removeIf([](const SharedWrite &each) { return each.isEmpty(); });
 }
 
 Publisher::Shared &Publisher::sharedOf(RegistryId registry)
@@ -159,7 +170,7 @@ void Publisher::addAnswers(SharedBatch &batch, RegistryId registry, const Round 
                             .fingerprints = own.dismissal.fingerprints.values(),
                             .time = batch.writtenAt};
         answer.fingerprints.sort();
-        if (!answer.isEmpty())
+        if (!answer.isEmpty() && !holdsSecret(GatewayJson::bytesOf(id.name)))
             current[answer.id()] = answer;
     }
     const SharedAnswers known = batch.isBaseline ? SharedAnswers() : shared.chain.answers();
@@ -265,11 +276,15 @@ void Publisher::applyLimits(const Round &round, SharedWrite &write)
 Publisher::Plan Publisher::next(Database &database, const QList<HistorySource> &sources,
                                 const Round &round)
 {
-    // Alone, because one transaction can't delete a key and write it.
-    if (!m_repair.isEmpty())
-        return {.write = std::exchange(m_repair, {}), .hasMore = true};
     if (std::exchange(m_compaction, round.compaction) != round.compaction)
         m_writtenBytes = 0;
+    // Alone, because one transaction can't delete a key and write it.
+    if (!m_repairs.isEmpty()) {
+        const SharedWrite write = m_repairs.takeFirst();
+        m_writtenBytes += write.bytes();
+        const QString last = write.puts.isEmpty() ? QString() : write.puts.constLast().key;
+        return {.write = write, .anchor = std::exchange(m_anchor, last), .hasMore = true};
+    }
     const bool isDue = round.isLast || std::abs(round.now - m_lastDue) >= inMs(1h);
     if (isDue) {
         m_lastDue = round.now;

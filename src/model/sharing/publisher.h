@@ -68,7 +68,7 @@ private:
     Identity m_identity;
     std::map<RegistryId, Shared> m_registries;
     QSet<RegistryId> m_newer;
-    SharedWrite m_repair;
+    QList<SharedWrite> m_repairs{SharedWrite()}; ///< which precede all other writes
     ChangeRater m_rater;
     qint64 m_compaction = 0;
     qint64 m_writtenBytes = 0;

@@ -7,6 +7,7 @@
 
 #include <QCryptographicHash>
 #include <QDir>
+#include <QDirIterator>
 #include <QStandardPaths>
 
 namespace EtcdRegistry {
@@ -19,13 +20,17 @@ static QString cacheNameOf(const QString &text)
         QCryptographicHash::hash(text.toUtf8(), QCryptographicHash::Sha1).toHex().left(24));
 }
 
+static QString cacheRoot()
+{
+    return QStandardPaths::writableLocation(QStandardPaths::GenericCacheLocation)
+           + "/etcd-registry-browser/shared-history/"_L1;
+}
+
 QString SegmentCache::folderFor(quint64 clusterId, const QSet<QString> &addresses)
 {
     QStringList sorted = addresses.values();
     sorted.sort();
-    return QStandardPaths::writableLocation(QStandardPaths::GenericCacheLocation)
-           + "/etcd-registry-browser/shared-history/"_L1
-           + cacheNameOf(QString::number(clusterId) + sorted.join(u' '));
+    return cacheRoot() + cacheNameOf(QString::number(clusterId) + sorted.join(u' '));
 }
 
 QString SegmentCache::pathOf(const QString &key) const
@@ -64,6 +69,18 @@ void SegmentCache::prune(const QList<Entry> &present) const
          const QFileInfo &file : files) {
         if (!paths.contains(file.filePath()))
             QFile::remove(file.filePath());
+    }
+}
+
+void SegmentCache::pruneOutdated(const QString &ownFolder)
+{
+    for (QDirIterator files(cacheRoot(), {u"*.segment"_s}, QDir::Files,
+                            QDirIterator::Subdirectories);
+         files.hasNext();) {
+        if (QFile file(files.next()); files.fileInfo().dir() != QDir(ownFolder)
+                                      && file.open(QIODevice::ReadOnly)
+                                      && isOutdatedSegment(file.read(64)))
+            file.remove();
     }
 }
 

@@ -22,6 +22,9 @@ public:
     QStringList mirror(const QList<Entry> &listed);
     /// Deletes the files of all other keys. `present` includes the registries that are not shown.
     void prune(const QList<Entry> &present) const;
+    /// Deletes the outdated segments in the folders of all other clusters and addresses, as those
+    /// may never be pruned again.
+    static void pruneOutdated(const QString &ownFolder);
     void add(const QList<Entry> &fetched);
     QList<Entry> segments() const { return m_segments.values(); } ///< sorted by key
     qint64 lastLease() const; ///< of the segment that was written last; 0: none

@@ -3,11 +3,13 @@
 
 #include "etcd/gatewayjson.h"
 #include "etcd/keyranges.h"
+#include "model/history/sharedversion.h"
 
 namespace EtcdRegistry {
 
 constexpr qint64 maxMergedBytes = 16 << 10; ///< of each batch that is merged
 constexpr qint64 maxMergedCost = 1 << 20;
+constexpr qint64 maxCopiedBytes = 1 << 20; ///< before their originals are deleted
 constexpr qsizetype mergedBatches = 24;
 /// A reader whose last batch is still there only has to read those after it.
 constexpr qsizetype unmergedBatches = 12;
@@ -58,8 +60,10 @@ void SegmentChain::add(const SharedBatch &batch, const BatchPlace &place,
     m_sequence = place.sequence;
 }
 
-void SegmentChain::resume(QList<DecodedBatch> batches, SharedWrite &write)
+void SegmentChain::resume(QList<DecodedBatch> batches, QList<SharedWrite> &writes)
 {
+    BatchStripper stripper(m_registry);
+    QString lastKey;
     for (const DecodedBatch &each : std::as_const(batches)) {
         const bool follows =
             each.place.sequence > m_sequence
@@ -68,12 +72,28 @@ void SegmentChain::resume(QList<DecodedBatch> batches, SharedWrite &write)
                                 || (each.batch.isBaseline && each.batch.from > m_last.to));
         if (each.fault != DecodedBatch::Fault::None || !follows) {
             const KeyRange all = rangeOf(sharedPrefixOf(m_registry));
-            return addDeletion(
-                write, isEmpty()
-                           ? all
-                           : KeyRange{GatewayJson::bytesOf(keys().constLast()) + '\0', all.end});
+            return addDeletion(writes.first(),
+                               isEmpty() ? all
+                                         : KeyRange{GatewayJson::bytesOf(lastKey) + '\0', all.end});
         }
-        add(each.batch, each.place, {each.segments, each.cost});
+        lastKey = each.segments.constLast().key;
+        if (each.place.format == segmentFormatVersion) {
+            add(each.batch, each.place, {each.segments, each.cost});
+            continue;
+        }
+        // A batch can exceed a transaction. So its copy has other keys, and counts only once the
+        // original is deleted, in one operation; see takePendingCopies().
+        const SharedBatch batch = stripper.stripped(each.batch);
+        BatchPlace place = each.place;
+        place.format = segmentFormatVersion;
+        ++place.level;
+        const EncodedBatch copy = encodeBatch(batch, m_registry, place);
+        add(batch, place, copy);
+        if (writes.size() == 1 || writes.at(writes.size() - 2).bytes() > maxCopiedBytes)
+            writes.resize(writes.size() + 2);
+        writes[writes.size() - 2].puts += copy.segments;
+        writes.last().deletions.append({GatewayJson::bytesOf(each.segments.constFirst().key),
+                                        GatewayJson::bytesOf(lastKey) + '\0'});
     }
 }
 

@@ -24,8 +24,9 @@ public:
         : m_registry(registry)
     {}
 
-    /// Takes the batches up to the first that can't be used, and deletes the rest.
-    void resume(QList<DecodedBatch> batches, SharedWrite &write);
+    /// Takes the batches up to the first that can't be used, and deletes the rest in the first of
+    /// the `writes`. It appends those that replace outdated batches. They can stop at any point.
+    void resume(QList<DecodedBatch> batches, QList<SharedWrite> &writes);
     void append(const SharedBatch &batch, const BatchPlace &place, SharedWrite &write);
     /// Replaces one run of small batches by one. `last` supplies the writer's counters.
     void merge(const SharedBatch &last, const BatchPlace &place, SharedWrite &write);

@@ -24,8 +24,11 @@ SharedReader::SharedReader(Connection &first, History &history, std::function<Sc
 
 void SharedReader::start()
 {
-    if (!std::exchange(m_isStarted, true))
-        read();
+    if (std::exchange(m_isStarted, true))
+        return;
+    if (const QString folder = m_scope().cacheFolder; !folder.isEmpty())
+        m_history.store().run([folder](HistoryStore &) { SegmentCache::pruneOutdated(folder); });
+    read();
 }
 
 void SharedReader::setWatching(bool isWatching)
