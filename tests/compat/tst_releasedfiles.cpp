@@ -210,7 +210,6 @@ private Q_SLOTS:
             QVERIFY(view.instanceColumns.isSet()); // and not inherited from the last view
             QCOMPARE(view.instanceColumns.value(), stored("instanceColumns").toByteArray());
             QCOMPARE(view.columns.value(), stored("columns").toByteArray());
-            QCOMPARE(view.details.value(), stored("details").toByteArray());
             QCOMPARE(view.side.value(), stored("side").toByteArray());
             QCOMPARE(view.stack.value(), stored("stack").toByteArray());
             QCOMPARE(view.panels.value(), stored("panels").toStringList());

@@ -161,7 +161,6 @@ void TestWindowFiles::migratesTheFirstReleasesView()
         const ViewSettings view = settings.view(u"any"_s);
         QCOMPARE(view.columns.value(), old.value("browser/columns"_L1).toByteArray());
         QCOMPARE(view.stack.value(), old.value("browser/stack"_L1).toByteArray());
-        QCOMPARE(view.details.value(), old.value("browser/details"_L1).toByteArray());
         Session session(connectionTo(u"127.0.0.1:1"_s));
         startWithInstances(settings);
         Browser browser(session, settings, u"any"_s);

@@ -24,7 +24,6 @@ ViewSettings::ViewSettings(SettingsStore &store, const QString &group, const Vie
     : columns(store, group + "columns"_L1, model ? model->columns.value() : QByteArray())
     , stack(store, group + "stack"_L1, model ? model->stack.value() : QByteArray())
     , side(store, group + "side"_L1, model ? model->side.value() : QByteArray())
-    , details(store, group + "details"_L1, model ? model->details.value() : QByteArray())
     , instanceColumns(store, group + "instanceColumns"_L1,
                       model ? model->instanceColumns.value() : QByteArray())
     , columnWidths(store, group + "columnWidths"_L1,
@@ -114,7 +113,6 @@ Settings::Settings(const QString &file)
     for (const auto &[legacy, key] :
          {std::pair("browser/columns"_L1, "views/last/columns"_L1),
           std::pair("browser/stack"_L1, "views/last/stack"_L1),
-          std::pair("browser/details"_L1, "views/last/details"_L1),
           std::pair("instances/columns"_L1, "views/last/instanceColumns"_L1),
           std::pair("instances/fields"_L1, "views/last/instanceFields"_L1)}) {
         if (m_store.values().contains(legacy) && !m_store.values().contains(key))

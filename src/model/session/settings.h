@@ -58,10 +58,9 @@ struct ViewSettings
     /// `group`: that of its keys. `model`: where it has nothing, its sizes and columns are those.
     ViewSettings(SettingsStore &store, const QString &group, const ViewSettings *model = nullptr);
 
-    Setting<QByteArray> columns; ///< this and the next four: as Qt saves them
+    Setting<QByteArray> columns; ///< this and the next three: as Qt saves them
     Setting<QByteArray> stack;
     Setting<QByteArray> side;
-    Setting<QByteArray> details; ///< used up to 1.2.0
     Setting<QByteArray> instanceColumns;
     Setting<QStringList> columnWidths;   ///< that the user has set; see ColumnFitter::saveWidths()
     Setting<double> columnUnit;          ///< in pixels: that in which instanceColumns was saved
