@@ -35,6 +35,7 @@ etcd_registry_library(client
     base/ready.h
         base/result.h
         base/sentence.h
+        base/databasefile.cpp base/databasefile.h
         base/userfile.cpp base/userfile.h
         base/version.cpp base/version.h
         base/waiters.h

@@ -31,6 +31,7 @@ etcd_registry_library(gui
         widgets/elidedlabel.cpp widgets/elidedlabel.h
         widgets/emptystate.cpp widgets/emptystate.h
         widgets/exportdialog.cpp widgets/exportdialog.h
+        widgets/filedialog.cpp widgets/filedialog.h
         widgets/factlines.cpp widgets/factlines.h
         widgets/factsview.cpp widgets/factsview.h
         widgets/fieldmessage.cpp widgets/fieldmessage.h

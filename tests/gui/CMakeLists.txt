@@ -43,6 +43,7 @@ etcd_registry_tests(gui
         sessionpage
         ownership
         ownregistrations
+        openhistory
         settings
         shortcuts
         start

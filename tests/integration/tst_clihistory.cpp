@@ -137,6 +137,7 @@ private Q_SLOTS:
                                  .entryInfoList({u"*.sqlite"_s})
                                  .value(0)
                                  .filePath();
+        QVERIFY(QFile::remove(path));
         QCOMPARE(saveFile(path, "garbage"), QString());
         const Outcome damaged = run({u"history"_s});
         QVERIFY2(damaged.status == 3 && damaged.error.contains("is damaged"), damaged.error);

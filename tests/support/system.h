@@ -24,6 +24,10 @@ void isolateUserFiles(const QString &home);
 /// Closing the socket will reset its connection.
 void resetOnClose(qintptr socket);
 
+/// Whether another process has a POSIX lock on the file. It cancels the locks of this process, so
+/// call it in a Fork. Not on Windows.
+bool hasForeignLock(const QString &path);
+
 /// A full disk that needs no root: while it exists, this process can't write beyond `bytes` in any
 /// file. Not on Windows.
 class FullDisk

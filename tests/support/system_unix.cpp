@@ -6,6 +6,7 @@
 #include <array>
 #include <csignal>
 
+#include <fcntl.h>
 #include <sys/resource.h>
 #include <sys/socket.h>
 #include <sys/wait.h>
@@ -42,6 +43,15 @@ FullDisk::FullDisk(qint64 bytes, AtLimit atLimit)
         setrlimit(RLIMIT_FSIZE, &before);
         std::signal(SIGXFSZ, handler);
     };
+}
+
+bool hasForeignLock(const QString &path)
+{
+    QFile file(path);
+    struct flock lock = {};
+    lock.l_type = F_WRLCK;
+    return file.open(QFile::ReadOnly) && fcntl(file.handle(), F_GETLK, &lock) == 0
+           && lock.l_type != F_UNLCK;
 }
 
 Fork::Fork(const std::function<bool(const Report &)> &succeeds)

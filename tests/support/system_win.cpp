@@ -40,6 +40,11 @@ FullDisk::FullDisk(qint64, AtLimit)
     unsupported();
 }
 
+bool hasForeignLock(const QString &)
+{
+    unsupported();
+}
+
 Fork::Fork(const std::function<bool(const Report &)> &)
 {
     unsupported();

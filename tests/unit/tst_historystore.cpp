@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: MIT
 // clazy:excludeall=lambda-in-connect
+#include "base/userfile.h"
 #include "files.h"
 #include "historyrecords.h"
 #include "model/base/savefile.h"
 #include "model/history/historyfile.h"
 #include "model/history/journalfiles.h"
+#include "model/history/retentionloss.h"
 #include "model/history/timeline.h"
 #include "paths.h"
 #include "seededrandom.h"
@@ -14,6 +16,8 @@
 #include <QSignalSpy>
 #include <QTemporaryDir>
 #include <QThread>
+
+#include <filesystem>
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
@@ -85,6 +89,25 @@ JournalEntry entryAbout(const QString &instance,
 QString fileIn(const QTemporaryDir &folder)
 {
     return findHistoryFile(folder.path(), owner.clusterId, owner.addresses);
+}
+
+/// Without opening the files, which would cancel this process's locks on them.
+void backdate(const QString &folder)
+{
+    for (const QFileInfoList files = QDir(folder).entryInfoList(QDir::Files);
+         const QFileInfo &file : files) {
+        const std::filesystem::path path = file.filePath().toStdU16String();
+        last_write_time(path, last_write_time(path) - 30 * 24h);
+    }
+}
+
+/// Whether other processes see this one's locks on the history and on the index of its log.
+bool isLocked(const QString &path)
+{
+    return Fork([&path](const Fork::Report &) {
+               return hasForeignLock(path) && hasForeignLock(path + "-shm"_L1);
+           }).wait()
+           == Fork::End::Succeeded;
 }
 
 /// A process that records the stream until it is killed, and reports each commit.
@@ -268,10 +291,12 @@ private Q_SLOTS:
         QCOMPARE(OpenStore({folder.path()}).begin(), Outcome::Written);
         const QString path = fileIn(folder);
         if (damage.isEmpty()) {
+            QVERIFY(QFile::remove(path));
             QCOMPARE(saveFile(path, "garbage"_ba.repeated(1000)), QString());
         } else if (damage == ".") {
-            QCOMPARE(saveFile(path, bytesInFile(path).chopped(4096) + damage.repeated(4096)),
-                     QString());
+            const QByteArray damaged = bytesInFile(path).chopped(4096) + damage.repeated(4096);
+            QVERIFY(QFile::remove(path));
+            QCOMPARE(saveFile(path, damaged), QString());
         } else {
             Database database(path, Database::Mode::ReadWrite);
             QVERIFY(database.write([&] { database.run(damage.constData()); }));
@@ -416,6 +441,98 @@ private Q_SLOTS:
         QCOMPARE(OpenStore({folder.path()}).loaded.size(), 1);
         for (const QString &path : ours + foreign)
             QCOMPARE(QFile::exists(path), foreign.contains(path));
+    }
+
+    void keepsItsLocks()
+    {
+        SKIP_ON_WINDOWS("fork()");
+        const QTemporaryDir folder;
+        OpenStore store({folder.path()});
+        store.begin();
+        const QString path = fileIn(folder);
+        QVERIFY(isLocked(path));
+        QCOMPARE(lossBySize(folder.path(), 1).size(), 1);
+        QCOMPARE(lossByAge(folder.path(), 1).size(), 0);
+        QCOMPARE(historyFilesAt(folder.path(), owner.addresses), QStringList{path});
+        removeOldHistories(folder.path(), QDateTime::currentDateTime().addDays(1));
+        QVERIFY(isLocked(path));
+    }
+
+    void isNotReadOrReplacedAsAnotherFile_data()
+    {
+        QTest::addColumn<QString>("suffix");
+        QTest::newRow("database") << QString();
+        QTest::newRow("log") << u"-wal"_s;
+        QTest::newRow("index") << u"-shm"_s;
+    }
+
+    void isNotReadOrReplacedAsAnotherFile()
+    {
+        SKIP_ON_WINDOWS("fork()");
+        QFETCH(QString, suffix);
+        const QTemporaryDir folder;
+        OpenStore store({folder.path()});
+        store.begin();
+        const QString path = fileIn(folder) + suffix;
+        const QString symbolic = folder.filePath(u"symbolic.json"_s);
+        const QString hard = folder.filePath(u"hard.json"_s);
+        QVERIFY(QFile::link(path, symbolic));
+        std::filesystem::create_hard_link(path.toStdU16String(), hard.toStdU16String());
+        for (const QString &name : {path, symbolic, hard}) {
+            const Result<QByteArray> read = readUserFile(name, FileKind::Certificate);
+            QVERIFY2(isLocked(fileIn(folder)), qPrintable(name));
+            QVERIFY(!read && read.error().detail.contains("database"_L1));
+            QVERIFY(saveFile(name, "export").contains("database"_L1));
+            QVERIFY(savePublicFile(name, "metrics").contains("database"_L1));
+        }
+        QVERIFY(store.add(1, 5) == Outcome::Written && OpenStore({folder.path()}).isWhole());
+    }
+
+    void ageLimitSparesAnOpenHistory_data()
+    {
+        QTest::addColumn<bool>("isOnNetwork");
+        QTest::addColumn<bool>("isReader");
+        QTest::newRow("writer") << false << false;
+        QTest::newRow("reader") << false << true;
+        QTest::newRow("writer on a network") << true << false;
+        QTest::newRow("reader on a network") << true << true;
+    }
+
+    void ageLimitSparesAnOpenHistory()
+    {
+        SKIP_ON_WINDOWS("fork()");
+        QFETCH(bool, isOnNetwork);
+        QFETCH(bool, isReader);
+        const QTemporaryDir folder;
+        const QString path = fileIn(folder);
+        const auto open = [&] {
+            auto database = openHistory(path, Database::Mode::ReadWrite, owner.addresses).value();
+            std::ignore = setJournalMode(*database, isOnNetwork);
+            if (!isReader)
+                return database;
+            database.reset();
+            return openHistory(path, Database::Mode::ReadOnly, {}).value();
+        };
+        const auto survives = [&] {
+            backdate(folder.path());
+            removeOldHistories(folder.path(), QDateTime::currentDateTime().addDays(-7));
+            return QFile::exists(path);
+        };
+        {
+            const auto own = open();
+            QVERIFY(survives());
+        }
+        Fork other([&](const Fork::Report &report) {
+            const auto database = open();
+            report(0);
+            QThread::msleep(hangLimit);
+            return false;
+        });
+        const bool hasSurvived = other.nextReport() && survives();
+        other.kill();
+        QVERIFY(other.wait() == Fork::End::Killed && hasSurvived);
+        QVERIFY(!survives());
+        QCOMPARE(QDir(folder.path()).entryList(QDir::Files), QStringList());
     }
 
     void twoWritersSurviveFiftyKills()

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "cli/commands/prometheusfiles.h"
 
+#include "base/databasefile.h"
 #include "layout/layouts.h"
 #include "model/base/savefile.h"
 #include "model/health/rules.h"
@@ -37,8 +38,8 @@ PrometheusFiles::PrometheusFiles(Session &session, const Options &options, Paths
     , m_silenceLimit(firstVerdictPatience)
 {
     constexpr qint64 maxMetricsBytes = 256 << 20;
-    if (QFile file(m_paths.metrics);
-        QFileInfo(file).isFile() && file.size() < maxMetricsBytes && file.open(QFile::ReadOnly))
+    if (QFile file(m_paths.metrics); QFileInfo(file).isFile() && !isDatabaseFile(file.fileName())
+                                     && file.size() < maxMetricsBytes && file.open(QFile::ReadOnly))
         m_earlierMetrics = file.readAll();
     connect(&session.model(), &RegistryModel::updated, this, [this](const RowsUpdatePtr &update) {
         // In the foreground, the first reading of each lease has all rows assessed again.

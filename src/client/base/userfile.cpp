@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "base/userfile.h"
 
+#include "base/databasefile.h"
 #include "base/json.h"
 #include "base/sentence.h"
 #include "platform/files.h"
@@ -72,6 +73,9 @@ private:
     {
         const qint64 limit = maxFileSize(m_kind);
         QFile file(expandedPath(m_path));
+        if (isDatabaseFile(file.fileName()))
+            return failure(
+                tr("it is part of a database, such as the history. Select another file"));
         if (!(isStandardInput() ? file.open(STDIN_FILENO, QFile::ReadOnly)
                                 : file.open(QFile::ReadOnly)))
             return failure(file.errorString());

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "layout/layouts.h"
 
+#include "base/databasefile.h"
 #include "base/sentence.h"
 #include "base/userfile.h"
 #include "layout/claims.h"
@@ -50,7 +51,7 @@ LayoutFault faultOf(const QFileInfo &info)
     static const QRegularExpression key(uR"re("key"\s*:\s*"/?([^"\\{]*))re"_s);
     LayoutFault fault{{info.completeBaseName()}, {}};
     QFile file(info.filePath()); // read raw, because its encoding or size may be the fault
-    if (!info.isFile() || !file.open(QIODevice::ReadOnly))
+    if (!info.isFile() || isDatabaseFile(info.filePath()) || !file.open(QIODevice::ReadOnly))
         return fault;
     const QString content =
         QString::fromUtf8(file.read(maxFileSize(FileKind::Layout)).replace('\0', ""));

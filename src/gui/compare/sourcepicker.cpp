@@ -6,12 +6,12 @@
 #include "base/userfile.h"
 #include "gui/style/measures.h"
 #include "gui/widgets/fieldmessage.h"
+#include "gui/widgets/filedialog.h"
 #include "model/rows/registrytitles.h"
 #include "model/session/session.h"
 
 #include <QBoxLayout>
 #include <QComboBox>
-#include <QFileDialog>
 #include <QLineEdit>
 #include <QPushButton>
 
@@ -163,8 +163,7 @@ void SourcePicker::chooseText(const QString &text)
 
 void SourcePicker::browse()
 {
-    auto *dialog = new QFileDialog(this, tr("Select an export file"), m_choice.text);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    auto *dialog = newFileDialog(this, tr("Select an export file"), m_choice.text);
     dialog->setFileMode(QFileDialog::ExistingFile);
     dialog->setNameFilters({tr("Exports (*.jsonl *.json)"), tr("All files (*)")});
     connect(dialog, &QFileDialog::fileSelected, this, &SourcePicker::chooseText);

@@ -6,6 +6,7 @@
 #include "gui/connections/testdialog.h"
 #include "gui/style/colors.h"
 #include "gui/style/measures.h"
+#include "gui/widgets/filedialog.h"
 #include "gui/widgets/mnemonic.h"
 #include "gui/widgets/scrollview.h"
 #include "gui/widgets/writeguards.h"
@@ -13,7 +14,6 @@
 #include "ui_profiledialog.h"
 
 #include <QCompleter>
-#include <QFileDialog>
 #include <QScreen>
 
 namespace EtcdRegistry {
@@ -148,8 +148,7 @@ void ProfileDialog::setUpFiles()
         const QString label = findChild<QLabel *>(line->objectName() + "Label"_L1)->text();
         browse->setAccessibleName(tr("Browse for %1").arg(withoutMnemonic(label)));
         connect(browse, &QPushButton::clicked, this, [this, line] {
-            auto *dialog = new QFileDialog(this, tr("Select a file"), line->text());
-            dialog->setAttribute(Qt::WA_DeleteOnClose);
+            auto *dialog = newFileDialog(this, tr("Select a file"), line->text());
             connect(dialog, &QFileDialog::fileSelected, this, [this, line](const QString &path) {
                 line->setText(path);
                 normalize();

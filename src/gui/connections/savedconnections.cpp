@@ -8,13 +8,13 @@
 #include "gui/style/colors.h"
 #include "gui/style/measures.h"
 #include "gui/widgets/fieldmessage.h"
+#include "gui/widgets/filedialog.h"
 #include "gui/widgets/rowdelegate.h"
 #include "model/base/savefile.h"
 #include "model/connections/etcdctlvariables.h"
 #include "model/connections/keychain.h"
 #include "model/items/tablemodel.h"
 
-#include <QFileDialog>
 #include <QHBoxLayout>
 #include <QHeaderView>
 #include <QLabel>
@@ -352,8 +352,8 @@ void SavedConnections::remove()
 
 void SavedConnections::importFile()
 {
-    auto *dialog = new QFileDialog(window(), tr("Import connections"), {}, tr("JSON (*.json)"));
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    auto *dialog = newFileDialog(window(), tr("Import connections"));
+    dialog->setNameFilter(tr("JSON (*.json)"));
     connect(dialog, &QFileDialog::fileSelected, this, [this](const QString &path) {
         const Result<QByteArray> text = readUserFile(path, FileKind::Connections);
         const QString fault = text ? m_profiles.import(*text) : text.error().detail;
@@ -366,9 +366,8 @@ void SavedConnections::importFile()
 
 void SavedConnections::exportFile()
 {
-    auto *dialog = new QFileDialog(window(), tr("Export connections"), u"connections.json"_s,
-                                   tr("JSON (*.json)"));
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    auto *dialog = newFileDialog(window(), tr("Export connections"), u"connections.json"_s);
+    dialog->setNameFilter(tr("JSON (*.json)"));
     dialog->setAcceptMode(QFileDialog::AcceptSave);
     dialog->setDefaultSuffix(u"json"_s);
     connect(dialog, &QFileDialog::fileSelected, this, [this](const QString &path) {

@@ -2,12 +2,12 @@
 #include "gui/demo/missingetcd.h"
 
 #include "gui/style/measures.h"
+#include "gui/widgets/filedialog.h"
 #include "gui/widgets/signlabel.h"
 #include "model/session/settings.h"
 #include "process/etcdpackage.h"
 
 #include <QClipboard>
-#include <QFileDialog>
 #include <QGridLayout>
 #include <QGuiApplication>
 #include <QLineEdit>
@@ -63,8 +63,7 @@ void MissingEtcd::ask(const QString &message)
 
 void MissingEtcd::browse()
 {
-    auto *dialog = new QFileDialog(window(), tr("Select the etcd executable"), m_path->text());
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    auto *dialog = newFileDialog(window(), tr("Select the etcd executable"), m_path->text());
     connect(dialog, &QFileDialog::fileSelected, this, [this](const QString &path) {
         m_path->setText(path);
         Q_EMIT chosen();

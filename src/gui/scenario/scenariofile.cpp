@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "gui/scenario/scenariofile.h"
 
+#include "gui/widgets/filedialog.h"
+
 #include <QCoreApplication>
 
 namespace EtcdRegistry {
@@ -20,9 +22,8 @@ void chooseScenarioFile(QWidget *parent, QFileDialog::AcceptMode mode, const QSt
                         const std::function<void(const QString &path)> &chosen)
 {
     const bool saves = mode == QFileDialog::AcceptSave;
-    auto *dialog = new QFileDialog(parent, saves ? ScenarioFileText::tr("Save the scenario")
-                                                 : ScenarioFileText::tr("Open a scenario"));
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    auto *dialog = newFileDialog(parent, saves ? ScenarioFileText::tr("Save the scenario")
+                                               : ScenarioFileText::tr("Open a scenario"));
     dialog->setAcceptMode(mode);
     dialog->setFileMode(saves ? QFileDialog::AnyFile : QFileDialog::ExistingFile);
     dialog->setNameFilters(

@@ -6,6 +6,7 @@
 #include "gui/settings/language.h"
 #include "gui/settings/windowplace.h"
 #include "gui/style/measures.h"
+#include "gui/widgets/filedialog.h"
 #include "gui/widgets/mnemonic.h"
 #include "gui/widgets/scrollview.h"
 #include "gui/widgets/writeguards.h"
@@ -16,7 +17,6 @@
 
 #include <QAction>
 #include <QDir>
-#include <QFileDialog>
 
 #include <algorithm>
 
@@ -170,8 +170,7 @@ void SettingsDialog::changeJournal(const QStringList &loss, const std::function<
 /// it.
 void SettingsDialog::chooseFolder()
 {
-    auto *dialog = new QFileDialog(this, tr("Select the journal folder"));
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    auto *dialog = newFileDialog(this, tr("Select the journal folder"));
     dialog->setFileMode(QFileDialog::Directory);
     connect(dialog, &QFileDialog::fileSelected, this, [this](const QString &path) {
         const auto name = "etcd-registry-journal"_L1;

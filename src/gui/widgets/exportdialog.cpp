@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "gui/widgets/exportdialog.h"
 
+#include "gui/widgets/filedialog.h"
+
 #include <QCheckBox>
-#include <QFileDialog>
 #include <QGridLayout>
 
 namespace EtcdRegistry {
@@ -25,11 +26,9 @@ void chooseExport(QWidget *parent, const QString &title, const QStringList &form
                   const QString &name, const QString &option,
                   const std::function<void(const QString &path, bool isChecked)> &chosen)
 {
-    auto *dialog = new QFileDialog(parent, title);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setAcceptMode(QFileDialog::AcceptSave);
     // Native dialogs ask before a file is replaced, but add the suffix afterwards.
-    dialog->setOption(QFileDialog::DontUseNativeDialog);
+    auto *dialog = newFileDialog(parent, title, {}, QFileDialog::DontUseNativeDialog);
+    dialog->setAcceptMode(QFileDialog::AcceptSave);
     dialog->setNameFilters(formats);
     dialog->setDefaultSuffix(suffixOf(formats.first()));
     dialog->selectFile(name + u'.' + dialog->defaultSuffix());

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/base/savefile.h"
 
+#include "base/databasefile.h"
 #include "base/sentence.h"
 #include "platform/files.h"
 
@@ -27,6 +28,10 @@ static QString replaceFile(const QString &path, const QByteArray &content, bool 
                                 "folder, its permissions and the free space.")
             .arg(QDir::toNativeSeparators(path), withoutFullStop(reason));
     };
+    if (isDatabaseFile(path))
+        return SaveFileText::tr("%1 is part of a database, such as the history, and was not "
+                                "overwritten. Select another file.")
+            .arg(QDir::toNativeSeparators(path));
     QSaveFile file(path);
     if (!file.open(QIODevice::WriteOnly))
         return failure(file.errorString());

@@ -11,7 +11,7 @@ namespace EtcdRegistry {
 /// Replaces a file atomically: after a failure or a crash the old content is intact. Every file
 /// that is not appended to is written this way. A new file can be read by its owner only, as it may
 /// contain documents; an existing file keeps its permissions. Returns an empty text, or the error
-/// in the user's language. Waits for the disk; any thread.
+/// in the user's language. A database is never replaced. Waits for the disk; any thread.
 [[nodiscard]] QString saveFile(const QString &path, const QByteArray &content);
 /// The same for a file that other users' programs read: a new one has the default permissions.
 [[nodiscard]] QString savePublicFile(const QString &path, const QByteArray &content);

@@ -4,8 +4,10 @@
 #include <QCoreApplication>
 #include <QDir>
 #include <QFileInfo>
+#include <QLockFile>
 #include <QSqlError>
 #include <QUrl>
+#include <QUuid>
 
 #include <thread>
 
@@ -65,6 +67,29 @@ Database::~Database()
     m_statements.clear();
     m_database = {};
     QSqlDatabase::removeDatabase(m_name);
+}
+
+bool Database::showPresence()
+{
+    integer("SELECT count(*) FROM sqlite_master"); // only a read opens the log
+    if (auto mode = query("PRAGMA journal_mode");
+        m_path.isEmpty() || !mode.next() || mode.text(0) == "wal"_L1)
+        return true;
+    m_presence = std::make_unique<QLockFile>(
+        u"%1.%2.lock"_s.arg(m_path, QUuid::createUuid().toString(QUuid::Id128)));
+    return m_presence->tryLock(0);
+}
+
+bool Database::hasPresence(const QString &path)
+{
+    const QFileInfo file(path);
+    bool isPresent = false;
+    // Qt removes a lock file only if nobody holds its native lock, also on another host.
+    for (const QFileInfoList locks =
+             file.dir().entryInfoList({file.fileName() + ".*.lock"_L1}, QDir::Files);
+         const QFileInfo &lock : locks)
+        isPresent |= !QLockFile(lock.filePath()).removeStaleLockFile();
+    return isPresent;
 }
 
 void Database::fail(const QSqlError &error)

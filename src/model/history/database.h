@@ -10,6 +10,9 @@
 #include <chrono>
 #include <functional>
 #include <map>
+#include <memory>
+
+class QLockFile;
 
 namespace EtcdRegistry {
 
@@ -57,6 +60,12 @@ public:
 
     const QString &path() const { return m_path; }
 
+    /// Lets other processes see that this connection is open, even while it is idle: by its
+    /// write-ahead log, or else by a lock file. False: that can't be created. Call it like run().
+    bool showPresence();
+    /// Whether any process has such a lock file. It deletes those that killed processes have left.
+    static bool hasPresence(const QString &path);
+
     // `sql` must be a string literal: its address identifies the prepared statement.
     Cursor query(const char *sql, Values values = {});
     void run(const char *sql, Values values = {}) { execute(sql, values); }
@@ -85,6 +94,7 @@ private:
 
     const QString m_path;
     const QString m_name;
+    std::unique_ptr<QLockFile> m_presence;
     QSqlDatabase m_database;
     std::map<const char *, QSqlQuery> m_statements;
     QString m_error;

@@ -9,7 +9,6 @@
 #include <QCoreApplication>
 #include <QDir>
 #include <QRegularExpression>
-#include <QtEndian>
 
 #include <array>
 
@@ -85,18 +84,19 @@ Error historyError(const QString &message, const QString &path)
             .detail = message.arg(QDir::toNativeSeparators(path))};
 }
 
-/// Judged without SQLite, which would create files beside it.
+/// By its name alone, as SQLite would create files beside it, and nothing else may open it.
 bool isHistoryFile(const QFileInfo &info)
 {
-    constexpr qint64 applicationIdOffset = 68;
     static const QRegularExpression name(uR"(^[0-9a-f]{1,16}-[0-9a-f]{12}\.sqlite$)"_s);
-    if (!info.isFile() || info.isSymLink() || !name.match(info.fileName()).hasMatch())
-        return false;
-    QFile file(info.filePath());
-    const QByteArray id = file.open(QIODevice::ReadOnly) && file.seek(applicationIdOffset)
-                              ? file.read(4)
-                              : QByteArray();
-    return id.size() == 4 && qFromBigEndian<qint32>(id.constData()) == historyApplicationId;
+    return info.isFile() && !info.isSymLink() && name.match(info.fileName()).hasMatch();
+}
+
+Error creationError(const QString &path)
+{
+    return historyError(
+        HistoryFileText::tr(
+            "The history %1 can't be created. Check the free disk space and the permissions."),
+        path);
 }
 
 /// The folder is made private too, unless it has files of other programs.
@@ -118,14 +118,12 @@ Result<void> createPrivately(const QString &path)
     }
     if (!isShared && QFileInfo(folder.path()).permission(QFile::WriteOwner))
         Platform::restrictToOwner(folder.path());
-    // SQLite gives its other files the permissions of this one.
-    if (QFile file(path); !file.exists()
-                          && !file.open(QIODevice::WriteOnly | QIODevice::NewOnly, privateFile)
-                          && !file.exists())
-        return historyError(
-            HistoryFileText::tr(
-                "The history %1 can't be created. Check the free disk space and the permissions."),
-            path);
+    // SQLite gives its other files the permissions of this one. It is closed before it gets its
+    // name, because another thread could lock it at once.
+    if (QFile file(path + "-new"_L1);
+        !QFile::exists(path) && !(file.open(QIODevice::WriteOnly, privateFile) && file.rename(path))
+        && !QFile::exists(path))
+        return creationError(path);
     return {};
 }
 
@@ -186,6 +184,18 @@ Result<void> prepareForWriting(Database &database, const QSet<QString> &addresse
                           !database.path().isEmpty() && Platform::isOnNetwork(database.path()));
 }
 
+/// Leaves a file that is open in any process, or that is damaged, foreign or newer.
+void removeUnusedHistory(const QString &path)
+{
+    if (!QFile::exists(path) || Database::hasPresence(path))
+        return;
+    if (Database database(path, Database::Mode::ReadWrite);
+        !database.read([&] { checkHistory(database); }))
+        return;
+    if (!QFile::exists(path + "-wal"_L1)) // the last connection deletes it when it closes
+        QFile::remove(path);
+}
+
 } // namespace
 
 Result<void> setJournalMode(Database &database, bool isOnNetwork)
@@ -195,6 +205,8 @@ Result<void> setJournalMode(Database &database, bool isOnNetwork)
         database.integer(isOnNetwork ? "PRAGMA journal_mode = DELETE"
                                      : "PRAGMA journal_mode = WAL");
         database.run(isOnNetwork ? "PRAGMA synchronous = FULL" : "PRAGMA synchronous = NORMAL");
+        if (!database.showPresence())
+            database.abort(creationError(database.path()).detail);
     });
 }
 
@@ -234,16 +246,24 @@ Result<std::shared_ptr<Database>> openHistory(const QString &path, Database::Mod
     std::shared_ptr<Database> database;
     const auto open = [&]() -> Result<void> {
         database = std::make_shared<Database>(path, mode);
-        return mode == Database::Mode::ReadWrite ? prepareForWriting(*database, addresses)
-                                                 : database->read([&] { checkHistory(*database); });
+        if (mode == Database::Mode::ReadWrite)
+            return prepareForWriting(*database, addresses);
+        return database->read([&] {
+            checkHistory(*database);
+            database->showPresence(); // it may have no right to create files
+        });
     };
     Result<void> opened;
     if (path.isEmpty() || mode == Database::Mode::ReadOnly) {
         opened = open();
-    } else if ((opened = createPrivately(path))) {
-        // SQLite does not wait for a lock when it switches the journal mode.
+    } else {
+        // SQLite does not wait for a lock when it switches the journal mode. This lock also keeps
+        // removeOldHistories() away.
         const QString error = withFileLock(path, [&] {
-            const Result<void> prepared = open();
+            Database::hasPresence(path); // tidies up after killed processes
+            Result<void> prepared = createPrivately(path);
+            if (prepared)
+                prepared = open();
             return prepared ? QString() : prepared.error().detail;
         });
         if (!error.isEmpty())
@@ -265,7 +285,6 @@ QFileInfoList oldHistories(const QString &folder, const QDateTime &oldest)
 {
     QFileInfoList files = QDir(folder).entryInfoList(QDir::Files);
     files.removeIf([&oldest](const QFileInfo &file) {
-        // That of an open history is written every few seconds.
         const QFileInfo log(file.filePath() + "-wal"_L1);
         return file.lastModified() >= oldest || (log.exists() && log.lastModified() >= oldest)
                || !(isJournalFile(file) || isHistoryFile(file));
@@ -276,8 +295,13 @@ QFileInfoList oldHistories(const QString &folder, const QDateTime &oldest)
 void removeOldHistories(const QString &folder, const QDateTime &oldest)
 {
     for (const QFileInfoList files = oldHistories(folder, oldest); const QFileInfo &file : files) {
-        for (const auto suffix : {""_L1, "-wal"_L1, "-shm"_L1})
-            QFile::remove(file.filePath() + suffix);
+        std::ignore = withFileLock(file.filePath(), [&file] {
+            if (isHistoryFile(file))
+                removeUnusedHistory(file.filePath());
+            else
+                QFile::remove(file.filePath());
+            return QString();
+        });
     }
 }
 

@@ -31,10 +31,10 @@ Result<std::shared_ptr<Database>> openHistory(const QString &path, Database::Mod
 /// is shared memory, which programs on different hosts cannot share. openHistory() calls it.
 Result<void> setJournalMode(Database &database, bool isOnNetwork);
 
-QFileInfoList historyFilesIn(const QString &folder);
-/// The histories and former journals in the folder that were last written before `oldest` and are
-/// not open. Other programs' files are not among them.
+QFileInfoList historyFilesIn(const QString &folder); ///< judged by their names
+/// The histories and former journals in the folder that were last written before `oldest`.
 QFileInfoList oldHistories(const QString &folder, const QDateTime &oldest);
+/// Deletes oldHistories(), except those that any process has open and those that are unusable.
 void removeOldHistories(const QString &folder, const QDateTime &oldest);
 
 } // namespace EtcdRegistry
