@@ -65,6 +65,8 @@ private Q_SLOTS:
     void needsNoScrolling();
     void ignoresTheWheelWithoutTheFocus();
     void asksBeforeItDeletesHistory();
+    void escapeDiscardsATypedLimit();
+    void reportsAnInvalidLimitUntilItIsFixed();
     void survivesABrokenFile_data();
     void survivesABrokenFile();
     void staysOnTheScreen();
@@ -405,6 +407,14 @@ void TestSettings::asksBeforeItDeletesHistory()
     QTRY_COMPARE(size->value(), 50);
     QCOMPARE(m_settings->journalSize.value(), 50);
 
+    // A stray click on the arrow, and Escape
+    m_settings->journalSize.set(3);
+    size->setValue(3);
+    size->stepDown();
+    QTest::keyClick(child<QMessageBox>(*dialog, {}), Qt::Key_Escape);
+    QTRY_VERIFY(!dialog->findChild<QMessageBox *>() && size->value() == 3);
+    QCOMPARE(m_settings->journalSize.value(), 3);
+
     // The limits would apply to the histories in another folder.
     m_settings->journalFolder.set(m_folder->filePath(u"empty"_s));
     m_settings->journalDays.set(7);
@@ -414,6 +424,31 @@ void TestSettings::asksBeforeItDeletesHistory()
     files->close();
     QVERIFY(answer(u"Cancel"_s).contains(u"entirely: 1, with 2"));
     QCOMPARE(m_settings->journalFolder.value(), m_folder->filePath(u"empty"_s));
+}
+
+void TestSettings::escapeDiscardsATypedLimit()
+{
+    auto *size = field<QSpinBox>(openDialog(), u"Maximum size"_s);
+    size->setFocus();
+    size->selectAll();
+    QTest::keyClicks(size, u"2"_s);
+    QTest::keyClick(size, Qt::Key_Escape);
+    QTRY_VERIFY(!m_window->findChild<SettingsDialog *>());
+    QCOMPARE(m_settings->journalSize.value(), 500);
+}
+
+void TestSettings::reportsAnInvalidLimitUntilItIsFixed()
+{
+    m_settings->journalSize.set(0);
+    restart();
+    const auto isReported = [this] {
+        return textIn(m_window.get()).contains("megabytes must be a whole number from 1 to"_L1);
+    };
+    QTRY_VERIFY(isReported());
+    auto *size = field<QSpinBox>(openDialog(), u"Maximum size"_s);
+    QCOMPARE(size->value(), 10'000);
+    size->setValue(500);
+    QTRY_VERIFY(!isReported());
 }
 
 void TestSettings::survivesABrokenFile_data()

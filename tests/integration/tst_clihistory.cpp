@@ -5,8 +5,10 @@
 #include "historyrecords.h"
 #include "isolatedtest.h"
 #include "model/base/savefile.h"
+#include "model/history/historyfile.h"
 #include "model/session/servicefile.h"
 #include "model/session/settings.h"
+#include "model/session/settingsfile.h"
 #include "rawkeys.h"
 #include "testmain.h"
 #include "waiting.h"
@@ -143,6 +145,35 @@ private Q_SLOTS:
         QVERIFY2(damaged.status == 3 && damaged.error.contains("is damaged"), damaged.error);
         QCOMPARE(damaged.output.count('\n'), 3);
         QCOMPARE(bytesInFile(path), "garbage");
+    }
+
+    void invalidLimitDeletesNothing_data()
+    {
+        QTest::addColumn<QString>("command");
+        QTest::newRow("megabytes=0") << "status --record";
+        QTest::newRow("megabytes=-1") << "history --layout native";
+        QTest::newRow("megabytes=4294967297") << "watch --record --until joined";
+        QTest::newRow("days=-1") << "history";
+        QTest::newRow("days=4294967297") << "history";
+    }
+
+    void invalidLimitDeletesNothing()
+    {
+        QFETCH(QString, command);
+        QCOMPARE(run({u"history"_s}).status, 0);
+        const auto countAfter = [](const char *sql) {
+            Database database(historyFilesIn(Settings::defaultJournalFolder()).value(0).filePath(),
+                              Database::Mode::ReadWrite);
+            return database.integer(sql);
+        };
+        countAfter("INSERT INTO entries VALUES (NULL, 1, 0, 0, zeroblob(2000000))");
+        const QByteArray line = QTest::currentDataTag();
+        const auto cleanUp = qScopeGuard([] { QFile::remove(settingsFile()); });
+        QVERIFY(QDir().mkpath(QFileInfo(settingsFile()).path()));
+        QCOMPARE(saveFile(settingsFile(), "[journal]\nkept=true\n" + line), QString());
+        const QByteArray error = run(command.split(u' ')).error;
+        QCOMPARE(countAfter("SELECT count(*) FROM entries WHERE time = 1"), 1);
+        QVERIFY2(error.count("journal/" + line.split('=').constFirst() + " must be") == 1, error);
     }
 
     void honoursOff()

@@ -67,6 +67,8 @@ private Q_SLOTS:
     void takesATrailingComma();
     void unclearSettingsArePrivate_data();
     void unclearSettingsArePrivate();
+    void invalidSettingsDeleteNothing_data();
+    void invalidSettingsDeleteNothing();
 };
 
 void TestTypedValues::readsTimes()
@@ -233,6 +235,12 @@ void TestTypedValues::unclearSettingsArePrivate_data()
     QTest::newRow("section") << "[jounral]\nkept=false"_ba << false << true;
     QTest::newRow("syntax") << "[journal]\nkept: false"_ba << false << true;
     QTest::newRow("days") << "[journal]\ndays=7d"_ba << false << true;
+    QTest::newRow("negative days") << "[journal]\ndays=-1"_ba << true << true;
+    QTest::newRow("zoom") << "[view]\nzoom=201"_ba << true << true;
+    QTest::newRow("budget") << "[leases]\nbudget=0"_ba << true << true;
+    QTest::newRow("nodes") << "[demo]\nnodes=2"_ba << true << true;
+    QTest::newRow("scheme") << "scheme=black"_ba << true << true;
+    QTest::newRow("limits") << "[journal]\nmegabytes=10000\ndays=0"_ba << true << false;
     QTest::newRow("large") << QByteArray(17 << 20, '\n') << false << true;
     QTest::newRow("unrelated") << "[view]\nzoom=big"_ba << true << true;
 }
@@ -245,6 +253,26 @@ void TestTypedValues::unclearSettingsArePrivate()
     const Settings settings(folder.filePath(u"a.conf"_s));
     QTEST(!settings.historyOptions().folder.isEmpty(), "isKept");
     QTEST(settings.problems().join(u' ').contains("a.conf"_L1), "isReported");
+}
+
+void TestTypedValues::invalidSettingsDeleteNothing_data()
+{
+    QTest::addColumn<QByteArray>("line");
+    for (const char *line : {"megabytes=0", "megabytes=-1", "megabytes=10001",
+                             "megabytes=", "megabytes=5GB", "megabytes=5,000", "megabytes=1.5",
+                             "megabytes=4294967297", "megabyte=5000", "days=-7", "days=4294967297"})
+        QTest::newRow(line) << QByteArray(line);
+}
+
+void TestTypedValues::invalidSettingsDeleteNothing()
+{
+    QFETCH(QByteArray, line);
+    const QTemporaryDir folder;
+    QCOMPARE(saveFile(folder.filePath(u"a.conf"_s), "[journal]\nkept=true\n" + line), QString());
+    const Settings settings(folder.filePath(u"a.conf"_s));
+    QCOMPARE(settings.problems().size(), 1);
+    QCOMPARE(settings.historyOptions().maxDays, 0);
+    QCOMPARE(settings.historyOptions().maxBytes >> 20, line.startsWith("days") ? 500 : 10'000);
 }
 
 QTEST_GUILESS_MAIN(TestTypedValues)

@@ -117,9 +117,8 @@ void SurveyCommand::checkLeases(std::function<void()> next, RowTest needsCheck)
     // About a fifth of a core on etcd. Few queries are in flight, so slow responses lower the rate.
     constexpr int oneShotBudget = 2000;
     const Settings settings;
-    m_session.setLeaseBudget(settings.leaseBudget.isSet()
-                                 ? std::min(settings.leaseBudget.value(), Settings::maxLeaseBudget)
-                                 : oneShotBudget);
+    m_session.setLeaseBudget(settings.leaseBudget.isSet() ? settings.leaseBudget.value()
+                                                          : oneShotBudget);
     m_afterLeases = std::move(next);
     m_needsCheck = std::move(needsCheck);
     m_fewestUnchecked = std::numeric_limits<qsizetype>::max();

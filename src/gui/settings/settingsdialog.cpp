@@ -17,6 +17,7 @@
 
 #include <QAction>
 #include <QDir>
+#include <QKeyEvent>
 
 #include <algorithm>
 
@@ -72,6 +73,13 @@ SettingsDialog::SettingsDialog(const Actions &actions, Settings &settings, QWidg
 }
 
 SettingsDialog::~SettingsDialog() = default;
+
+void SettingsDialog::keyPressEvent(QKeyEvent *event)
+{
+    if (event->matches(QKeySequence::Cancel))
+        showJournal(); // or closing would apply a limit that is half typed
+    QDialog::keyPressEvent(event);
+}
 
 void SettingsDialog::fit()
 {

@@ -30,6 +30,9 @@ public:
 Q_SIGNALS:
     void zoomed(); ///< everything has another size
 
+protected:
+    void keyPressEvent(QKeyEvent *event) override;
+
 private:
     void setUpAppearance(const Actions &actions);
     void setUpJournal();

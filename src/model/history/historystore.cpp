@@ -162,7 +162,7 @@ void HistoryStore::loadEntries()
 qint64 HistoryStore::maxBytes() const
 {
     if (m_database->path().isEmpty())
-        return std::min(m_options.maxBytes, (m_options.isScratch ? 4 : 1) * maxBytesInMemory);
+        return (m_options.isScratch ? 4 : 1) * maxBytesInMemory;
     return m_options.maxBytes - std::min(m_options.maxBytes / 8, maxLogBytes);
 }
 

@@ -58,7 +58,7 @@ QString Settings::defaultJournalFolder()
 HistoryOptions Settings::historyOptions() const
 {
     return {.folder = journalIsKept.value() ? journalFolder.value() : QString(),
-            .maxBytes = qint64(std::clamp(journalSize.value(), 1, 10'000)) << 20,
+            .maxBytes = qint64(journalSize.value()) << 20,
             .maxDays = journalDays.value()};
 }
 
@@ -81,24 +81,25 @@ Settings::Settings(const QString &file)
     : m_store(file)
     , m_servicesFolder(file + ".services"_L1)
     , recent(m_store, recentKey)
-    , scheme(m_store, "scheme"_L1, u"system"_s)
+    , scheme(m_store, "scheme"_L1, u"system"_s, {.choices = {u"system"_s, u"light"_s, u"dark"_s}})
     , language(m_store, "language"_L1, u"system"_s)
     , worstFirst(m_store, "view/worstFirst"_L1, false)
     , flash(m_store, "view/flash"_L1, true)
     , motion(m_store, "view/motion"_L1, true)
-    , zoom(m_store, "view/zoom"_L1, 100)
+    , zoom(m_store, "view/zoom"_L1, 100, {80, 200})
     , compact(m_store, "view/compact"_L1, false)
     , utc(m_store, "view/utc"_L1, false)
     , masked(m_store, "view/masked"_L1, false)
     , journalIsKept(m_store, "journal/kept"_L1, true)
     , journalFolder(m_store, "journal/folder"_L1, defaultJournalFolder())
-    , journalSize(m_store, "journal/megabytes"_L1, int(HistoryOptions::defaultMaxBytes >> 20))
-    , journalDays(m_store, "journal/days"_L1, 0)
-    , leaseBudget(m_store, "leases/budget"_L1, LiveCluster::defaultLeaseBudget)
+    , journalSize(m_store, "journal/megabytes"_L1, int(HistoryOptions::defaultMaxBytes >> 20),
+                  {1, maxJournalSize})
+    , journalDays(m_store, "journal/days"_L1, 0, {0, 36'500})
+    , leaseBudget(m_store, "leases/budget"_L1, LiveCluster::defaultLeaseBudget, {1, maxLeaseBudget})
     , confirmLeaving(m_store, "confirm/leaving"_L1, true)
     , confirmClosing(m_store, "confirm/closing"_L1, true)
-    , demoNodes(m_store, "demo/nodes"_L1)
-    , demoApi(m_store, "demo/api"_L1, u"v3"_s)
+    , demoNodes(m_store, "demo/nodes"_L1, 0, {.choices = {u"0"_s, u"1"_s, u"3"_s}})
+    , demoApi(m_store, "demo/api"_L1, u"v3"_s, {.choices = {u"v2"_s, u"v3"_s, u"auto"_s}})
     , demoEtcd(m_store, "demo/etcd"_L1)
     , windowGeometry(m_store, "window/geometry"_L1)
     , tabs(m_store, tabsKey)
@@ -109,6 +110,9 @@ Settings::Settings(const QString &file)
     journalIsKept.setDefault(!journalIsKept.isUnclear() && !journalFolder.isUnclear()
                              && !journalDays.isUnclear());
     masked.setDefault(masked.isUnclear());
+    // An invalid limit must delete nothing, and the default may be less than was meant.
+    if (journalSize.isUnclear() || journalSize.isOutOfRange())
+        journalSize.setDefault(maxJournalSize);
     // The first release had one view for all connections.
     for (const auto &[legacy, key] :
          {std::pair("browser/columns"_L1, "views/last/columns"_L1),

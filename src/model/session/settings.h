@@ -18,22 +18,23 @@ template <typename T>
 class Setting
 {
 public:
-    Setting(SettingsStore &store, QString key, T byDefault = {})
+    Setting(SettingsStore &store, QString key, T byDefault = {}, const SettingRange &range = {})
         : m_store(store)
         , m_key(std::move(key))
         , m_byDefault(std::move(byDefault))
     {
-        m_store.declare(m_key, QMetaType::fromType<T>());
+        m_store.declare(m_key, QMetaType::fromType<T>(), range);
     }
 
-    /// The default where the file has nothing, or something of another type.
+    /// The default where the file has nothing, or a value of another type or outside the range.
     T value() const
     {
-        const QVariant value = m_store.value(m_key, QMetaType::fromType<T>());
+        const QVariant value = m_store.value(m_key);
         return value.isValid() ? value.value<T>() : m_byDefault;
     }
     void setDefault(const T &value) { m_byDefault = value; }
     bool isUnclear() const { return m_store.isUnclear(m_key); }
+    bool isOutOfRange() const { return m_store.isOutOfRange(m_key); }
     bool isSet() const { return m_store.values().contains(m_key); }
     void set(const T &value) { m_store.set(m_key, QVariant::fromValue(value)); }
     /// Calls the function after each set() of another value, for as long as the context lives.
@@ -90,6 +91,7 @@ class Settings
 
 public:
     static constexpr int maxLeaseBudget = 10'000;
+    static constexpr int maxJournalSize = 10'000;
 
     Settings(); ///< in the user's own file
     explicit Settings(const QString &file);

@@ -126,8 +126,11 @@ void SettingsStore::set(const QString &key, const QVariant &value)
 {
     if (m_values.contains(key) && iniValue(m_values.value(key)) == iniValue(value))
         return;
+    const bool wasInvalid = m_values.contains(key) && !this->value(key).isValid();
     change([key, value](QVariantMap &values) { values.insert(key, value); });
     Q_EMIT changed(key);
+    if (wasInvalid && m_declared.contains(key))
+        Q_EMIT errorChanged();
 }
 
 void SettingsStore::change(const Edit &edit)
@@ -143,13 +146,32 @@ void SettingsStore::reload(const QString &key)
         m_values.insert(key, stored->value(key));
 }
 
-QVariant SettingsStore::value(const QString &key, QMetaType type) const
+QVariant SettingsStore::typedValue(const QString &key) const
 {
     QVariant value = m_values.value(key);
-    if (type.id() != QMetaType::Bool)
-        return value.convert(type) ? value : QVariant();
-    const std::optional<bool> isTrue = parseBoolean(value.toString());
-    return isTrue ? *isTrue : QVariant();
+    const QMetaType type = m_declared.value(key).type;
+    if (type.id() == QMetaType::Bool) {
+        const std::optional<bool> isTrue = parseBoolean(value.toString());
+        return isTrue ? *isTrue : QVariant();
+    }
+    // Qt would drop the upper bits of a number that is too large for an int.
+    const bool isInt = type.id() == QMetaType::Int;
+    return value.convert(isInt ? QMetaType::fromType<qint64>() : type) ? value : QVariant();
+}
+
+bool SettingsStore::isOutOfRange(const QString &key) const
+{
+    const QVariant value = typedValue(key);
+    const auto [type, range] = m_declared.value(key);
+    return value.isValid()
+           && ((type.id() == QMetaType::Int
+                && (value.toLongLong() < range.min || value.toLongLong() > range.max))
+               || (!range.choices.isEmpty() && !range.choices.contains(value.toString())));
+}
+
+QVariant SettingsStore::value(const QString &key) const
+{
+    return isOutOfRange(key) ? QVariant() : typedValue(key);
 }
 
 bool SettingsStore::isUnknown(const QString &key) const
@@ -157,13 +179,13 @@ bool SettingsStore::isUnknown(const QString &key) const
     // Their keys are generated, or belong to the first release.
     static const QRegularExpression openGroups(
         u"^(views/(kept|.*/)|(clusters|registries|notifications|shortcuts|browser|instances|window)/)"_s);
-    return !m_types.contains(key) && !key.contains(openGroups);
+    return !m_declared.contains(key) && !key.contains(openGroups);
 }
 
 bool SettingsStore::isUnclear(const QString &key) const
 {
     if (m_values.contains(key))
-        return !value(key, m_types.value(key)).isValid();
+        return !typedValue(key).isValid();
     const auto stem = [](const QString &path) { return path.section(u'/', -1).left(2).toLower(); };
     return m_isUnreadable
            || std::any_of(m_values.keyBegin(), m_values.keyEnd(), [&](const QString &other) {
@@ -180,15 +202,21 @@ QStringList SettingsStore::problems() const
     QStringList problems(m_error.isEmpty() ? 0 : 1, m_error);
     for (auto key = m_values.keyBegin(); key != m_values.keyEnd() && problems.size() < maxProblems;
          ++key) {
-        const int type = m_types.value(*key).id();
+        const auto [type, range] = m_declared.value(*key);
         if (isUnknown(*key))
             problems +=
                 tr("%1: there is no setting %2. Correct or remove it.").arg(file, quotable(*key));
-        else if (type == QMetaType::Bool && isUnclear(*key))
+        else if (value(*key).isValid())
+            continue;
+        else if (!range.choices.isEmpty())
+            problems += tr("%1: %2 must be one of %3.").arg(file, *key, range.choices.join(u", "));
+        else if (type.id() == QMetaType::Bool)
             problems += tr("%1: %2 must be true or false.").arg(file, *key);
-        else if (type == QMetaType::Int && isUnclear(*key))
-            problems += tr("%1: %2 must be a whole number.").arg(file, *key);
-        else if (type == QMetaType::QString && isUnclear(*key))
+        else if (type.id() == QMetaType::Int)
+            problems +=
+                tr("%1: %2 must be a whole number from %3 to %4.")
+                    .arg(file, *key, QString::number(range.min), QString::number(range.max));
+        else if (type.id() == QMetaType::QString)
             problems += tr("%1: put the value of %2 in double quotes.").arg(file, *key);
     }
     return problems;

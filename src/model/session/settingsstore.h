@@ -6,8 +6,17 @@
 #include <QVariantMap>
 
 #include <functional>
+#include <limits>
 
 namespace EtcdRegistry {
+
+/// The values that a setting may have. By default, all of its type.
+struct SettingRange
+{
+    int min = std::numeric_limits<int>::min(); ///< of a whole number
+    int max = std::numeric_limits<int>::max();
+    QStringList choices{}; ///< empty: any
+};
 
 /// An INI file in the format of QSettings, which several processes can share. QSettings only reads
 /// it, because its writer empties the file on a full disk and reports success.
@@ -33,11 +42,14 @@ public:
     void reload(const QString &key);
 
     /// Registers a known key, for problems().
-    void declare(const QString &key, QMetaType type) { m_types.insert(key, type); }
-    QVariant value(const QString &key,
-                   QMetaType type) const; ///< invalid: absent or not of that type
+    void declare(const QString &key, QMetaType type, const SettingRange &range)
+    {
+        m_declared.insert(key, {type, range});
+    }
+    QVariant value(const QString &key) const; ///< invalid: absent, or not as declared
     /// Whether the file may be meant to set this key, but does not do so readably.
     bool isUnclear(const QString &key) const;
+    bool isOutOfRange(const QString &key) const; ///< though it has the right type
     /// error(), and a sentence for each invalid value and unknown key.
     QStringList problems() const;
 
@@ -45,16 +57,23 @@ public:
     const QString &error() const { return m_error; } ///< of loading, or of the last save
 
 Q_SIGNALS:
-    void errorChanged();
+    void errorChanged();              ///< or set() has replaced an invalid value
     void changed(const QString &key); ///< by set()
 
 private:
+    struct Declaration
+    {
+        QMetaType type;
+        SettingRange range;
+    };
+
     QString write() const;
+    QVariant typedValue(const QString &key) const;
     bool isUnknown(const QString &key) const;
 
     QString m_file;
     QVariantMap m_values;
-    QHash<QString, QMetaType> m_types;
+    QHash<QString, Declaration> m_declared;
     bool m_isUnreadable = false;
     QList<Edit> m_unsaved;
     QString m_error;
