@@ -17,7 +17,7 @@ set(long_tst_network WHOLE)
 set(long_tst_apply MOVED isSeenAsDescribed isStoppedWhileItJoins)
 set(long_tst_holding
     MOVED beatsWhileThousandsAreLeft leavesThousandsAtTheEnd doesNotStormAClusterInTrouble)
-set(long_tst_historynoise SCALED outageStaysFirst)
+set(long_tst_historynoise SCALED outageStaysFirst sizeLimitDeletesChangesFirst)
 set(long_tst_incidents SCALED agreesWithTheBanner isTheSameForEveryPeriodAndFilter)
 set(long_tst_hostileshells MOVED copies KEPT "copies:curl-v2 in sh" "copies:curl-v3 in bash"
     "copies:etcdctl in zsh" "copies:etcd-registry in bash")

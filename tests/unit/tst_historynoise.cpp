@@ -106,6 +106,53 @@ private:
     QList<JournalEntry> m_entries;
 };
 
+/// Native instances that come and go, beside one whose document changes.
+class Stream
+{
+public:
+    Stream(HistoryStore &store, HistorySource source, Baseline baseline)
+        : revision(baseline.revision)
+        , m_store(store)
+        , m_source(std::move(source))
+        , m_created(revision)
+    {
+        baseline.instances += instance(record(u"busy"_s, u"a"_s), revision);
+        m_store.write(m_source, baseline, m_time, GapReason::Pending);
+    }
+
+    void restart(int host)
+    {
+        const Layout::Record web = record(u"web"_s, u"new%1"_s.arg(host));
+        m_changes += joined(web, ++revision, m_time);
+        m_changes += expired(web, ++revision, m_time);
+    }
+
+    /// Writes it together with the restarts before it.
+    void change(qsizetype bytes)
+    {
+        Layout::Record busy = record(u"busy"_s, u"a"_s);
+        busy.value.insert(1, "\"load\":\"" + QByteArray(bytes, 'x') + QByteArray::number(++revision)
+                                 + "\",");
+        m_changes += {Change::Kind::Changed, instance(busy, revision, m_created), revision, m_time};
+        const HistoryStep step{.from = revision - m_changes.size(),
+                               .to = revision,
+                               .began = m_time,
+                               .ended = ++m_time,
+                               .changes = std::exchange(m_changes, {})};
+        if (m_store.write(m_source, {step}) != HistoryStore::Outcome::Written)
+            qFatal("the changes were not written");
+    }
+
+    qint64 revision;
+
+private:
+    HistoryStore &m_store;
+    const HistorySource m_source;
+    const qint64 m_created;
+    qint64 m_time = QDateTime::currentMSecsSinceEpoch();
+    QList<RecordedChange> m_changes;
+};
+
 constexpr auto outage = "1 instance of Patroni/orders expired"_L1;
 
 /// Changed documents never displace an incident.
@@ -179,7 +226,7 @@ private Q_SLOTS:
         NoisyHistory history(
             {.folder = m_folder.filePath(QString::fromLatin1(field)), .maxBytes = limit});
         const Moment before{.time = storedTime(history.time - 60'000)};
-        history.change(field, 8000);
+        history.change(field, volume(8000, 200'000));
         QVERIFY(history.store.read(usedBytes).value() <= limit);
         const HistorySpan span = history.span({.foldsChanges = true});
         QCOMPARE(span.summaries.value(0).title, outage);
@@ -204,6 +251,87 @@ private Q_SLOTS:
             history.stateAt({.revision = history.revision}, PastDocuments::Exact);
         QCOMPARE(last.instances.size(), 2);
         QCOMPARE(last.instances.first().modRevision, history.revision);
+    }
+
+    /// Instances that stay, and the size of the changing documents, must not count against it.
+    void outageOutlivesNoiseInAFullRegistry()
+    {
+        HistoryStore store;
+        store.open({.folder = m_folder.filePath(u"full"_s), .maxBytes = 1 << 20}, {});
+        Baseline baseline{.revision = 1};
+        for (int i = 0; i < 1100; ++i)
+            baseline.instances += instance(record(u"web"_s, u"h%1"_s.arg(i)), 1);
+        Stream stream(store, source(), baseline);
+        for (int i = 0; i < 100; ++i)
+            stream.restart(i);
+        for (int i = 0; i < 1000; ++i)
+            stream.change(5000);
+        QCOMPARE(
+            std::ranges::count(spanOf(store).events, Change::Kind::Expired, &HistoryEvent::kind),
+            100);
+    }
+
+    void newestThirdCanBeExportedAfterDeploys()
+    {
+        HistoryStore store;
+        store.open({.folder = m_folder.filePath(u"deploys"_s), .maxBytes = 1 << 20}, {});
+        Stream stream(store, source(), {.revision = 1});
+        double smallest = 1;
+        for (int deploy = 0; deploy < 1500; ++deploy) {
+            for (int i = 0; i < 4; ++i)
+                stream.restart(4 * deploy + i);
+            stream.change(10);
+            const auto feed =
+                store.read([](Database &database) { return Feed::current(database, source()); });
+            const qint64 first = std::max(feed->floor, feed->thinned) + 1;
+            smallest = std::min(smallest, double(stream.revision - first + 1)
+                                              / double(stream.revision - feed->floor));
+            if (deploy % 100 < 99)
+                continue;
+            const qint64 third = (stream.revision - feed->floor) / 3;
+            for (qint64 back = 0; back <= third; back += third / 20)
+                QCOMPARE(stateOf(store, {.revision = stream.revision - back}).unknown,
+                         QStringList());
+        }
+        qInfo("At least the newest %.0f %% could be exported", 100 * smallest);
+        QVERIFY(smallest > 1.0 / 3 && smallest < 1);
+    }
+
+    void deploysSpareTheRecentEventsOfAQuietRegistry_data()
+    {
+        QTest::addColumn<bool>("isV2");
+        QTest::newRow("v3") << false;
+        QTest::newRow("v2") << true;
+    }
+
+    void deploysSpareTheRecentEventsOfAQuietRegistry()
+    {
+        QFETCH(bool, isV2);
+        const QTemporaryDir folder;
+        HistoryStore store;
+        store.open({.folder = folder.path(), .maxBytes = 1 << 20}, {});
+        const HistorySource other{nativeLayout().id(isV2 ? Api::V2 : Api::V3), source().prefix,
+                                  u"other"_s};
+        const auto floorOf = [&store](const HistorySource &each) {
+            return store.read([&](Database &database) { return Feed::current(database, each); })
+                ->floor;
+        };
+        Stream busy(store, source(), {.revision = 1});
+        const auto deploy = [&busy](int from, int to) {
+            for (int i = from; i < to; ++i) {
+                busy.restart(i);
+                if (i % 50 == 49)
+                    busy.change(10);
+            }
+        };
+        deploy(0, 3000);
+        Stream quiet(store, other, {.revision = busy.revision});
+        quiet.restart(0);
+        quiet.change(10);
+        const qint64 before = floorOf(source());
+        deploy(3000, 3800);
+        QVERIFY(floorOf(source()) > before);
+        QCOMPARE(floorOf(other), 0);
     }
 
 private:

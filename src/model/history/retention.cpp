@@ -7,6 +7,8 @@ namespace EtcdRegistry {
 
 /// A feed that has not been observed for this long is no longer being recorded.
 constexpr qint64 abandonedMs = 3'600'000;
+/// What a version takes beside its key and value: other columns, indexes and free space.
+constexpr qint64 bytesPerRow = 160;
 
 static QList<qint64> storedFeeds(Database &database)
 {
@@ -69,7 +71,6 @@ qint64 usedBytes(Database &database)
 bool baselineFits(Database &database, const HistorySource &source, const Baseline &baseline,
                   qint64 maxBytes)
 {
-    constexpr qint64 bytesPerRow = 160; // other columns, indexes and free space
     qint64 room = maxBytes;
     for (const PackedInstancePtr &instance : baseline.instances)
         room -= bytesPerRow + keyView(*instance).size() + instance->documentView().size();
@@ -107,9 +108,69 @@ void forgetBefore(Database &database, qint64 time)
     releaseFreePages(database);
 }
 
-/// Deletes the oldest eighth of the entries and of each feed, which over time leaves all of them
-/// the same age. Returns false if nothing is left to delete.
-static bool thinOut(Database &database)
+namespace {
+
+/// A sample of the versions of one era that have ended, in the order of their ends.
+struct EndedVersions
+{
+    qint64 era = 0;
+    bool isCurrent = false;
+    QList<qint64> ends{};
+    QList<qint64> bytesUpTo{}; ///< the estimated size of all versions up to each of `ends`
+};
+
+} // namespace
+
+static QList<EndedVersions> endedVersions(Database &database)
+{
+    constexpr qint64 sampleSize = 10'000;
+    QList<EndedVersions> eras;
+    for (auto era = database.query(
+             "SELECT era, era IN (SELECT max(id) FROM eras GROUP BY api), sum((SELECT count(*) "
+             "FROM "
+             "versions WHERE feed = feeds.id AND until < ?)) FROM feeds GROUP BY era",
+             {openEnd});
+         era.next();) {
+        EndedVersions sample{.era = era.integer(0), .isCurrent = era.integer(1) != 0};
+        const qint64 step = era.integer(2) / sampleSize + 1;
+        qint64 bytes = 0;
+        for (auto row = database.query(
+                 "SELECT until, length(key) + length(value) FROM feeds f CROSS JOIN versions v "
+                 "INDEXED BY versions_by_end ON v.feed = f.id AND until <= (SELECT max(last) FROM "
+                 "spans WHERE feed = f.id) WHERE f.era = ? AND (v.id + v.id / ?) % ? = 0 ORDER BY "
+                 "until",
+                 {sample.era, step, step});
+             row.next();) {
+            sample.ends += row.integer(0);
+            sample.bytesUpTo += bytes += step * (bytesPerRow + row.integer(1));
+        }
+        if (bytes > 0)
+            eras += sample;
+    }
+    return eras;
+}
+
+/// For each era, the revision at which the oldest 1/`divisor` of its events ends, by their size.
+/// Revisions of v2 and v3 can't be compared, so a store that takes little room is left out.
+static QHash<qint64, qint64> endsOfOldest(Database &database, qint64 divisor)
+{
+    constexpr qint64 littleShare = 8;
+    const QList<EndedVersions> eras = endedVersions(database);
+    qint64 largest = 0;
+    for (const EndedVersions &each : eras)
+        largest = std::max(largest, each.bytesUpTo.last());
+    QHash<qint64, qint64> ends;
+    for (const auto &[era, isCurrent, revisions, bytesUpTo] : eras) {
+        const auto end = std::ranges::lower_bound(bytesUpTo, bytesUpTo.last() / divisor);
+        if (!isCurrent || bytesUpTo.last() >= largest / littleShare)
+            ends.insert(era, revisions.at(end - bytesUpTo.begin()));
+    }
+    return ends;
+}
+
+/// Deletes the oldest eighth of the entries and of the events. Returns false if nothing is left to
+/// delete.
+static bool deleteOldestEvents(Database &database)
 {
     constexpr qint64 share = 8;
     const qint64 entries = database.integer("SELECT count(*) FROM entries");
@@ -117,21 +178,23 @@ static bool thinOut(Database &database)
         "DELETE FROM entries WHERE id IN (SELECT id FROM entries ORDER BY time, id LIMIT ?)",
         {entries / share + 1});
     bool hasDeleted = entries > 0;
+    const QHash<qint64, qint64> ends = endsOfOldest(database, share);
     for (const qint64 feed : storedFeeds(database)) {
         const qint64 last = database.integer("SELECT max(last) FROM spans WHERE feed = ?", {feed});
-        if (const qint64 ended = database.integer(
-                "SELECT count(*) FROM versions WHERE feed = ? AND until <= ?", {feed, last});
-            ended > 0) {
-            const qint64 until = database.integer(
-                "SELECT until FROM versions WHERE feed = ? ORDER BY until LIMIT 1 OFFSET ?",
-                {feed, ended / share});
+        const auto lastEndUpTo = [&](qint64 revision) {
+            return database.integer("SELECT max(until) FROM versions WHERE feed = ? AND until <= ?",
+                                    {feed, std::min(revision, last)});
+        };
+        const qint64 era = database.integer("SELECT era FROM feeds WHERE id = ?", {feed});
+        if (const qint64 until = lastEndUpTo(ends.value(era)); until > 0) {
             forgetUpTo(database, feed, until);
             database.run("DELETE FROM versions WHERE feed = ? AND until <= ?",
                          {feed, until}); // written late, below the floor
             hasDeleted = true;
-        } else if (database.integer("SELECT max(ended) FROM spans WHERE feed = ?", {feed})
-                       + abandonedMs
-                   < QDateTime::currentMSecsSinceEpoch()) {
+        } else if (lastEndUpTo(last) == 0
+                   && database.integer("SELECT max(ended) FROM spans WHERE feed = ?", {feed})
+                              + abandonedMs
+                          < QDateTime::currentMSecsSinceEpoch()) {
             dropFeed(database, feed);
             hasDeleted = true;
         }
@@ -143,13 +206,9 @@ void shrinkTo(Database &database, qint64 maxBytes)
 {
     if (usedBytes(database) <= maxBytes)
         return;
-    const auto isTooLarge = [&] { return usedBytes(database) > maxBytes / 10 * 9; };
-    while (isTooLarge() && deleteOldChanges(database)) {
-    }
-    // Only if joins and departures alone exceed the limit, or changes would displace them.
-    if (usedBytes(database) > maxBytes / 100 * 99) {
-        while (isTooLarge() && thinOut(database)) {
-        }
+    while (usedBytes(database) > maxBytes / 10 * 9
+           && (deleteOldChanges(database, endsOfOldest(database, 2))
+               || deleteOldestEvents(database))) {
     }
     // The current instances alone exceed the limit.
     for (const qint64 feed : storedFeeds(database)) {

@@ -14,8 +14,8 @@ qint64 usedBytes(Database &database);
 bool baselineFits(Database &database, const HistorySource &source, const Baseline &baseline,
                   qint64 maxBytes);
 void forgetBefore(Database &database, qint64 time); ///< in ms since the epoch
-/// Does nothing within the limit. Beyond it, frees a little more than is needed, and deletes
-/// changes of documents before any other event.
+/// Does nothing within the limit. Beyond it, frees a little more than is needed: first the changes
+/// of documents in the older half of the events, and then the oldest events.
 void shrinkTo(Database &database, qint64 maxBytes);
 
 } // namespace EtcdRegistry

@@ -3,7 +3,6 @@
 
 #include "model/history/changerater.h"
 
-#include <QHash>
 #include <QSet>
 
 namespace EtcdRegistry {
@@ -28,7 +27,7 @@ struct Thinning
     QHash<qint64, qint64> lastRevisions{}; ///< by feed
 };
 
-Thinning planThinning(Database &database, qint64 count)
+Thinning planThinning(Database &database, qint64 era, qint64 end, qint64 count)
 {
     QHash<qint64, RegistryId> registries;
     for (auto row = database.query("SELECT id, registry FROM feeds"); row.next();)
@@ -43,7 +42,8 @@ Thinning planThinning(Database &database, qint64 count)
         "CROSS JOIN versions p ON p.id = (SELECT id FROM versions INDEXED BY versions_by_key WHERE "
         "hash = v.hash AND revision < v.revision AND key = v.key ORDER BY revision DESC LIMIT 1) "
         "WHERE v.beginning IN (2, 3, 5) AND v.ending = 2 AND p.ending = 2 AND p.until = v.revision "
-        "ORDER BY v.id");
+        "AND v.until <= ? AND v.feed IN (SELECT id FROM feeds WHERE era = ?) ORDER BY v.id",
+        {end, era});
     while (plan.deleted.size() < count && row.next()) {
         const qint64 id = row.integer(0);
         const qint64 previous = row.integer(5);
@@ -83,10 +83,10 @@ void addThinnedRange(Database &database, qint64 feed, qint64 first, qint64 last)
     database.run("INSERT INTO thinned VALUES (?, ?, ?)", {feed, last, first});
 }
 
-bool deleteOldVersions(Database &database)
+bool deleteOldVersions(Database &database, qint64 era, qint64 end)
 {
     const Thinning plan = planThinning(
-        database, database.integer("SELECT count(*) FROM versions") / thinnedShare + 1);
+        database, era, end, database.integer("SELECT count(*) FROM versions") / thinnedShare + 1);
     for (const qint64 id : plan.deleted)
         database.run("DELETE FROM versions WHERE id = ?", {id});
     for (const auto &[id, feed, from, until] : plan.extended) {
@@ -105,22 +105,25 @@ bool deleteOldVersions(Database &database)
 /// Those about our own registrations and edits are evidence, and stay.
 bool deleteOldEntries(Database &database)
 {
+    const qint64 count = database.integer("SELECT count(*) FROM entries");
     return database.update(
-               "DELETE FROM entries WHERE id IN (SELECT id FROM entries WHERE instr(json, ?) AND "
-               "NOT instr(json, ?) AND NOT instr(json, ?) ORDER BY id LIMIT ?)",
-               {QByteArray(R"(,"kind":"changed",)"), QByteArray(R"(,"ours":)"),
-                QByteArray(R"(,"action":)"),
-                database.integer("SELECT count(*) FROM entries") / thinnedShare + 1})
+               "DELETE FROM entries WHERE id IN (SELECT id FROM entries WHERE id < (SELECT id FROM "
+               "entries ORDER BY id LIMIT 1 OFFSET ?) AND instr(json, ?) AND NOT instr(json, ?) "
+               "AND "
+               "NOT instr(json, ?) ORDER BY id LIMIT ?)",
+               {count / 2, QByteArray(R"(,"kind":"changed",)"), QByteArray(R"(,"ours":)"),
+                QByteArray(R"(,"action":)"), count / thinnedShare + 1})
            > 0;
 }
 
 } // namespace
 
-bool deleteOldChanges(Database &database)
+bool deleteOldChanges(Database &database, const QHash<qint64, qint64> &ends)
 {
-    const bool hadVersions = deleteOldVersions(database);
-    const bool hadEntries = deleteOldEntries(database);
-    return (hadVersions || hadEntries) && !database.hasFailed();
+    bool hasDeleted = deleteOldEntries(database);
+    for (const auto &[era, end] : ends.asKeyValueRange())
+        hasDeleted |= deleteOldVersions(database, era, end);
+    return hasDeleted && !database.hasFailed();
 }
 
 } // namespace EtcdRegistry
