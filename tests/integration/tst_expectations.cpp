@@ -23,6 +23,7 @@ class TestExpectations : public QObject
 private Q_SLOTS:
     void reportsFaults_data();
     void reportsFaults();
+    void limitsItsEntries();
     void judges();
     void printsAmbiguousNames();
     void followsTheSavedConnection();
@@ -77,6 +78,31 @@ void TestExpectations::reportsFaults()
     QVERIFY2(f.run("status --expect e.json") == 2
                  && f.printed.contains(QByteArray("e.json:" + message.toUtf8())),
              f.printed);
+}
+
+void TestExpectations::limitsItsEntries()
+{
+    CommandFixture f;
+    QVERIFY2(f.etcd.start(), qPrintable(f.etcd.error()));
+    const auto entries = [](int count, const QByteArray &form) {
+        QByteArrayList all;
+        for (int i = 0; i < count; ++i)
+            all += QByteArray(form).replace('#', QByteArray::number(i));
+        return all.join(",\n");
+    };
+    const auto isRefused = [&f](const QByteArray &content, const char *message) {
+        return expectServices(f, content) && f.run("status --expect e.json") == 2
+               && f.printed.contains(message);
+    };
+    const QByteArray most = entries(10'000, "{'name':'s#','optional':true}");
+    QVERIFY(expectServices(f, most) && f.putService("s1", 1));
+    QVERIFY2(f.run("status --expect e.json") == 0, f.printed);
+    QVERIFY(isRefused(entries(10'001, "{'name':'s#'}"), "e.json:10002:1: more than 10000"));
+    QVERIFY(isRefused(most + "],'optional':['a*'", "more than 10000"));
+    QVERIFY(isRefused("],'optional':[" + entries(10'001, "'s#*'"), "more than 10000"));
+    const QByteArray path = "a/"_ba.repeated(3000);
+    QVERIFY(isRefused("{'name':'a','namespace':'" + path + "'}", "e.json:2:25: longer than"));
+    QVERIFY(isRefused("],'optional':['" + path + '\'', "longer than"));
 }
 
 void TestExpectations::judges()

@@ -84,15 +84,37 @@ private:
         };
     }
 
+    Read bounded(const Read &read)
+    {
+        return [this, read](QByteArrayView value) {
+            if (value.size() > ExpectationsFile::maxTextBytes)
+                return fail(value, tr("longer than %1 bytes").arg(ExpectationsFile::maxTextBytes));
+            read(value);
+        };
+    }
+
+    bool hasRoomFor(QByteArrayView json)
+    {
+        if (m_entries.size() >= ExpectationsFile::maxEntries)
+            fail(json, tr("more than %1 services and patterns. Use a file for each namespace, or "
+                          "a pattern for optional services")
+                           .arg(ExpectationsFile::maxEntries));
+        return m_reason.isEmpty();
+    }
+
     void pattern(QByteArrayView json)
     {
+        if (!hasRoomFor(json))
+            return;
         m_entries += {
             .name = {}, .expectation = {.isOptional = true, .isFromFile = true}, .isPattern = true};
-        text(m_entries.last().name)(json);
+        bounded(text(m_entries.last().name))(json);
     }
 
     void entry(QByteArrayView json)
     {
+        if (!hasRoomFor(json))
+            return;
         ExpectedService entry{.expectation = {.isFromFile = true},
                               .position = positionText(advanceTo(json))};
         Expectation &expectation = entry.expectation;
@@ -102,12 +124,12 @@ private:
             if (value != "true" && value != "false")
                 fail(value, tr("expected true or false"));
         };
-        object(json, {{"name", text(entry.name), Required},
+        object(json, {{"name", bounded(text(entry.name)), Required},
                       {"min", number(expectation.minimum, 1, Expectation::maxMinimum)},
                       {"optional", optional},
-                      {"layout", placed(text(entry.layout), layout)},
-                      {"namespace", anyText(entry.nameSpace)},
-                      {"root", anyText(entry.root)}});
+                      {"layout", placed(bounded(text(entry.layout)), layout)},
+                      {"namespace", bounded(anyText(entry.nameSpace))},
+                      {"root", bounded(anyText(entry.root))}});
         if (expectation.isOptional && expectation.minimum > 0)
             fail(json, tr("an optional service has no minimum: remove min or optional"));
         if (!expectation.isOptional)

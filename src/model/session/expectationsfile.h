@@ -12,6 +12,8 @@ namespace EtcdRegistry {
 struct ExpectationsFile
 {
     static constexpr int formatVersion = 1;
+    static constexpr int maxEntries = 10'000; ///< services and patterns together
+    static constexpr int maxTextBytes = 4096; ///< of a name or another text, as it is written
 
     /// Reads the entries that the connection's layout and namespace cover. After an error, the
     /// former entries stay. Blocks.
