@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "historyrecords.h"
 #include "layout/layouts.h"
+#include "layout/processidentity.h"
 #include "model/health/healthmonitor.h"
 #include "model/history/sharedjoin.h"
 #include "model/history/sharedversion.h"
@@ -469,6 +470,25 @@ private Q_SLOTS:
         QCOMPARE(read.problem, whole.problem);
         QCOMPARE(read.isDrained, whole.isDrained);
         QCOMPARE(read.service, whole.service);
+    }
+
+    void nativeUrlsThatDifferInTheirQueryAreSeveralProcesses()
+    {
+        const RegistryId registry = source().registry;
+        QSet<size_t> processes;
+        for (const QByteArray &query : {""_ba, "?shard=1"_ba, "?shard=2"_ba}) {
+            const auto [key, value] = *nativeLayout().encode(
+                {.name = u"web"_s, .document = "{\"url\":\"http://h:1/" + query + "\"}"});
+            SharedEvent version{.key = key.toUtf8(), .value = value};
+            QVERIFY(stripVersion(registry, AllowList(registry), version));
+            const PackedInstancePtr whole = std::make_shared<const Instance>(
+                nativeLayout().decode({.key = key, .value = value}, Api::V3, {}));
+            const PackedInstancePtr shared = std::make_shared<const Instance>(
+                decodeMarked(registry, {.key = key, .value = markedValue(version)}));
+            QVERIFY(isSameAddress(*whole, *shared));
+            processes += addressHash(*whole);
+        }
+        QCOMPARE(processes.size(), 3);
     }
 
     void aRestartAtAStrippedAddressIsOneProcess()

@@ -11,17 +11,38 @@ static size_t hashOfText(QAnyStringView text)
     return qHashBits(text.data(), text.size_bytes());
 }
 
-/// Without credentials and query, which a shared history lacks.
-static size_t hashOfUrl(QAnyStringView url)
+/// A quick test, which spares most URLs the call of publicAddress().
+static bool isBareAddress(QAnyStringView url)
 {
     const auto mayEndAddress = [](char c) {
         return c <= ' ' || c == '@' || c == '?' || c == '#' || c == ';' || c == ',' || c == '%';
     };
     const auto *const bytes = static_cast<const char *>(url.data());
-    if (url.size() == url.size_bytes() && std::none_of(bytes, bytes + url.size(), mayEndAddress))
+    return url.size() == url.size_bytes() && std::none_of(bytes, bytes + url.size(), mayEndAddress);
+}
+
+/// Without credentials and query, which a shared history lacks.
+static size_t hashOfUrl(QAnyStringView url)
+{
+    if (isBareAddress(url))
         return hashOfText(url);
     const QByteArray address = publicAddress(url.toString()).toUtf8();
     return qHashBits(address.data(), size_t(address.size()));
+}
+
+/// A native key is derived from the whole URL, so it also tells apart stripped instances that
+/// differed only in their credentials or query.
+static bool keyKnowsMoreOfUrl(const PackedInstance &instance)
+{
+    const QAnyStringView url = instance.view(PackedInstance::Url);
+    if ((!instance.isStripped && isBareAddress(url)) || instance.problem != Instance::Problem::None
+        || descriptionOf(instance.registry))
+        return false;
+    if (!instance.isStripped)
+        return publicAddress(url.toString()) != url;
+    const Entry entry{.key = instance.key(), .value = instance.document()};
+    return layoutOf(instance.registry).decode(entry, instance.api, {}).problem
+           == Instance::Problem::KeyMismatch;
 }
 
 static bool lacksPort(const PackedInstance &instance)
@@ -39,7 +60,7 @@ bool hasSharedKeys(RegistryId registry)
 size_t addressHash(const PackedInstance &instance)
 {
     const QAnyStringView url = instance.view(PackedInstance::Url);
-    if (url.isEmpty())
+    if (url.isEmpty() || keyKnowsMoreOfUrl(instance))
         return hashOfText(keyView(instance));
     // The native layout derives the key from the URL, so it has no second key for one address.
     const LayoutDescription *about =
