@@ -77,6 +77,9 @@ set(long_tst_leasechecks FIRST reportsCrashesAndExits:leader)
 set(long_tst_mainwindow FIRST saysThatNobodyAnswers livesALife:v3 filtersAndCounts showsWhatIsOurs
     copiesAs exportsTheTable goesStaleAndRecovers:gone asksBeforeClosing remembersWithoutPasswords
     namesEveryControl findsAnything)
+set(long_tst_otherskeys FIRST "everyWriter:gateway join crashed" "everyWriter:v2 join renewing"
+    "everyWriter:v2 apply permanent" backupKeepsAMovedRecord joinWaitsAtADatabase singleWrites
+    becomesPermanent takeOverReplaces everyWayOfLeavingGivesBack:gateway withoutReadPermission)
 set(long_tst_overview FIRST showsWhatRanOnADeadHost)
 set(long_tst_ownership FIRST joinAndMoveLeaveItAlone yieldsToTheCommand)
 set(long_tst_ownregistrations FIRST actsOnTheRegistrationThatWasClicked offersThePreviousOnes
@@ -106,7 +109,8 @@ set(long_tst_undo FIRST takesBackTheLastActionOrSaysWhy asksBeforeItRemovesAMini
 set(guard_tests
     tst_windowguards tst_confirmations tst_drains tst_rotation tst_verdict tst_healthinvariants
     tst_deadservices_long tst_scopes_long tst_selection_long tst_ownregistrations_long
-    tst_legibility tst_ownership_long tst_excuses_long tst_rollback_long)
+    tst_legibility tst_ownership_long tst_excuses_long tst_rollback_long
+    tst_otherskeys_long)
 
 # These compute and have no deadlines. They run at a low priority, so as not to delay heartbeats.
 set(computing_tests tst_historynoise tst_incidents tst_sharedhistory tst_sharedstories

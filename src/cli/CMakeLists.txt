@@ -12,6 +12,7 @@ etcd_registry_library(cli
         commands/exportatcommand.cpp commands/exportatcommand.h
         commands/filtereddraincommand.cpp commands/filtereddraincommand.h
         commands/historycommands.cpp commands/historycommands.h
+        commands/importplancommand.cpp commands/importplancommand.h
         commands/importservices.cpp commands/importservices.h
         commands/instancecommands.cpp commands/instancecommands.h
         commands/joincommand.cpp commands/joincommand.h

@@ -179,6 +179,7 @@ etcd_registry_library(client
         cluster/statusqueries.cpp cluster/statusqueries.h
         cluster/v2shutdown.cpp cluster/v2shutdown.h
         cluster/valuesampler.cpp cluster/valuesampler.h
+        holding/formerowners.cpp holding/formerowners.h
         holding/heartbeat.cpp holding/heartbeat.h
         holding/heartbeatlease.cpp holding/heartbeatlease.h
         holding/heartbeats.cpp holding/heartbeats.h

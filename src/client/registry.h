@@ -79,7 +79,9 @@ public:
 
     /// Registers a service, or fails if that is not possible now. Once registered, it is kept alive
     /// until it is left: a beat that fails is tried again for ever, and a key that has gone is put
-    /// again (but see Service::whenTaken).
+    /// again (but see Service::whenTaken). While its key is a permanent entry, the join waits and
+    /// logs a warning, and registrationsChanged() reports the cause Permanent: see
+    /// Service::whenThere.
     QFuture<Result<Registration>> join(const Service &service);
     /// Registers a service with these fields, such as `{{"port", 8080}}`, and the settings of
     /// makeService(). While etcd is unavailable, it keeps trying at most 2 s apart: it logs a
@@ -92,9 +94,10 @@ public:
     /// cannot be written now, because of an error or a pause, a later beat writes it.
     QFuture<Result<void>> change(qint64 registration, const QByteArray &document);
 
-    /// Stops the heartbeat and deletes the key of a registration that we hold. Whether or not the
-    /// delete succeeds, it is no longer held; on an error it expires with its TTL. If an earlier
-    /// write may still be carried out late, the key is checked for another 30 s.
+    /// Stops the heartbeat of a registration that we hold, and deletes its key or gives it back
+    /// (see Service::whenThere). Whether or not that succeeds, it is no longer held; on an error it
+    /// expires with its TTL. If an earlier write may still be carried out late, the key is checked
+    /// for another 30 s.
     QFuture<Result<void>> leave(qint64 registration);
     /// Leaves those of the registrations that we hold. Returns the first error, if any.
     QFuture<Result<void>> leave(const QList<qint64> &registrations);
@@ -141,12 +144,13 @@ public:
     QFuture<Result<Replaced>> replace(const Instance &seen, const QByteArray &value);
 
     /// Writes the service once and does not hold it: it expires with its TTL, unless it
-    /// isPermanent.
+    /// isPermanent. An entry that must stay (see Service::whenThere) is `skipped` if it has the
+    /// same document, and otherwise Error::Code::Taken.
     struct WrittenOnce
     {
         QString key;
         InstancePtr replaced;  ///< somebody else's, with another document; null: none was there
-        InstancePtr skipped{}; ///< what is at the key if nothing was written: Service::restores
+        InstancePtr skipped{}; ///< what is at the key if nothing was written
         qint64 takenLease = 0; ///< see Registration
     };
     QFuture<Result<WrittenOnce>> write(const Service &service);

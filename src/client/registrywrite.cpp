@@ -9,6 +9,13 @@
 
 namespace EtcdRegistry {
 
+static QString whyItStays(const Instance &found)
+{
+    return found.modRevision == 0 ? Registry::tr("read permission is needed to see who owns it")
+           : found.hasTtl ? Registry::tr("its owner may be running, and would not register again")
+                          : Registry::tr("it is a permanent entry with a different document");
+}
+
 QFuture<Result<Registry::WrittenOnce>> writeOnce(Connection &connection, const Service &service,
                                                  QObject *context)
 {
@@ -17,6 +24,11 @@ QFuture<Result<Registry::WrittenOnce>> writeOnce(Connection &connection, const S
     if (!record)
         return connection.transport().later(Result<WrittenOnce>(record.error()));
     const WriteMode mode = service.restores ? WriteMode::RestoreOnce : WriteMode::JoinOnce;
+    // A single write can't give a key back, so it spares an owner as a restore does.
+    const Kept own{.value = record->value,
+                   .mode = mustGiveBack(service, connection.text()) ? WriteMode::RestoreOnce : mode,
+                   .yields = service.yieldsToOwner,
+                   .takesOver = service.whenThere == WhenThere::TakeOver};
     const auto put = [=, &connection](const Result<Lease> &lease) {
         if (!lease)
             return ready(Result<Written>(lease.error()));
@@ -26,10 +38,7 @@ QFuture<Result<Registry::WrittenOnce>> writeOnce(Connection &connection, const S
             return connection.store().revoke(*lease)
                    | then(context, [written](const Result<void> &) { return written; });
         };
-        return connection.store().put(
-                   record->key,
-                   {.value = record->value, .mode = mode, .yields = service.yieldsToOwner}, *lease,
-                   service.whenThere)
+        return connection.store().put(record->key, own, *lease, service.whenThere)
                | then(context, revokeIfUnused);
     };
     const auto describe = [=, &connection](const Result<Written> &written) -> Result<WrittenOnce> {
@@ -44,10 +53,12 @@ QFuture<Result<Registry::WrittenOnce>> writeOnce(Connection &connection, const S
         }
         if (!written->refused)
             return WrittenOnce{
-                .key = record->key, .replaced = found, .takenLease = written->takenLease};
+                .key = record->key, .replaced = found, .takenLease = written->takenLease()};
         if (isSkipped(service, record->value, *found))
             return WrittenOnce{.key = record->key, .skipped = found};
-        return Error{.code = Error::Code::Taken};
+        return Error{.code = Error::Code::Taken,
+                     .detail =
+                         service.whenThere == WhenThere::Refuse ? QString() : whyItStays(*found)};
     };
     return connection.withStore<WrittenOnce>([=, &connection] {
         return (service.isPermanent ? ready(Result<Lease>(Lease()))

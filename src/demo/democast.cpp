@@ -68,9 +68,11 @@ DemoCast::DemoCast(DemoCluster &cluster, QObject *parent)
     QList<Scenario::Group> groups = scenario(u"cast"_s).groups;
     if (cluster.api() == Api::V3)
         groups += scenario(u"frameworks"_s).groups;
-    for (const Scenario::Group &group : std::as_const(groups))
+    for (Scenario::Group &group : groups) {
+        group.service.whenThere = WhenThere::TakeOver; // a reset undoes whatever the user wrote
         (group.service.layout.isEmpty() ? m_services : m_frameworks) +=
             group.services(m_connection);
+    }
 }
 
 DemoCast::~DemoCast() = default;

@@ -62,7 +62,7 @@ void FrameworkOwner::tick()
 
 void FrameworkOwner::write()
 {
-    m_store.put(m_record.key, {m_record.value}, m_lease)
+    m_store.put(m_record.key, {.value = m_record.value, .takesOver = true}, m_lease)
         | then(this, [this](const Result<Written> &written) {
               m_isBusy = false;
               m_isWritten = written.has_value();

@@ -191,6 +191,7 @@ Scenario Scenario::of(const QList<Registration> &registrations, const Connection
         }
         service.ownLease = service.restores = service.yieldsToOwner = service.isSimulated = false;
         service.abandonedRevision = 0;
+        service.whenThere = WhenThere::Replace;
         if (!scenario.groups.isEmpty()) {
             Group &last = scenario.groups.last();
             Service next = last.service;

@@ -13,6 +13,8 @@ ScenarioRunner::ScenarioRunner(Registry &registry, const Scenario &scenario, Own
     for (const Scenario::Group &group : scenario.groups) {
         for (Service service : group.services(registry.connection())) {
             service.restores = service.isSimulated = ownedKeys == OwnedKeys::Skip;
+            if (ownedKeys == OwnedKeys::TakeOver)
+                service.whenThere = WhenThere::TakeOver;
             auto instance =
                 std::make_unique<ScenarioInstance>(registry, service, group.behaviour, m_report);
             connect(instance.get(), &ScenarioInstance::reported, this, &ScenarioRunner::reported);

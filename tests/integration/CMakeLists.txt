@@ -91,6 +91,7 @@ etcd_registry_tests(integration
         longlisting
         writeguard
         restore
+        otherskeys
         sharedstore
         replay
         textrecords
@@ -118,4 +119,4 @@ etcd_registry_label(debian installed)
 # tests/lateretcds.sh repeats these with each later etcd
 etcd_registry_label(etcds
     authchanges cli doctor drains goodguest history holding holdingfaults keyreads keywrites live liveproof manyresolvers members
-    moves pastdetection registry replace replay resolver restore rewrites secure sharedstore spares team wires wrongnodes)
+    moves otherskeys pastdetection registry replace replay resolver restore rewrites secure sharedstore spares team wires wrongnodes)

@@ -233,6 +233,7 @@ void TestAuthenticatedNodes::guardsEveryReadableKey()
             QVERIFY(await(registry.leave(blind->id)) && await(registry.leave(readable->id)));
         QVERIFY(!etcd.get(Api::V3, blind->key));
         QCOMPARE(etcd.get(Api::V3, readable->key).value_or(""), "theirs");
+        QVERIFY(etcd.remove(Api::V3, readable->key));
     }
 }
 

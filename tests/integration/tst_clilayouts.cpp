@@ -92,7 +92,7 @@ void TestCliLayouts::permanentKeysStayPermanent()
 
         QVERIFY(m_etcd.put(api, key, "{}"));
         QCOMPARE(Cli(command(u"import - --write-only --no-take-over"_s)).run(backup).status(), 3);
-        Cli holder(command(u"import -"_s));
+        Cli holder(command(u"import - --take-over"_s));
         holder.start();
         holder.write(backup);
         holder.closeWriteChannel();

@@ -57,10 +57,10 @@ private:
         return *ConnectionString::parse(
             m_etcd.connectionString((api == Api::V2 ? u"/?api=v2"_s : u"/?api=v3"_s) + options));
     }
-    /// As somebody with etcdctl would: without our lease, or with another value.
+    /// As another owner would: with its own TTL, and another value.
     bool replace(Api api, const QString &key)
     {
-        return m_etcd.put(api, key, R"({"somebody":"else"})");
+        return m_etcd.put(api, key, R"({"somebody":"else"})", 600);
     }
 
     bool revoke(qint64 lease)
@@ -376,7 +376,8 @@ struct LateNode : FakeServer
     {
         forget(anyKey);
         on(anyKey, reply(200, R"({"action":"get","node":{"key":"/services/web/1","value":)" + value
-                                  + R"(,"modifiedIndex":77,"createdIndex":77}})"));
+                                  + R"(,"expiration":"2026-01-01T00:00:00Z","ttl":10,)"
+                                    R"("modifiedIndex":77,"createdIndex":77}})"));
         on(anyKey, reply(200, R"({"action":"compareAndDelete"})"));
         on(anyKey,
            reply(404, R"({"errorCode":100,"message":"Key not found","cause":"/services/web/1"})"));

@@ -170,7 +170,8 @@ void TestValueRules::warnsOfAnotherGoMicroVersion()
     QVERIFY2(m_cli->run("edit web --field version=v2 --yes") == 0
                  && m_cli->printed.contains("both versions"),
              m_cli->printed);
-    QVERIFY2(m_cli->run(join) == 0 && m_cli->printed.contains("both versions"), m_cli->printed);
+    QVERIFY2(m_cli->run(join + " --take-over") == 0 && m_cli->printed.contains("both versions"),
+             m_cli->printed);
     const QByteArray scenario =
         R"({"registrations":[{"name":"a","port":9,"behaviour":{"change":{"field":"version","every":1,"values":["v2"]}}}]})";
     QVERIFY2(m_cli->run("--layout go-micro apply - --dry-run", scenario) == 0

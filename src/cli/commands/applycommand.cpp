@@ -36,7 +36,12 @@ CommandFactory ApplyCommand::parse(CommandLine &line)
         line.fail(file + u": "_s + fault->message());
         return {};
     }
-    return factoryOf<ApplyCommand>(std::get<Scenario>(parsed));
+    Scenario &scenario = std::get<Scenario>(parsed);
+    if (line.isSet(u"take-over"_s)) {
+        for (Scenario::Group &group : scenario.groups)
+            group.service.whenThere = WhenThere::TakeOver;
+    }
+    return factoryOf<ApplyCommand>(scenario);
 }
 
 ApplyCommand::ApplyCommand(const Options &options, Scenario scenario)
@@ -97,8 +102,6 @@ void ApplyCommand::play()
         if (std::exchange(m_told, error.message()) != error.message()) // not for each instance
             complain(m_told);
     });
-    connect(m_runner.get(), &ScenarioRunner::skipped, this,
-            [](const Instance &found) { complain(skippedText(found)); });
     m_runner->start();
 }
 

@@ -52,7 +52,7 @@ void JoinCommand::start()
         m_registry.write(service)
             | then(this, [this, count, service](const Result<Registry::WrittenOnce> &written) {
                   if (written)
-                      RegistrationReporter::reportWrite(service.name, *written);
+                      RegistrationReporter::reportWrite(service, *written);
                   if (written && written->skipped) {
                       m_skipped.insert(written->key, *written->skipped);
                       if (!RegistrationReporter::isInPlace(service, *written->skipped))
@@ -65,7 +65,7 @@ void JoinCommand::start()
 
 void JoinCommand::standBy(const Registration &skipped)
 {
-    complain(skippedText(*skipped.found));
+    m_isStandingBy |= skipped.found->hasTtl;
     m_standby->add(skipped, [](const Result<Registration> &joined) {
         if (!joined)
             complain(joined.error().message());
@@ -99,6 +99,9 @@ void JoinCommand::tellJoined()
     instances += m_reporter.instances();
     noteClaims(KeyClaim::Kind::Join);
     if (!print(text(instances, m_options, Options::Output::Default)))
+        return stopHolding(Failed);
+    // Nothing is left to wait for that could turn the failure into a success.
+    if (!m_isStandingBy && m_registry.registrations().isEmpty() && m_reporter.unwritten() > 0)
         stopHolding(Failed);
 }
 

@@ -27,6 +27,7 @@ private:
     std::optional<Standby> m_standby{std::in_place, m_registry}; ///< until it stops
     QMap<QString, Instance> m_skipped; ///< permanent services whose keys were left to their owners
     qsizetype m_pending = 0;           ///< services that have not been joined yet
+    bool m_isStandingBy = false;       ///< for a key whose owner may go
     bool m_hasFailed = false;
     bool m_stopping = false;
 };

@@ -4,6 +4,7 @@
 #include "base/address.h"
 #include "base/json.h"
 #include "base/userfile.h"
+#include "cli/commands/importplancommand.h"
 #include "cli/commands/importservices.h"
 #include "cli/commands/joincommand.h"
 #include "cli/commands/runcommand.h"
@@ -31,7 +32,17 @@ CommandFactory factoryFor(const CommandLine &line, const Registrations &registra
                             : factoryOf<JoinCommand>(registrations);
 }
 
-Service presetOf(const CommandLine &line)
+WhenThere whenThereOf(CommandLine &line)
+{
+    const bool refuses = line.isSet(u"no-take-over"_s);
+    if (!line.isSet(u"take-over"_s))
+        return refuses ? WhenThere::Refuse : WhenThere::Replace;
+    if (refuses)
+        line.fail(CommandLine::tr("--take-over and --no-take-over can't be used together."));
+    return WhenThere::TakeOver;
+}
+
+Service presetOf(CommandLine &line)
 {
     const ConnectionString &connection = line.options.connection;
     return {.nameSpace = connection.nameSpace,
@@ -39,7 +50,7 @@ Service presetOf(const CommandLine &line)
             .heartbeat = connection.heartbeat,
             .whenTaken =
                 line.isSet(u"let-go"_s) ? Service::WhenTaken::LetGo : Service::WhenTaken::Rejoin,
-            .whenThere = line.isSet(u"no-take-over"_s) ? WhenThere::Refuse : WhenThere::Replace,
+            .whenThere = whenThereOf(line),
             .isPermanent = line.isSet(u"no-ttl"_s)};
 }
 
@@ -205,6 +216,8 @@ CommandFactory parseImport(CommandLine &line)
     line.options.warnings += imported->warnings;
     if (imported->services.isEmpty())
         line.fail(Command::tr("%1 contains no instances.").arg(file));
+    if (line.options.dryRun)
+        return factoryOf<ImportPlanCommand>(imported->services, writesOnly(line));
     return factoryFor(line, {imported->services});
 }
 

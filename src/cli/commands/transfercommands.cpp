@@ -105,9 +105,15 @@ void WriteCommand::writeNext()
                   complain(tr("Wrote %1 of %2 keys.")
                                .arg(m_done - m_skipped)
                                .arg(m_registrations.services.size()));
-                  return fail(written.error());
+                  if (written.error().code != Error::Code::Taken
+                      || service.whenThere == WhenThere::Refuse)
+                      return fail(written.error());
+                  complain(tr("%1 was not written, because its key exists: %2. Pass --take-over to "
+                              "replace it.")
+                               .arg(plainLine(service.name), written.error().detail));
+                  return finish(Failed);
               }
-              RegistrationReporter::reportWrite(service.name, *written);
+              RegistrationReporter::reportWrite(service, *written);
               m_skipped += bool(written->skipped);
               const bool isInPlace =
                   !written->skipped || RegistrationReporter::isInPlace(service, *written->skipped);
@@ -129,7 +135,7 @@ void WriteCommand::writeNext()
 
 void WriteCommand::finishWriting()
 {
-    if (m_options.isJson()) { // only join has this option, and it skips no key
+    if (m_options.isJson()) { // only join has this option, and it skips only equal documents
         QList<Instance> instances;
         for (const Service &service : std::as_const(m_registrations.services))
             instances += RegistrationReporter::encoded(service, m_options.connection);

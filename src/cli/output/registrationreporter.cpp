@@ -4,6 +4,7 @@
 #include "base/continuation.h"
 #include "base/plaintext.h"
 #include "cli/output/output.h"
+#include "holding/formerowners.h"
 #include "layout/layouts.h"
 #include "model/base/documentdifference.h"
 
@@ -72,10 +73,19 @@ QString RegistrationReporter::replacedText(const QString &name, const Instance &
         .arg(name, documentOf(found));
 }
 
-void RegistrationReporter::reportWrite(const QString &name, const Registry::WrittenOnce &written)
+void RegistrationReporter::reportSkipped(const Service &service, const Instance &found)
 {
+    if (found.hasTtl || found.modRevision == 0 || isInPlace(service, found))
+        return complain(skippedText(found));
+    complain(skippedText(found) + u' '
+             + tr("Its document is different. Pass --take-over to replace it."));
+}
+
+void RegistrationReporter::reportWrite(const Service &service, const Registry::WrittenOnce &written)
+{
+    const QString &name = service.name;
     if (written.skipped)
-        complain(skippedText(*written.skipped));
+        reportSkipped(service, *written.skipped);
     if (written.replaced)
         complain(replacedText(name, *written.replaced));
     if (written.takenLease != 0)
@@ -107,12 +117,17 @@ void RegistrationReporter::tell(const Registration &registration)
                      .arg(nameOf(registration, m_registry.connection()),
                           documentOf(*registration.found)));
     }
+    if (registration.cause == Registration::Cause::Permanent && !std::exchange(told.waits, true)) {
+        complain(tr("%1 is not registered. %2 Pass --take-over to replace it.")
+                     .arg(nameOf(registration, m_registry.connection()), causeText(registration)));
+    }
     if (registration.state == State::Joining)
         m_skipped.remove(registration.key);
     if (registration.state == State::Alive)
         return tellAlive(registration, told);
     const bool isFought = told.contested && registration.state == State::Rejoining;
-    if (isFought || told.states.contains(registration.state))
+    if (isFought || (told.waits && registration.state == State::Rejoining)
+        || told.states.contains(registration.state))
         return;
     const bool wasLeaving = told.states.contains(State::Leaving);
     told.states.insert(registration.state);
@@ -129,6 +144,9 @@ void RegistrationReporter::tell(const Registration &registration)
     case State::Rejoining:
         return complain(tr("%1 is being re-registered. %2").arg(name, cause));
     case State::Left:
+        if (registration.cause == Registration::Cause::GivenBack)
+            complain(
+                tr("%1 was given back to its former owner, which is still running.").arg(name));
         if (wasLeaving)
             return;
         complain(tr("%1 will not be re-registered. %2").arg(name, cause));
@@ -136,10 +154,13 @@ void RegistrationReporter::tell(const Registration &registration)
             Q_EMIT letGo();
         return;
     case State::Failed:
-        if (wasLeaving)
+        if (wasLeaving) {
             tellNotLeft(registration);
-        else if (registration.found && registration.service.restores)
+        } else if (registration.found && registration.service.restores) {
             m_skipped.insert(registration.key, registration);
+            if (registration.service.abandonedRevision == 0) // else it was reported before
+                reportSkipped(registration.service, *registration.found);
+        }
         return;
     case State::Alive:
     case State::Joining:
@@ -155,10 +176,17 @@ void RegistrationReporter::tellAlive(const Registration &registration, Told &tol
     const QSet<State> before = std::exchange(told.states, {});
     const auto name = [&] { return nameOf(registration, m_registry.connection()); };
     QStringList sentences;
-    if (before.intersects({State::Late, State::Lost, State::Rejoining}))
+    if (std::exchange(told.waits, false))
+        sentences += tr("%1 is registered now.").arg(name());
+    else if (before.intersects({State::Late, State::Lost, State::Rejoining}))
         sentences += tr("%1 is alive again.").arg(name());
-    if (registration.takenLease != 0 && !std::exchange(told.takenLease, true))
+    if (registration.takenLease != 0 && !std::exchange(told.takenLease, true)) {
+        const Service &service = registration.service;
         sentences += takenLeaseText(name(), registration.takenLease);
+        if (mustGiveBack(service, connectionFor(service, m_registry.connection())))
+            sentences += tr("If it renews that lease while this command runs, it gets the key "
+                            "back afterwards.");
+    }
     if (before.contains(State::Joining) && registration.service.abandonedRevision != 0)
         sentences +=
             tr("%1 is now kept alive by this command: its previous owner is gone.").arg(name());
@@ -187,18 +215,25 @@ void RegistrationReporter::tellNotLeft(const Registration &registration) const
                                              : tr("The cluster is not responding.")));
 }
 
+qsizetype RegistrationReporter::unwritten() const
+{
+    return m_unwritten + std::ranges::count_if(m_skipped, [](const Registration &each) {
+               return !isInPlace(each.service, *each.found);
+           });
+}
+
 QFuture<bool> RegistrationReporter::shutDown()
 {
-    for (const Registration &each : std::as_const(m_skipped))
-        m_unwritten += !isInPlace(each.service, *each.found);
-    reportUnwritten(m_unwritten);
-    return m_registry.shutDownFully() | then(this, [this](const QList<Registration> &notLeft) {
-               for (const Registration &registration : notLeft) {
-                   if (registration.isHeld()) // no answer yet; a failure was told by tell()
-                       tellNotLeft(registration);
-               }
-               return notLeft.isEmpty() && m_unwritten == 0;
-           });
+    const qsizetype count = unwritten();
+    reportUnwritten(count);
+    return m_registry.shutDownFully()
+           | then(this, [this, count](const QList<Registration> &notLeft) {
+                 for (const Registration &registration : notLeft) {
+                     if (registration.isHeld()) // no answer yet; a failure was told by tell()
+                         tellNotLeft(registration);
+                 }
+                 return notLeft.isEmpty() && count == 0;
+             });
 }
 
 } // namespace EtcdRegistry::Cli

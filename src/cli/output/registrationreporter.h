@@ -10,9 +10,9 @@
 namespace EtcdRegistry::Cli {
 
 /// Tells the user, on standard error, what becomes of the registrations that a command holds: that
-/// one has taken over a key, is late, lost, being joined again, fought over, let go or could not be
-/// left. Each is told once, until the registration is alive again. Whether joining succeeds is told
-/// by the command itself.
+/// one has taken over a key, is skipped, waits, is given back, late, lost, being joined again,
+/// fought over, let go or could not be left. Each is told once, until the registration is alive
+/// again. Whether joining succeeds is told by the command itself.
 class RegistrationReporter : public QObject
 {
     Q_OBJECT
@@ -32,11 +32,12 @@ public:
     static Instance instanceOf(const Registration &registration,
                                const ConnectionString &connection);
     /// Reports what a write without heartbeats has replaced or skipped.
-    static void reportWrite(const QString &name, const Registry::WrittenOnce &written);
+    static void reportWrite(const Service &service, const Registry::WrittenOnce &written);
     /// Whether a skipped key already has the service's document, apart from its formatting.
     static bool isInPlace(const Service &service, const Instance &found);
     static void reportUnwritten(qsizetype count); ///< the skipped keys that do not; 0: nothing
     void countUnwritten() { ++m_unwritten; }      ///< one of those, from a write without heartbeats
+    qsizetype unwritten() const;                  ///< all of those so far
 
 Q_SIGNALS:
     void letGo(); ///< a registration was let go; the registry still has it
@@ -47,9 +48,11 @@ private:
         QSet<Registration::State> states; ///< that were told since it was last alive
         bool contested = false;
         bool takenLease = false;
+        bool waits = false;
     };
 
     static QString replacedText(const QString &name, const Instance &found);
+    static void reportSkipped(const Service &service, const Instance &found);
     void tell(const Registration &registration);
     void tellAlive(const Registration &registration, Told &told);
     void tellNotLeft(const Registration &registration) const;

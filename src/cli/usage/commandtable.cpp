@@ -110,8 +110,8 @@ QStringList copyFormatNames()
 
 QList<CommandInfo> CommandTable::commands()
 {
-    const QStringList service{u"port"_s, u"hostname"_s, u"count"_s,       u"field"_s,
-                              u"doc"_s,  u"let-go"_s,   u"no-take-over"_s};
+    const QStringList service{u"port"_s, u"hostname"_s, u"count"_s,     u"field"_s,
+                              u"doc"_s,  u"let-go"_s,   u"take-over"_s, u"no-take-over"_s};
     const QStringList output{u"output"_s, u"json"_s};
     const QStringList edit = QStringList{u"url"_s, u"dry-run"_s, u"yes"_s} + output;
     QList<CommandInfo> table{
@@ -121,7 +121,7 @@ QList<CommandInfo> CommandTable::commands()
          .text = tr(
              "Without COMMAND, registers the instance immediately and keeps it alive. On SIGINT or "
              "SIGTERM, deregisters it and exits. Gives up if the cluster confirms nothing for "
-             "three seconds.\n"
+             "three seconds. While its key is a permanent entry, it waits.\n"
              "With COMMAND, runs it with PORT, HOST and SERVICE_NAME in its environment. The "
              "instance is registered when COMMAND accepts connections on the port, and "
              "deregistered "
@@ -154,7 +154,7 @@ QList<CommandInfo> CommandTable::commands()
              "stderr. Gives up if the cluster confirms nothing for three seconds."),
          .least = 1,
          .most = 1,
-         .options = QStringList{u"dry-run"_s} + output,
+         .options = QStringList{u"take-over"_s, u"dry-run"_s} + output,
          .handler = ApplyCommand::parse,
          .scope = Scopes::own,
          .file = true},
@@ -466,16 +466,16 @@ QList<CommandInfo> CommandTable::commands()
          .summary = tr("register exported instances and keep them alive"),
          .text = tr(
              "Reads FILE (- for stdin) and runs until SIGINT or SIGTERM, then deregisters the "
-             "instances. Permanent keys stay permanent. A key on another client's lease is "
-             "skipped, "
-             "and is not deleted on exit.\n"
+             "instances. Permanent keys stay permanent. An existing key is skipped if it is "
+             "permanent or on another client's lease, and is not deleted on exit.\n"
              "FILE is the output of export, list --json, watch --json or etcdctl get -w json, and "
              "may be indented.\n"
              "Each instance keeps its layout, unless --layout converts it to another.\n"
              "If the connection has a namespace, all instances must be in or under it."),
          .least = 1,
          .most = 1,
-         .options = QStringList{u"write-only"_s, u"let-go"_s, u"no-take-over"_s},
+         .options = QStringList{u"write-only"_s, u"let-go"_s, u"take-over"_s, u"no-take-over"_s,
+                                u"dry-run"_s},
          .handler = parseImport,
          .scope = Scopes::own,
          .file = true},

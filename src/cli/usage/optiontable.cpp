@@ -70,9 +70,11 @@ QList<OptionInfo> CommandTable::options()
          .text = tr(
              "Do not re-register if another client deletes or overwrites the key. In v3, an edit "
              "that keeps the lease is never reverted.")},
+        {.name = u"take-over"_s,
+         .text = tr("Replace a permanent entry at the key. join also takes a running instance's "
+                    "key for good, instead of giving it back.")},
         {.name = u"no-take-over"_s,
-         .text = tr(
-             "Fail if the key exists with a different document (default: overwrite it and warn).")},
+         .text = tr("Fail if the key exists with a different document, even if it has a TTL.")},
         {.name = u"wait"_s,
          .letter = u"w"_s,
          .value = u"MS"_s,
@@ -96,7 +98,10 @@ QList<OptionInfo> CommandTable::options()
         {.name = u"dry-run"_s,
          .text = tr("Show the changes without writing them."),
          .textFor = {{u"apply"_s,
-                      tr("Print the planned keys in export format without writing them.")}}},
+                      tr("Print the planned keys in export format without writing them.")},
+                     {u"import"_s,
+                      tr("Show which keys would be created, replaced or skipped. The exit status "
+                         "is 3 if a skipped key has a different document.")}}},
         {.name = u"path"_s,
          .value = u"PATH"_s,
          .text = tr("Send an HTTP GET for PATH; a status below 400 counts as reachable.")},

@@ -45,7 +45,8 @@ public:
     /// Makes the lease that put() attaches keys to. v2: no request, as keys have their own TTL.
     virtual QFuture<Result<Lease>> grant(std::chrono::milliseconds ttl,
                                          const LeaseMark &mark = {}) = 0;
-    /// Writes own.value at the key, to be kept alive by the lease; with Lease(), permanently.
+    /// Writes own.value at the key, to be kept alive by the lease; with Lease(), permanently. A
+    /// permanent entry is refused unless Kept::replacesPermanent().
     virtual QFuture<Result<Written>> put(const QString &key, const Kept &own, const Lease &lease,
                                          WhenThere whenThere = WhenThere::Replace) = 0;
 

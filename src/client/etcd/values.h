@@ -122,10 +122,14 @@ struct Kept
     qint64 lease = 0;          ///< v3: of our last successful write
     qint64 createRevision = 0; ///< v2: of the key, as of that write
     bool yields = false;       ///< see Service::yieldsToOwner
+    bool takesOver = false;    ///< see WhenThere::TakeOver
+    /// v2: when a heartbeat last found that another client had renewed the key.
+    std::optional<BootClock::time_point> renewedByOther{};
 
     bool wasWritten() const { return lease != 0 || createRevision != 0; }
     /// Whether a write must leave a key alone that another client keeps alive.
     bool sparesOwner() const { return restores() || (yields && wasWritten()); }
+    bool replacesPermanent() const { return takesOver && !(yields && wasWritten()); }
     bool restores() const { return mode == WriteMode::Restore || mode == WriteMode::RestoreOnce; }
     bool isOurs(const QByteArray &found) const
     {
@@ -145,6 +149,7 @@ struct Renewal
     /// When the attempt began that got through: the TTL counts from then, or a little later.
     BootClock::time_point sent{};
     bool needsNewLease = false; ///< v3: this one is alive, but a proxy cannot renew it
+    bool hadOtherIndex = false; ///< v2: the key had been written or renewed since our last write
 };
 
 struct LeaseTime
@@ -171,8 +176,11 @@ struct Written
     bool refused = false;         ///< nothing was written because of that
     bool wasThere = false;        ///< v2: our value was, so that only its TTL was renewed
     BootClock::time_point sent{}; ///< see Renewal
-    qint64 takenLease = 0;        ///< v3: another client's lease that the key was moved from
-    qint64 createRevision = 0;    ///< v2: of the key after the write
+    /// The entry that the write has taken from a client that may still keep it alive.
+    std::optional<Entry> displaced{};
+    qint64 createRevision = 0; ///< v2: of the key after the write
+
+    qint64 takenLease() const { return displaced ? displaced->lease : 0; }
 };
 
 } // namespace EtcdRegistry

@@ -133,9 +133,10 @@ bool WritesV2::mustYield(const Kept &own, const Entry &found) const
 {
     const OwnWrites writes = m_ownWrites.value(found.key);
     const bool wasWritten =
-        !found.hasTtl
-        || (writes.underWay == 0 && !writes.isUncertain && found.modRevision > writes.last);
-    return own.sparesOwner() && (found.createRevision > writes.put || (own.yields && wasWritten));
+        writes.underWay == 0 && !writes.isUncertain && found.modRevision > writes.last;
+    return !found.hasTtl
+           || (own.sparesOwner()
+               && (found.createRevision > writes.put || (own.yields && wasWritten)));
 }
 
 bool WritesV2::hasOurValue(const Kept &own, const Entry &found) const
@@ -185,10 +186,12 @@ struct WritesV2::Put
                && std::chrono::abs(lease.ttl - entry.timeLeft.value_or(0ms)) <= lease.ttl / 10;
     }
 
-    bool mayRestoreOver(const Entry &entry, bool isForeign) const
+    bool mayWriteOver(const Entry &entry, bool isForeign) const
     {
-        if (!entry.hasTtl) // it stays permanent, unless it is our key and was overwritten
-            return lease.ttl == 0ms || (!own.confirmed.isEmpty() && !own.yields);
+        if (!entry.hasTtl)
+            return own.replacesPermanent() || isResult(entry);
+        if (!own.sparesOwner())
+            return true;
         // v2 does not show who owns a key. Writing it once can't end it: see putOver().
         if (own.mode == WriteMode::RestoreOnce)
             return lease.ttl > 0ms;
@@ -298,8 +301,10 @@ QFuture<Result<Written>> WritesV2::putOver(const std::shared_ptr<Put> &put)
                  put->createRevision = entry ? entry->createRevision : 0;
                  if (entry && put->own.mode == WriteMode::RestoreOnce && put->lease.ttl > 0ms)
                      put->lease.ttl = std::max(put->lease.ttl, entry->timeLeft.value_or(0ms));
-                 if (entry && put->own.sparesOwner()
-                     && !put->mayRestoreOver(*entry, mustYield(put->own, *entry))) {
+                 if (entry && entry->hasTtl && !put->isResult(*entry)
+                     && (!put->own.wasWritten() || !put->own.isOurs(entry->value)))
+                     put->written.displaced = entry;
+                 if (entry && !put->mayWriteOver(*entry, mustYield(put->own, *entry))) {
                      put->written.found = entry;
                      put->written.refused = true;
                  } else if (entry && (put->distrustsValue() || !put->own.isOurs(entry->value))) {
@@ -341,13 +346,14 @@ static bool namesDirectory(const HttpReply &reply, const QString &key)
 void WritesV2::sendBeat(const std::shared_ptr<Beat> &beat)
 {
     const Kept &own = beat->own;
-    HttpRequest request = formRequest(
-        beat->key, refreshForm(beat->lease) % '&'
-                       % (own.revision > 0 ? prevIndex(own.revision)
-                                           : "prevValue=" % own.value.toPercentEncoding()));
+    HttpRequest request =
+        formRequest(beat->key, refreshForm(beat->lease) % '&' % prevIndex(own.revision));
     request.within = std::max<std::chrono::milliseconds>(
         std::chrono::ceil<std::chrono::milliseconds>(beat->until.remainingTimeAsDuration()),
         beatWithin(beat->lease.ttl) / 4);
+    // With only the value as its condition, a refresh would give a permanent entry a TTL.
+    if (own.revision == 0)
+        return findAndBeat(beat, request.within);
     request.frequent = true;
     noteSending(beat->key);
     m_transport.send(
@@ -359,8 +365,9 @@ void WritesV2::sendBeat(const std::shared_ptr<Beat> &beat)
                 return beat->done(reply.error());
             const auto error = errorIn(*reply);
             if (!error) {
-                return beat->done(
-                    Renewal{.revision = Json::integer(reply->etcdIndex), .sent = reply->sent});
+                return beat->done(Renewal{.revision = Json::integer(reply->etcdIndex),
+                                          .sent = reply->sent,
+                                          .hadOtherIndex = beat->rounds > 0});
             }
             if (error->etcdCode == keyNotFound) {
                 const bool isStoreNew = Json::integer(reply->etcdIndex) < beat->own.revision;

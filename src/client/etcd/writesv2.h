@@ -59,7 +59,8 @@ private:
     QFuture<Result<std::optional<Entry>>> findOwn(const QString &key, const Kept &own,
                                                   std::chrono::milliseconds within = {});
     bool hasOurValue(const Kept &own, const Entry &found) const;
-    /// Whether the key must be left to another client, which has written or renewed it.
+    /// Whether the key must be left to another client, which has written or renewed it, or made it
+    /// permanent.
     bool mustYield(const Kept &own, const Entry &found) const;
 
     /// v2 has no leases, so only its indexes show that another client has written a key.

@@ -63,11 +63,14 @@ struct WritesV3::Write
         return entry.lease != 0 && (entry.lease == lease.id || entry.lease == own.lease);
     }
 
-    bool mayRestoreOver(const Entry &entry) const
+    bool hasOwner(const Entry &entry) const
     {
-        if (entry.lease == 0) // it stays permanent, unless it is our key and was overwritten
-            return lease.id == 0 || (own.lease != 0 && !own.yields);
-        return isOnOurLease(entry) || !markOf(entry.lease).isRenewed();
+        return entry.lease != 0 && !isOnOurLease(entry) && markOf(entry.lease).isRenewed();
+    }
+
+    bool mustSpare(const Entry &entry) const
+    {
+        return entry.lease == 0 ? !own.replacesPermanent() : own.sparesOwner() && hasOwner(entry);
     }
 
     /// Whether this is what a copy of the put has written, whose response was lost.
@@ -86,10 +89,9 @@ struct WritesV3::Write
         }
         own.revision = entry ? entry->modRevision : 0;
         keepsValue = entry && isMove() && isOnOurLease(*entry) && !own.isOurs(entry->value);
-        const bool hasOwner = entry && !isOnOurLease(*entry) && markOf(entry->lease).isRenewed();
-        written.takenLease = hasOwner ? entry->lease : 0;
+        written.displaced = entry && hasOwner(*entry) ? entry : std::nullopt;
         const bool isFirst = own.yields && !own.wasWritten();
-        if (entry && own.sparesOwner() && !mayRestoreOver(*entry)) {
+        if (entry && mustSpare(*entry)) {
             written.found = entry;
             written.refused = true;
         } else if (entry && !keepsValue && (lease.id == 0 || entry->lease != lease.id)
@@ -205,7 +207,8 @@ void WritesV3::failed(const Writes &writes, const Error &error, bool guarded)
         const Write &write = writes->front();
         if (!write.puts && markOf(write.lease.id).mode == WriteMode::Restore)
             return sendIfStillOurs(writes, write.lease.id);
-        if (!write.own.restores())
+        const bool isFirst = write.puts && !write.own.wasWritten() && !write.own.takesOver;
+        if (!write.own.restores() && !isFirst)
             return sendTogether(writes, false);
         return write.own.lease == 0 ? sendIfMissing(writes)
                                     : sendIfStillOurs(writes, write.own.lease);

@@ -22,7 +22,7 @@ class Store;
 /// key is still as we saw it. If one guard fails, etcd carries out none of the writes; then the
 /// keys are read, and the writes sent again. Guards and reading need the right to read: a key that
 /// the user may only write is sent alone and unguarded, unless it must not replace another's. A
-/// restore first checks that the key is missing or still ours, which is not atomic.
+/// first write and a restore check that the key is missing or still ours, which is not atomic.
 class WritesV3 : public QObject
 {
     Q_OBJECT

@@ -136,7 +136,11 @@ Result<void> Heartbeat::wrote(const QString &key, const Kept &sent, const Lease 
         m_lease.renewed(std::max(since, put->sent));
     m_wasThere = result && put->wasThere;
     const auto kept = m_keys.find(key);
-    if (result && kept != m_keys.end()) {
+    if (put && put->refused && kept != m_keys.end()) { // each beat tries again
+        kept->revision = 0;
+        m_changed.remove(key);
+        m_missing.insert(key);
+    } else if (result && kept != m_keys.end()) {
         kept->revision = put->revision;
         kept->lease = lease.id;
         kept->createRevision = put->createRevision;
@@ -149,7 +153,7 @@ Result<void> Heartbeat::wrote(const QString &key, const Kept &sent, const Lease 
         }
     }
     // Last, as a receiver may delete this heartbeat.
-    if (put && (put->found || put->takenLease != 0))
+    if (put && (put->found || put->displaced))
         Q_EMIT found(key, *put);
     return result;
 }
@@ -213,6 +217,8 @@ void Heartbeat::putExpired()
     write(key) | then(&m_store, [self = QPointer(this), key](const Result<void> &put) {
         if (!self)
             return;
+        if (!put && put.error().code == Error::Code::Taken) // reported by found()
+            return self->end({});
         if (!put)
             return self->end(put.error(), {key});
         if (self->m_wasThere) {
@@ -250,8 +256,11 @@ void Heartbeat::beaten(Clock::time_point sent, const Result<Renewal> &renewal)
     }
     if (!isOurChange && !renewal->needsNewLease)
         m_lease.renewed(std::max(sent, renewal->sent));
-    if (renewal->revision > 0 && m_keys.size() == 1)
-        m_keys.begin()->revision = renewal->revision;
+    if (renewal->revision > 0 && m_keys.size() == 1) {
+        m_keys.first().revision = renewal->revision;
+        if (renewal->hadOtherIndex)
+            m_keys.first().renewedByOther = sent;
+    }
     const QPointer self(this);
     Q_EMIT gotThrough();
     if (!self)

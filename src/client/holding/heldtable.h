@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "holding/formerowners.h"
 #include "holding/heartbeat.h"
 #include "holding/registrationstate.h"
 
@@ -22,6 +23,7 @@ struct HeldRegistration
     std::shared_ptr<Heartbeat> former;
     /// A pause was requested in the state Joining, and begins when the key is written.
     bool isPausePending = false;
+    FormerOwners formerOwners;
 
     /// Moves the registration to the state that follows this event (see registrationstate.h).
     /// Returns false, and changes nothing, if the event has no meaning in the current state.

@@ -68,9 +68,7 @@ Registration Holding::adopt(Registration registration, bool isWithheld)
     const std::shared_ptr<Heartbeat> heartbeat =
         isPaused ? m_keepAlive.newHeartbeat(service) : m_keepAlive.heartbeatFor(service);
     m_table.insert(registration).heartbeat = heartbeat;
-    heartbeat->holdMissing(registration.key, {.value = registration.document,
-                                              .mode = heldMode(service),
-                                              .yields = service.yieldsToOwner});
+    heartbeat->holdMissing(registration.key, unwritten(registration));
     if (isWithheld)
         heartbeat->withhold(registration.key);
     heartbeat->setPaused(isPaused);

@@ -4,10 +4,12 @@
 #include "base/continuation.h"
 #include "base/errordetails.h"
 #include "base/log.h"
+#include "base/ready.h"
 #include "cluster/deniedkeys.h"
 #include "layout/layouts.h"
 #include "layout/serviceaddress.h"
 
+#include <QJsonDocument>
 #include <QRandomGenerator>
 
 using namespace std::chrono_literals;
@@ -15,6 +17,20 @@ using namespace std::chrono_literals;
 namespace EtcdRegistry {
 
 constexpr int atOnce = 500;
+
+static bool isSameDocument(const QByteArray &a, const QByteArray &b)
+{
+    const QJsonDocument parsed = QJsonDocument::fromJson(a);
+    return a == b || (parsed.isObject() && parsed == QJsonDocument::fromJson(b));
+}
+
+bool isSkipped(const Service &service, const QByteArray &value, const Instance &found)
+{
+    const bool isSame = isSameDocument(found.document, value);
+    if (service.restores)
+        return isSame || service.whenThere != WhenThere::Refuse;
+    return isSame && !service.yieldsToOwner && !(service.isPermanent && found.hasTtl);
+}
 
 Joining::Joining(Connection &connection, HeldTable &table, KeepAlive &keepAlive,
                  LateWrites &lateWrites)
@@ -72,7 +88,7 @@ void Joining::next()
         ++m_underWay;
         auto one = std::make_shared<Waiting>(std::move(m_waiting.front()));
         m_waiting.pop_front();
-        m_connection.withStore<void>([this, id = one->id] { return put(id); })
+        m_connection.withStore<void>([this, id = one->id] { return putUnlessWaiting(id); })
             | then(this, [this, one](const Result<void> &put) {
                   --m_underWay;
                   if (put || !retry(*one, put.error())) {
@@ -84,44 +100,71 @@ void Joining::next()
     }
 }
 
+/// While the permanent entry stays, a read is enough. A write would grant a lease each time.
+QFuture<Result<void>> Joining::putUnlessWaiting(qint64 id)
+{
+    const HeldRegistration *held = m_table.find(id);
+    if (!held || held->registration.cause != Registration::Cause::Permanent)
+        return put(id);
+    return m_connection.store().find(held->registration.key)
+           | then(this, [this, id](const Result<std::optional<Entry>> &found) {
+                 if (found && *found && !(*found)->hasTtl)
+                     return ready(Result<void>(Error{.code = Error::Code::Taken}));
+                 return put(id);
+             });
+}
+
 QFuture<Result<void>> Joining::put(qint64 id)
 {
     HeldRegistration *held = m_table.find(id);
-    if (!held) // left meanwhile
+    if (!held || held->registration.state != Registration::State::Joining) // left meanwhile
         return m_connection.transport().later(Result<void>());
-    const Registration &registration = held->registration;
+    Registration &registration = held->registration;
+    registration.found.reset();
     m_lateWrites.forget(registration.key); // of an earlier try
     held->heartbeat = m_keepAlive.heartbeatFor(registration.service);
-    return held->heartbeat->hold(registration.key,
-                                 {.value = registration.document,
-                                  .revision = registration.service.abandonedRevision,
-                                  .mode = heldMode(registration.service),
-                                  .yields = registration.service.yieldsToOwner},
+    return held->heartbeat->hold(registration.key, unwritten(registration),
                                  registration.service.whenThere);
+}
+
+static bool mustWait(const Registration &registration, const Error &error)
+{
+    const Service &service = registration.service;
+    return error.code == Error::Code::Taken && !service.restores && !service.yieldsToOwner
+           && !registration.found->hasTtl
+           && (service.whenThere != WhenThere::Refuse
+               || isSameDocument(registration.found->document, registration.document));
 }
 
 /// Takes the join over if it is to be tried again.
 bool Joining::retry(Waiting &join, const Error &error)
 {
     HeldRegistration *held = m_table.find(join.id);
+    if (!held || held->registration.state != Registration::State::Joining)
+        return false;
+    Registration &registration = held->registration;
+    const bool waits = mustWait(registration, error);
+    if (waits) // the wait may be long, so an outage of etcd must not end it
+        join.whenUnavailable = WhenUnavailable::Retry;
     // Until etcd has responded, a 404 may be from a proxy that has no route to it yet.
     const bool mayPass =
         error.retryable()
         || (error.code == Error::Code::NotServed && m_connection.cluster().version.isEmpty())
         || (!m_connection.text().api && ErrorDetail::saysV2IsOff(error.detail));
-    if (join.whenUnavailable == WhenUnavailable::Fail || !mayPass || !held
-        || held->registration.state != Registration::State::Joining)
+    if (join.whenUnavailable == WhenUnavailable::Fail || !(mayPass || waits))
         return false;
     abandonWrite(*held);
     held->heartbeat.reset();
-    Registration &registration = held->registration;
-    if (!registration.lastError || registration.lastError->code != error.code) {
+    const bool isNews = !registration.lastError || registration.lastError->code != error.code;
+    registration.lastError = error;
+    registration.cause = waits ? Registration::Cause::Permanent : Registration::Cause::Refused;
+    if (isNews && waits) {
+        logWaiting(registration);
+    } else if (isNews) {
         qCWarning(logRegistry).noquote()
             << tr("%1 is not registered yet, and is waiting for etcd. %2")
                    .arg(registration.service.name, error.message());
     }
-    registration.lastError = error;
-    registration.cause = Registration::Cause::Refused;
 
     const auto longest = 250ms * (1 << std::min(join.failures++, 3));
     const auto pause = longest - longest * QRandomGenerator::global()->bounded(25) / 100;

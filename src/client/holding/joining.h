@@ -12,10 +12,7 @@
 namespace EtcdRegistry {
 
 /// Whether a write of `value` that was refused because of `found` is skipped, instead of failing.
-inline bool isSkipped(const Service &service, const QByteArray &value, const Instance &found)
-{
-    return service.restores && (service.whenThere == WhenThere::Replace || found.document == value);
-}
+bool isSkipped(const Service &service, const QByteArray &value, const Instance &found);
 
 /// What a join does after an error that may pass, such as an etcd that has not started yet.
 enum class WhenUnavailable { Fail, Retry };
@@ -30,7 +27,7 @@ public:
 
     /// Returns the registration once its key is written, or the error. Until then the registration
     /// is held already, in the state Joining, and may be left. While it is retried, it has a
-    /// `lastError`.
+    /// `lastError`. A join that waits at a permanent entry is retried too.
     QFuture<Result<Registration>> join(const Service &given, WhenUnavailable whenUnavailable);
     void close(); ///< cancels joins that wait for their turn or for a retry
 
@@ -48,6 +45,7 @@ private:
     };
 
     void next();
+    QFuture<Result<void>> putUnlessWaiting(qint64 id);
     QFuture<Result<void>> put(qint64 id);
     bool retry(Waiting &join, const Error &error);
     void abandonWrite(HeldRegistration &held);

@@ -20,6 +20,14 @@ constexpr auto slept = 3s; ///< a review that is so late shows that the machine 
 /// and applies nothing else meanwhile. A thousand keys on one lease stall the whole cluster.
 constexpr qsizetype maxKeysPerAuthenticatedLease = 50;
 
+void logWaiting(const Registration &registration)
+{
+    qCWarning(logRegistry).noquote()
+        << KeepAlive::tr("%1 is not registered. %2 To replace it, set Service::whenThere to "
+                         "WhenThere::TakeOver.")
+               .arg(registration.service.name, causeText(registration));
+}
+
 KeepAlive::KeepAlive(Connection &connection, HeldTable &table)
     : m_connection(connection)
     , m_table(table)
@@ -163,15 +171,27 @@ void KeepAlive::found(const QString &key, const Written &written)
     Registration &registration = held->registration;
     const bool yields =
         written.refused && (registration.service.restores || registration.service.yieldsToOwner);
+    const bool wasWaiting = registration.cause == Cause::Permanent;
     if (const std::optional<Entry> &entry = written.found) {
-        registration.contested |=
-            !yields && registration.found && registration.found->modRevision != entry->modRevision;
+        registration.contested |= !written.refused && !wasWaiting && registration.found
+                                  && registration.found->modRevision != entry->modRevision;
         registration.found = std::make_shared<const Instance>(
             layoutOf(m_connection.text())
                 .decode(*entry, m_connection.cluster().api, Instance::Clock::now()));
     }
-    if (!written.refused)
-        registration.takenLease = written.takenLease;
+    if (!written.refused) {
+        registration.takenLease = written.takenLease();
+        if (written.displaced && mustGiveBack(registration.service, m_connection.text()))
+            held->formerOwners.add(*written.displaced);
+    } else if (!yields && !written.found->hasTtl
+               && registration.service.whenTaken == Service::WhenTaken::Rejoin) {
+        held->happen(RegistrationEvent::KeyGone, Cause::KeyGone);
+        if (registration.state == State::Rejoining) {
+            registration.cause = Cause::Permanent;
+            if (!wasWaiting)
+                logWaiting(registration);
+        }
+    }
     const qint64 id = registration.id;
     const bool isLetGo = yields && held->happen(RegistrationEvent::LetGo, Cause::KeyGone);
     if (isLetGo)
@@ -193,6 +213,8 @@ void KeepAlive::keysGone(const QStringList &keys, Cause cause)
                           && cause == Cause::KeyGone; // else nobody took this very key
         if (!held->happen(lets ? RegistrationEvent::LetGo : RegistrationEvent::KeyGone, cause))
             continue;
+        if (cause == Cause::KeyGone)
+            held->formerOwners.noteKeyGone();
         news.append(held->registration);
         if (lets)
             letGo.append(held->registration.id);

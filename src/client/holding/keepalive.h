@@ -16,6 +16,19 @@ inline WriteMode heldMode(const Service &service)
     return service.restores ? WriteMode::Restore : WriteMode::Join;
 }
 
+/// What a heartbeat knows of the registration's key before its first write.
+inline Kept unwritten(const Registration &registration)
+{
+    const Service &service = registration.service;
+    return {.value = registration.document,
+            .revision = service.abandonedRevision,
+            .mode = heldMode(service),
+            .yields = service.yieldsToOwner,
+            .takesOver = service.whenThere == WhenThere::TakeOver};
+}
+
+void logWaiting(const Registration &registration); ///< see Registration::Cause::Permanent
+
 /// Keeps the held registrations alive: gives each one its heartbeat, and writes into the table what
 /// the heartbeats report, and what they cannot report: that no beat was sent in time.
 class KeepAlive : public QObject

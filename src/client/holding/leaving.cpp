@@ -20,6 +20,10 @@ struct Leaving::Leave
     QList<QFuture<void>> underWay{}; ///< writes of the key
     QList<Lease> leases{};           ///< the key is on one of them; none: it was never written
     Applied writes = Applied::Once;  ///< whether an earlier write may still come late
+    FormerOwners formerOwners{};
+    bool hasExpired = false;
+    bool isQuiet = true; ///< no request of ours can have changed the key since `kept`
+    bool isGivenBack = false;
 };
 
 Leaving::Leaving(Connection &connection, HeldTable &table, KeepAlive &keepAlive,
@@ -64,7 +68,7 @@ Leaving::Ended Leaving::leave(const QList<qint64> &ids)
         const bool isLast = heartbeat && heartbeat->isEmpty() && heartbeat->lease().id != 0;
         const bool onOneLease = std::ranges::all_of(
             leaves, [](const Leave &leave) { return leave.leases.size() == 1; });
-        ends.append(isLast && onOneLease ? revoke(leaves) : remove(leaves));
+        ends.append(giveBackAndDelete(leaves, isLast && onOneLease));
     }
     return together(ends, this);
 }
@@ -81,6 +85,9 @@ Leaving::Leave Leaving::begin(HeldRegistration &held)
     leave.underWay = heartbeat.writesUnderWay(key);
     if (heartbeat.isUncertain(key))
         leave.writes = Applied::MaybeAgain;
+    leave.formerOwners = held.formerOwners;
+    leave.hasExpired = heartbeat.expires() < Heartbeat::Clock::now();
+    leave.isQuiet = !heartbeat.isBeating() && !heartbeat.isUncertain(key);
     if (heartbeat.hasLease())
         leave.leases.append(heartbeat.lease());
     if (const auto former = heartbeat.formerLease(); former && *former != heartbeat.lease())
@@ -89,6 +96,32 @@ Leaving::Leave Leaving::begin(HeldRegistration &held)
         leave.leases.append(held.former->lease());
     m_keepAlive.release(held);
     return leave;
+}
+
+Leaving::Ended Leaving::giveBackAndDelete(const QList<Leave> &leaves, bool mayRevoke)
+{
+    if (std::ranges::all_of(leaves, &FormerOwners::isEmpty, &Leave::formerOwners))
+        return mayRevoke ? revoke(leaves) : remove(leaves);
+    QList<QFuture<Result<bool>>> returns;
+    for (const Leave &leave : leaves) {
+        returns += whenAll(leave.underWay, this) | then(this, [this, leave] {
+                       return leave.formerOwners.giveBack(
+                           m_connection.store(),
+                           {leave.kept, leave.leases, leave.hasExpired, leave.isQuiet});
+                   });
+    }
+    return whenAll(returns, this) | then(this, [=, this](const QList<Result<bool>> &done) {
+               QList<Ended> ends;
+               QList<Leave> rest;
+               for (qsizetype i = 0; i < leaves.size(); ++i) {
+                   if (done[i])
+                       rest.emplaceBack(leaves[i]).isGivenBack = *done[i];
+                   else
+                       ends += ready(ended({leaves[i]}, done[i].error()));
+               }
+               ends += mayRevoke && ends.isEmpty() ? revoke(rest) : remove(rest);
+               return together(ends, this);
+           });
 }
 
 /// Revokes the one lease that all these keys are on.
@@ -121,7 +154,7 @@ Leaving::Ended Leaving::remove(const QList<Leave> &leaves)
 /// Deletes the key, unless another client has replaced it.
 Leaving::Ended Leaving::remove(const Leave &leave)
 {
-    if (leave.leases.isEmpty())
+    if (leave.leases.isEmpty() || leave.isGivenBack)
         return m_connection.transport().later(ended({leave}, {}));
     QList<QFuture<Result<bool>>> removals;
     for (const Lease &lease : leave.leases)
@@ -145,19 +178,23 @@ QList<Registration> Leaving::ended(const QList<Leave> &leaves, const Result<void
         if (!held)
             continue;
         Registration &registration = held->registration;
-        if (!result) {
+        const bool isDone = result || leave.isGivenBack;
+        if (!isDone) {
             registration.lastError =
                 withDeniedKeys(result.error(), m_connection.text(), registration.service.nameSpace,
                                registration.service.name);
         }
-        held->happen(result ? RegistrationEvent::Removed : RegistrationEvent::NotRemoved,
-                     result ? Cause::Asked : Cause::Refused);
-        if (!leave.leases.isEmpty() && (!result || leave.writes == Applied::MaybeAgain))
+        held->happen(isDone ? RegistrationEvent::Removed : RegistrationEvent::NotRemoved,
+                     leave.isGivenBack ? Cause::GivenBack
+                     : isDone          ? Cause::Asked
+                                       : Cause::Refused);
+        if (!leave.leases.isEmpty() && !leave.isGivenBack
+            && (!result || leave.writes == Applied::MaybeAgain))
             m_lateWrites.expect(m_connection.store(), registration, leave.kept,
                                 leave.leases.first());
         ended.append(registration);
         ids.append(leave.id);
-        if (!result && m_isShuttingDown)
+        if (!isDone && m_isShuttingDown)
             m_notLeft.append(registration);
     }
     if (!ended.isEmpty())

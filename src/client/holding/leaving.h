@@ -9,7 +9,8 @@
 namespace EtcdRegistry {
 
 /// Leaves registrations: ends their beats, and deletes their keys unless other clients replaced
-/// them. They are no longer held then, even if a key could not be deleted: it expires.
+/// them or get them back (see FormerOwners). They are no longer held then, even if a key could not
+/// be deleted: it expires.
 class Leaving : public QObject
 {
     Q_OBJECT
@@ -31,6 +32,7 @@ private:
     struct Leave;
 
     Leave begin(HeldRegistration &held);
+    Ended giveBackAndDelete(const QList<Leave> &leaves, bool mayRevoke);
     Ended revoke(const QList<Leave> &leaves);
     Ended remove(const QList<Leave> &leaves);
     Ended remove(const Leave &leave);

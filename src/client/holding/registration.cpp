@@ -22,6 +22,7 @@ QString causeText(const Registration &registration)
     switch (registration.cause) {
     case Registration::Cause::Asked:
     case Registration::Cause::Beat:
+    case Registration::Cause::GivenBack:
         return {};
     case Registration::Cause::BeatFailed:
         if (registration.lastError
@@ -43,6 +44,12 @@ QString causeText(const Registration &registration)
         return RegistrationText::tr("Its v2 directory expired or was deleted.");
     case Registration::Cause::LeaseGone:
         return RegistrationText::tr("Its lease was revoked by another client.");
+    case Registration::Cause::Permanent:
+        return registration.found && registration.found->modRevision == 0
+                   ? RegistrationText::tr("Its key exists, and read permission is needed to see "
+                                          "who owns it. Waiting until the key has gone.")
+                   : RegistrationText::tr("Its key is a permanent entry, which stays as it is. "
+                                          "Waiting until that entry is deleted.");
     }
     Q_UNREACHABLE();
 }

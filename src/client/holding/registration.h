@@ -38,6 +38,10 @@ struct Registration
         LeaseGone,     ///< v3: its lease was revoked by somebody else
         DirectoryGone, ///< v2: the directory of its key has expired, or was deleted
         Refused,       ///< joining or leaving failed: see lastError
+        /// It waits, as Joining or Rejoining, because its key is a permanent entry (`found`).
+        /// Since 2.0.0.
+        Permanent,
+        GivenBack, ///< it was left, and its former owner has the key again. Since 2.0.0.
     };
 
     qint64 id = 0; ///< unique within the Registry, never used again

@@ -30,9 +30,11 @@ struct Service
     bool ownLease = false; ///< v3: never share a lease with other services
     /// What to do if somebody else deletes or replaces the key: put it again, or hold it no longer.
     enum class WhenTaken { Rejoin, LetGo } whenTaken = WhenTaken::Rejoin;
-    /// What to do if the key is there already with another document: take it over, or fail to join
-    /// (Error::Code::Taken, Registration::found). A key with the same document counts as our own
-    /// from before.
+    /// What to do if the key exists (Registration::found). Only TakeOver destroys what would not
+    /// come back. Otherwise a permanent entry stays as it is, and Registry::join() waits until it
+    /// has gone. If the layout's clients do not re-register, Registry::write() refuses a key on
+    /// another client's lease, and leaving gives the key back if its former owner has renewed it
+    /// meanwhile. Without read permission, every existing key counts as permanent.
     WhenThere whenThere = WhenThere::Replace;
     /// The registry that keeps it, on the cluster of the connection: see ConnectionString. Empty:
     /// the connection's own.
@@ -43,9 +45,10 @@ struct Service
     /// Empty: key and value are made of the rest.
     QString key;
     bool isPermanent = false; ///< Registry::write() gives it no TTL; join() ignores this
-    /// Leaves an existing key to its owner, and never gives a permanent key a TTL. That is not an
-    /// error: Registry::join() returns a registration that is not held and has `found`, and
-    /// Registry::write() sets `skipped`. A held key is given up when another owner registers it.
+    /// Leaves an existing key to its owner; WhenThere::TakeOver replaces only a permanent one. That
+    /// is not an error: Registry::join() returns a registration that is not held and has `found`,
+    /// and Registry::write() sets `skipped`. A held key is given up when another owner registers
+    /// it.
     bool restores = false;
     /// With `restores`: join() takes over a key that still has this modRevision, because the caller
     /// has found that its owner is gone.

@@ -145,7 +145,7 @@ void Commands::join(JoinDialog *dialog, const QList<Service> &services, bool tak
     for (Service &service : asked)
         service.whenThere = WhenThere::Refuse;
     if (takeOver) // the user was asked about this one only
-        asked.first().whenThere = WhenThere::Replace;
+        asked.first().whenThere = WhenThere::TakeOver;
     const RegistryId registry = dialog->registry();
     const Batch *batch = m_session.model().join(
         asked, registry,

@@ -81,7 +81,7 @@ public:
     /// Why the registry (null: the connection's own) can't be changed, for the user; empty: it can.
     QString writeRefusal(RegistryId registry = {}) const;
     QString layoutRefusal(RegistryId registry = {}) const; ///< the same by its layout alone
-    /// Only WhenThere::Replace takes another client's key; see Service::yieldsToOwner.
+    /// With WhenThere::Refuse, no other client's key is taken; see Service::yieldsToOwner.
     Batch *join(QList<Service> services, RegistryId registry = {},
                 Upkeep upkeep = Upkeep::Heartbeats, Consent consent = Consent::Ordinary);
     /// Deregisters those instances that are our registrations, and deletes the others by

@@ -121,7 +121,7 @@ Batch *RegistryModel::join(QList<Service> services, RegistryId registry, Upkeep 
             !allowed)
             return ready(allowed);
         const std::optional<Row> owner =
-            services[i].whenThere == WhenThere::Replace
+            services[i].whenThere != WhenThere::Refuse
                 ? row(plannedInstance(services[i], isOwn ? m_registries.own() : registry))
                 : std::nullopt;
         const EpochMs sent = QDateTime::currentMSecsSinceEpoch();
