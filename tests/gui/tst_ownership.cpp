@@ -375,7 +375,7 @@ private Q_SLOTS:
         service.heartbeat = quitsAtOnce ? 300s : 200ms;
         QVERIFY(!outcomeOf(model().join({service})));
         Cli command({u"-e"_s, connection(), u"join"_s, u"orders"_s, u"-h127.7.0.1"_s, u"-p6102"_s,
-                     u"--no-ttl"_s, u"--field"_s, field});
+                     u"--no-ttl"_s, u"--take-over"_s, u"--field"_s, field});
         QCOMPARE(command.run().status(), 0);
         const std::optional<QByteArray> permanent = m_etcd->get(m_api, key.key);
         QVERIFY(permanent);
@@ -438,10 +438,17 @@ private Q_SLOTS:
         QCOMPARE(status(), u"0"_s);
     }
 
+    void takeOverIsAskedFor_data()
+    {
+        QTest::addColumn<int>("ttl");
+        QTest::newRow("with a TTL") << 600;
+        QTest::newRow("permanent") << 0;
+    }
     void takeOverIsAskedFor()
     {
+        QFETCH(int, ttl);
         const Instance key = ownersKey();
-        QVERIFY(m_etcd->put(m_api, key.key, key.document, 600));
+        QVERIFY(m_etcd->put(m_api, key.key, key.document, ttl));
         QTRY_VERIFY(model().row(key));
         m_window->tabs()->currentPage()->commands()->join(orders());
         const QPointer dialog = child<JoinDialog>(*m_window, {});

@@ -403,7 +403,10 @@ void TestUndo::asksBeforeItRemovesAMinimum()
 
 void TestUndo::neverDeletesAKeyThatWasTakenOver()
 {
-    const Service service{.name = u"cart"_s, .hostname = u"127.0.0.1"_s, .port = 80};
+    const Service service{.name = u"cart"_s,
+                          .hostname = u"127.0.0.1"_s,
+                          .port = 80,
+                          .whenThere = WhenThere::TakeOver};
     const Layout::Record record = nativeLayout().encode(service).value();
     QVERIFY(RawKeys::put(m_etcd, record.key.toUtf8(), record.value));
     QVERIFY(m_window->open(m_etcd.connectionString(u"?layout=native"_s)));

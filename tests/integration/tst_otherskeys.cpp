@@ -197,7 +197,7 @@ void TestOthersKeys::everyWriter_data()
     QTest::addColumn<Before>("before");
     const std::array writers{"join", "import", "apply", "library"};
     const std::array befores{"absent", "permanent", "equal", "renewing", "crashed"};
-    for (const QByteArray wire : {"grpc", "gateway", "v2"}) {
+    for (const QByteArray &wire : QByteArrayList{"grpc", "gateway", "v2"}) {
         const QString options =
             wire == "v2" ? u"?api=v2"_s : "?api=v3&wire="_L1 + QLatin1String(wire);
         if (!ConnectionString::parse("host"_L1 + options))
