@@ -51,6 +51,7 @@ set(long_tst_feedwriter MOVED equalsTheStoreAfterWritesInAnyOrder)
 set(long_tst_failover MOVED noMajority)
 set(long_tst_live MOVED followsManyBeatsByListings survivesItsNodes tellsThatTheMajorityIsAway
     looksThroughAProxyThatBuffers comesBackAfterAHang)
+set(long_tst_passwords MOVED commandsAtEveryServer)
 set(long_tst_problems MOVED incidentOnTheReferenceCluster)
 set(long_tst_referencecli MOVED instancesStopAndRestart)
 set(long_tst_secure MOVED takesEd25519Keys certificatesThatDoNotFit livesOverTls livesWithALogin)

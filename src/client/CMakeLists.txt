@@ -45,6 +45,7 @@ etcd_registry_library(client
         http/attempt.cpp http/attempt.h
         http/brokenconnection.cpp http/brokenconnection.h
         http/channels.cpp http/channels.h
+        http/credentialgate.cpp http/credentialgate.h
         http/crypto.cpp http/crypto.h
         http/dialedsocket.h
         http/dialer.cpp http/dialer.h
@@ -65,6 +66,7 @@ etcd_registry_library(client
         http/nodepings.cpp http/nodepings.h
         http/operation.h
         http/pem.cpp http/pem.h
+        http/probingexchange.cpp http/probingexchange.h
         http/replyexchange.cpp http/replyexchange.h
         http/route.cpp http/route.h
         http/sshtunnel.cpp http/portforward.cpp

@@ -58,6 +58,7 @@ etcd_registry_tests(integration
         secure
         stress
         wrongnodes
+        passwords
         ${optional}
         authenticatednodes
         cliguards

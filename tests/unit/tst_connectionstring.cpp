@@ -288,6 +288,13 @@ void TestConnectionString::bad_data()
     row("a?kubecontext=c&kubenamespace=-A&kubetarget=svc/e", "Set kubenamespace");
     row("a?kubecontext=c&kubenamespace=n&kubetarget=--help", "Set kubetarget");
     row("a?kubecontext=c&kubenamespace=n&kubetarget=pod/a%20-v", "Set kubetarget");
+    for (const char *option :
+         {"tls=true", "TLS", "ssl=1", "secure=yes", "sslmode=require", "useSSL=true",
+          "insecure-skip-tls-verify=true", "verify=full", "encrypt=1", "https=1", "scheme=https",
+          "root_ca=x", "plaintext=false"})
+        row(QByteArray("a:2379?").append(option).constData(), "write https://");
+    row("unix:///run/a?tls=1", "Unknown option");
+    row("srv://example.com?tls=1", "only https nodes");
     row("a?kube-context=c", "Unknown option");
     row("a?kubecontext=c&kubenamespace=n&kubetarget=svc/e&kubeconfig=f", "Unknown option");
     row("a,b?kubecontext=c&kubenamespace=n&kubetarget=svc/e", "one host");

@@ -7,6 +7,7 @@
 #include "http/grpc.h"
 #include "http/transport.h"
 #include "http2server.h"
+#include "registry.h"
 #include "testclock.h"
 #include "testmain.h"
 
@@ -32,6 +33,7 @@ private Q_SLOTS:
     void carriesLargeMessages();
     void takesAnAnswerInPieces();
     void sendsALoginToOursOnly();
+    void sendsNoPasswordToAnotherGrpcServer();
     void sendsAgainWhatWasNotRead_data();
     void sendsAgainWhatWasNotRead();
     void tellsEtcdsError();
@@ -127,6 +129,25 @@ void TestGrpcNodes::sendsALoginToOursOnly()
     QCOMPARE(node.calls().last().headers.value("token"), "token");
 }
 
+/// This server decodes the headers, which HPACK hides from a relay. The proxy's password would be
+/// in one of them.
+void TestGrpcNodes::sendsNoPasswordToAnotherGrpcServer()
+{
+    FakeServer proxy;
+    proxy.on("", FakeServer::reply(401, "", "text/html", "WWW-Authenticate: Basic realm=x\r\n"));
+    for (const QList<QUrl> &others : {QList<QUrl>(), QList{proxy.url()}}) {
+        Http2Server stranger;
+        stranger.answer({{.grpcStatus = "16", .grpcMessage = "unauthenticated"}});
+        ConnectionString text = at(others + QList{stranger.url()});
+        text.user = u"ops"_s;
+        text.credentials = std::make_shared<KnownSecrets>(u"hunter2"_s);
+        QVERIFY(!await(Registry(text).list()));
+        QVERIFY(!stranger.calls().isEmpty());
+        for (const Http2Server::Call &call : stranger.calls())
+            QVERIFY(!call.headers.contains("authorization") && !call.body.contains("hunter2"));
+    }
+}
+
 void TestGrpcNodes::sendsAgainWhatWasNotRead_data()
 {
     QTest::addColumn<Http2Server::Answer>("answer");
@@ -165,7 +186,8 @@ void TestGrpcNodes::tellsEtcdsError()
 void TestGrpcNodes::renewsAnOutdatedToken()
 {
     Http2Server node;
-    node.answer({{.grpcStatus = "2", .grpcMessage = "auth: revision in header is old"},
+    node.answer({{.grpcStatus = "3", .grpcMessage = "etcdserver: user name is empty"}, // the probe
+                 {.grpcStatus = "2", .grpcMessage = "auth: revision in header is old"},
                  good(Message(ApiV3::Authenticate::token, u"new"_s).protobuf())});
     ConnectionString connection = at({node.url()}, u"timeout=30000"_s);
     connection.user = u"ops"_s;

@@ -23,6 +23,7 @@ class TestProfiles : public QObject
 private Q_SLOTS:
     void savesAndFinds();
     void keepsNoPassword();
+    void readsAnIgnoredTlsOptionAsHttps();
     void refusesTheSameName();
     void leavesOddFilesAlone_data();
     void leavesOddFilesAlone();
@@ -87,6 +88,14 @@ void TestProfiles::keepsNoPassword()
     QCOMPARE(profiles.find(u"a"_s)->connection, u"http://ops@b:1"_s);
     QCOMPARE(profiles.save(shop()), QString());
     QVERIFY(!content().contains("hunter2"));
+}
+
+void TestProfiles::readsAnIgnoredTlsOptionAsHttps()
+{
+    write(R"({"version":1,"profiles":[{"name":"a","connection":"ops@b:1?tls=true&readonly"}]})");
+    Profiles profiles(file());
+    QCOMPARE(profiles.load(), QString());
+    QCOMPARE(profiles.find(u"a"_s)->connection, u"https://ops@b:1?readonly=true"_s);
 }
 
 void TestProfiles::refusesTheSameName()

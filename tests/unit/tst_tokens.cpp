@@ -23,6 +23,7 @@ struct Client
     {
         transport.setClassifier(etcdClassifier());
         transport.setAuthorization(Api::V3, "old");
+        node.on("/version", FakeServer::reply(200, R"({"etcdserver":"3.4.16"})"));
         node.on(loginPath, FakeServer::reply(200, R"({"header":{},"token":"new"})"));
     }
 

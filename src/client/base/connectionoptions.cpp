@@ -88,11 +88,26 @@ private:
         static const QRegularExpression certificate(
             uR"(^\W*(tls|ssl)?[-_]?(ca|cert|ca[-_]?cert)([-_]?file)?\s*$)"_s,
             QRegularExpression::CaseInsensitiveOption);
+        static const QRegularExpression tlsName(
+            uR"(tls|ssl|secur|https|crypt|cert|verif|plain[-_]?text|x509)"
+            uR"(|trust|key[-_.]?(file|store)|(?<![a-z])(ca(file|path)?|root_?cas?|sni|pem|tsl)(?![a-z]))"_s,
+            QRegularExpression::CaseInsensitiveOption);
+        static const QRegularExpression tlsValue(uR"(^\s*(m?tls|ssl|https|grpcs|etcds)\W*$)"_s,
+                                                 QRegularExpression::CaseInsensitiveOption);
         for (auto option = m_unknown.cbegin(); option != m_unknown.cend(); ++option) {
             const bool isEncrypted = m_result.requiresTls() || usesTls(m_result.endpoints.value(0));
+            const QString name = option.key().normalized(QString::NormalizationForm_KC);
             if (!isEncrypted && option.key().contains(certificate))
                 return fail(
                     tr("Unknown option %1: use ca, cert and key for TLS.").arg(option.key()));
+            if (!isEncrypted && (name.contains(tlsName) || option.value().contains(tlsValue))) {
+                return fail((m_result.discovery.isEmpty()
+                                 ? tr("Unknown option %1: for TLS, write https:// before the host. "
+                                      "Otherwise remove the option.")
+                                 : tr("Unknown option %1: to use only https nodes, set ca or "
+                                      "servername. Otherwise remove the option."))
+                                .arg(option.key()));
+            }
             if (resemblesReadOnly(option.key()) || resemblesReadOnly(option.value()))
                 m_suggestsReadOnly = true;
             else

@@ -69,13 +69,6 @@ bool Members::mayHaveToken(const QUrl &endpoint) const
            || m_spares.contains(endpoint);
 }
 
-/// For a request outside v3, whose credentials are the password itself.
-HttpRequest Members::to(const QUrl &endpoint, HttpRequest request) const
-{
-    request.withLogin = isKnown(endpoint);
-    return request;
-}
-
 QFuture<Result<HttpReply>> Members::askV3(const QUrl &endpoint, const HttpRequest &request)
 {
     CallsV3 *calls = m_connection.calls();
@@ -156,7 +149,7 @@ QFuture<QList<bool>> Members::verify(const QList<Member> &members)
 QFuture<Node> Members::askVersion(const QUrl &endpoint)
 {
     const auto sent = BootClock::now();
-    return m_transport.ask(endpoint, to(endpoint, {.path = "/version"}))
+    return m_transport.ask(endpoint, {.path = "/version", .withLogin = false})
            | then(this, [=, this](const Result<HttpReply> &reply) {
                  Node node{.endpoint = endpoint, .asked = true};
                  node.reachable = reply && reply->status == 200;
@@ -245,7 +238,8 @@ QFuture<Node> Members::askHealth(const Node &node)
 
 QFuture<Node> Members::askV2(const Node &node)
 {
-    return m_transport.ask(node.endpoint, to(node.endpoint, {.path = "/v2/members"}))
+    return m_transport.ask(node.endpoint,
+                           {.path = "/v2/members", .withLogin = isKnown(node.endpoint)})
            | then(this, [node = node](const Result<HttpReply> &reply) mutable {
                  if (reply)
                      node.servesV2 = isServed(*reply);

@@ -64,7 +64,6 @@ private:
     QFuture<QList<bool>> verify(const QList<Member> &members);
     bool isKnown(const QUrl &endpoint) const;
     bool mayHaveToken(const QUrl &endpoint) const;
-    HttpRequest to(const QUrl &endpoint, HttpRequest request) const;
     QFuture<Node> askVersion(const QUrl &endpoint);
     QFuture<Node> askStatus(const Node &node);
     QFuture<Node> askWithoutLogin(const Node &node);

@@ -104,9 +104,9 @@ QFuture<Result<HttpReply>> SharedConnection::askVersion()
         return m_transport.send(request);
     };
     return m_transport.send(request) | then(this, [=, this](const Result<HttpReply> &reply) {
-               const bool isChallenged =
-                   !reply && reply.error().httpStatus == 401 && !m_text.user.isEmpty();
-               return isChallenged ? basicAuthorization() | then(this, askAgain) : ready(reply);
+               return !reply && m_transport.hasChallenge()
+                          ? basicAuthorization() | then(this, askAgain)
+                          : ready(reply);
            });
 }
 
@@ -375,7 +375,7 @@ Cluster SharedConnection::useV3()
         m_pastBudget = std::make_unique<PastBudget>(*m_v3);
     }
     if (!m_v2)
-        m_transport.setAuthorization(Api::V2, {}); // or each ping would carry the password
+        m_transport.setAuthorization(Api::V2, {}); // or each poll would carry the password
     if (!m_v2 || m_transport.v2State() == Transport::V2State::TurnedOff)
         m_transport.setIdentification(ApiV3::requestOf(ApiV3::memberList, {}, m_gatewayPath));
     return {Api::V3, m_version};

@@ -297,7 +297,26 @@ NodeVerdict verdictOf(const HttpRequest &request, const HttpReply &reply)
         error.code = Error::Code::NotServed;
     else if (!cannotNow && error.code != Error::Code::NotServed)
         error.code = Error::Code::Protocol;
+    if (reply.status == 401 && !reply.asksForBasic)
+        error.detail = QCoreApplication::translate("Error", "it offers no basic authentication");
     return {error};
+}
+
+/// Stricter than verdictOf(), which accepts any gRPC server's refusal.
+static bool provesEtcd(const HttpRequest &request, const HttpReply &reply)
+{
+    if (reply.status < 300) {
+        const NodeVerdict verdict = verdictOf(request, reply);
+        const bool isVersion = request.path == "/version" && !reply.grpcStatus;
+        return !verdict.failure && (verdict.clusterId != 0 || isVersion);
+    }
+    const Error error = errorFromReply(reply);
+    // Some versions pass on the errors of etcd's package auth unchanged.
+    return reply.clusterId != 0
+           || (error.etcdCode != 0
+               && (error.detail.contains("etcdserver: "_L1) || isOutdatedToken(error.detail)
+                   || error.detail == "auth: user name is empty"_L1
+                   || error.detail == "auth: permission denied"_L1));
 }
 
 bool maySpeakGrpcOnly(const Error &error)
@@ -311,7 +330,10 @@ bool maySpeakGrpcOnly(const Error &error)
 
 Classifier etcdClassifier()
 {
-    return {.verdictOf = &verdictOf, .errorOf = &errorFromReply};
+    return {.verdictOf = &verdictOf,
+            .errorOf = &errorFromReply,
+            .provesEtcd = &provesEtcd,
+            .grpcProbe = ApiV3::status.grpc};
 }
 
 } // namespace EtcdRegistry

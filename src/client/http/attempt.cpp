@@ -6,6 +6,7 @@
 
 #include <QCoreApplication>
 #include <QPointer>
+#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -13,6 +14,15 @@ using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
 namespace EtcdRegistry {
+
+/// The header lists challenges and their parameters, which may quote anything.
+static bool offersBasicScheme(const QByteArray &wwwAuthenticate)
+{
+    static const QRegularExpression quoted(uR"("(?:[^"\\]|\\.)*+"?)"_s);
+    static const QRegularExpression basic(uR"((^|,)\s*basic(\s++(?!=)|,|$))"_s,
+                                          QRegularExpression::CaseInsensitiveOption);
+    return QString::fromLatin1(wwwAuthenticate).remove(quoted).contains(basic);
+}
 
 Attempt::Attempt(Send send, const QUrl &endpoint, std::chrono::milliseconds timeout, Done done,
                  QObject *parent)
@@ -185,6 +195,8 @@ Result<HttpReply> Attempt::outcome()
                     .date = m_exchange->header("date")};
     reply.uncertain = m_isUncertain;
     reply.raftIndex = m_exchange->header("x-raft-index").toLongLong();
+    reply.asksForBasic =
+        reply.status == 401 && offersBasicScheme(m_exchange->header("www-authenticate"));
     reply.grpcStatus = m_exchange->grpcStatus();
     if (reply.grpcStatus == 0)
         reply.body.remove(0, Grpc::prefixSize); // does not move the rest

@@ -4,6 +4,7 @@
 #include "base/log.h"
 #include "http/http1exchange.h"
 #include "http/http1request.h"
+#include "http/probingexchange.h"
 #include "http/replyexchange.h"
 
 #include <algorithm>
@@ -14,8 +15,10 @@ namespace EtcdRegistry {
 
 constexpr int inFlightPerTier = 5; ///< and one more for requests that have to end `within` a time
 
-Channels::Channels(const ConnectionString &connection)
-    : m_isReadOnly(connection.readOnly)
+Channels::Channels(const ConnectionString &connection, const Classifier &classifier)
+    : m_hasUser(!connection.user.isEmpty())
+    , m_gate(classifier)
+    , m_isReadOnly(connection.readOnly)
     , m_route(connection)
     , m_pathPrefix(QUrl::toPercentEncoding(connection.path, "/:"))
     , m_hosts(connection.possibleEndpoints())
@@ -60,9 +63,36 @@ static void appendHeader(HttpRequest &request, const QByteArray &line)
     request.header += request.header.isEmpty() ? line : QByteArray("\r\n" + line);
 }
 
+void Channels::observe(const QUrl &endpoint, const HttpRequest &request,
+                       const Result<HttpReply> &result)
+{
+    if (!result)
+        m_gate.noteFailure(endpoint);
+    else if (m_hasUser)
+        m_gate.observe(request, *result);
+}
+
+bool Channels::hasProxyPassword(const QUrl &endpoint) const
+{
+    return !m_proxyAuthorization.isEmpty() && m_hosts.contains(endpoint);
+}
+
+CredentialGate::Secret Channels::secretIn(const QUrl &endpoint, const HttpRequest &request) const
+{
+    using enum CredentialGate::Secret;
+    if (!m_hasUser)
+        return None;
+    if (request.effect == Effect::Login || hasProxyPassword(endpoint))
+        return Password;
+    if (!request.withLogin || authorization(request.api()).isEmpty())
+        return None;
+    return request.api() == Api::V2 ? Password : Token;
+}
+
 /// Adds the credentials, and what a reverse proxy at the endpoint needs. Addresses from the member
 /// list lead to etcd itself.
-Channels::Addressed Channels::addressed(const QUrl &endpoint, HttpRequest request) const
+Channels::Addressed Channels::addressed(const QUrl &endpoint, HttpRequest request,
+                                        bool isProbe) const
 {
     QByteArray login = request.withLogin ? authorization(request.api()) : QByteArray();
     const bool isProxied = !m_pathPrefix.isEmpty() || !m_proxyAuthorization.isEmpty();
@@ -71,7 +101,7 @@ Channels::Addressed Channels::addressed(const QUrl &endpoint, HttpRequest reques
     request.path.prepend(m_pathPrefix);
     if (request.api() == Api::V3)
         request.grpcMethod.prepend(m_pathPrefix);
-    if (!m_proxyAuthorization.isEmpty()) {
+    if (!m_proxyAuthorization.isEmpty() && !isProbe) {
         if (request.api() == Api::V3 && !login.isEmpty())
             appendHeader(request, "Grpc-Metadata-token: " + login);
         request.withLogin = true;
@@ -92,7 +122,36 @@ bool Channels::needsOwnClient(const QUrl &endpoint, const HttpRequest &request) 
 std::unique_ptr<Exchange> Channels::exchange(const QUrl &endpoint, const HttpRequest &request,
                                              std::optional<GrpcNodes::Kind> kind)
 {
-    auto [sent, login] = addressed(endpoint, request);
+    const CredentialGate::Secret secret = secretIn(endpoint, request);
+    // A reverse proxy's challenge is seen only in HTTP/1.1.
+    const auto isGrpc = [=, this, mayBeGrpc = !request.grpcMethod.isEmpty()] {
+        return mayBeGrpc && m_grpc.isTried(endpoint) && !hasProxyPassword(endpoint);
+    };
+    if (secret == CredentialGate::Secret::None || m_gate.admits(endpoint, secret, isGrpc()))
+        return transmit(endpoint, addressed(endpoint, request, false), kind);
+
+    const auto probe = [=, this] {
+        return transmit(endpoint, addressed(endpoint, m_gate.probe(isGrpc()), true),
+                        kind.value_or(GrpcNodes::Kind::Probe));
+    };
+    const auto judge = [=, this](const Result<HttpReply> &result) -> std::optional<Error> {
+        if (result)
+            m_gate.observe(m_gate.probe(false), *result);
+        if (m_gate.admits(endpoint, secret, isGrpc()))
+            return {};
+        if (request.api() == Api::V3 && !isGrpc()) // see GrpcNodes::watchFallback()
+            m_grpc.tryAgain(endpoint);
+        return m_gate.refusal(endpoint, result);
+    };
+    return std::make_unique<ProbingExchange>(endpoint, probe, judge, [=, this] {
+        return transmit(endpoint, addressed(endpoint, request, false), kind);
+    });
+}
+
+std::unique_ptr<Exchange> Channels::transmit(const QUrl &endpoint, const Addressed &addressed,
+                                             std::optional<GrpcNodes::Kind> kind)
+{
+    const auto &[sent, login] = addressed;
     if (!sent.grpcMethod.isEmpty() && m_grpc.isTried(endpoint)) {
         return kind ? m_grpc.call(endpoint, sent, login, *kind)
                     : m_grpc.stream(endpoint, sent, login);

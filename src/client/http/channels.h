@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "http/credentialgate.h"
 #include "http/grpcnodes.h"
 #include "http/http.h"
 #include "http/idlesockets.h"
@@ -22,6 +23,9 @@ class Exchange;
 /// The open connections to the nodes, through which all requests leave: by gRPC to nodes that speak
 /// it, else through QNetworkAccessManager. needsOwnClient() has the exceptions. Knows which node
 /// has a free connection; whom to ask is Transport's to decide. Lives in the thread that made it.
+///
+/// A request with credentials leaves only for an endpoint that the CredentialGate admits. Any other
+/// is probed first, and the request fails unless that admits it.
 class Channels
 {
 public:
@@ -32,7 +36,8 @@ public:
     /// core.
     static constexpr qsizetype maxManagedRegistrations = 500;
 
-    explicit Channels(const ConnectionString &connection);
+    /// The classifier must outlive this object.
+    Channels(const ConnectionString &connection, const Classifier &classifier);
 
     /// Why the request must not leave: a file of certificates is unusable, or the connection is
     /// read-only.
@@ -41,6 +46,9 @@ public:
     const Route &route() const { return m_route; }
     GrpcNodes &grpc() { return m_grpc; }
     const GrpcNodes &grpc() const { return m_grpc; }
+    CredentialGate &gate() { return m_gate; }
+    /// Shows the gate what a request has led to, which saves it probes.
+    void observe(const QUrl &endpoint, const HttpRequest &request, const Result<HttpReply> &result);
 
     /// What requests that carry the login have in their Authorization header.
     void setAuthorization(Api api, const QByteArray &value) { m_authorizations[api] = value; }
@@ -87,11 +95,17 @@ private:
         BootClock::time_point paidUntil{};
     };
 
-    Addressed addressed(const QUrl &endpoint, HttpRequest request) const;
+    bool hasProxyPassword(const QUrl &endpoint) const;
+    CredentialGate::Secret secretIn(const QUrl &endpoint, const HttpRequest &request) const;
+    Addressed addressed(const QUrl &endpoint, HttpRequest request, bool isProbe) const;
     bool needsOwnClient(const QUrl &endpoint, const HttpRequest &request) const;
     std::unique_ptr<Exchange> exchange(const QUrl &endpoint, const HttpRequest &request,
                                        std::optional<GrpcNodes::Kind> kind);
+    std::unique_ptr<Exchange> transmit(const QUrl &endpoint, const Addressed &addressed,
+                                       std::optional<GrpcNodes::Kind> kind);
 
+    const bool m_hasUser; ///< else there are no credentials
+    CredentialGate m_gate;
     bool m_isReadOnly;
     Route m_route;
     QByteArray m_pathPrefix;

@@ -83,6 +83,7 @@ struct HttpReply
     qsizetype requestSize = 0; ///< bytes of the request's body
     QString nameSpace{};       ///< of the connection
     qint64 raftIndex = 0;      ///< X-Raft-Index (v2); 0: none
+    bool asksForBasic = false; ///< 401, with a challenge for basic authentication
 };
 
 /// What an answer tells about the node that gave it.
@@ -100,6 +101,9 @@ struct Classifier
 {
     std::function<NodeVerdict(const HttpRequest &, const HttpReply &)> verdictOf;
     std::function<Error(const HttpReply &)> errorOf; ///< the error in an answer that is no success
+    /// Whether the response has something that only etcd sends. Null: none has.
+    std::function<bool(const HttpRequest &, const HttpReply &)> provesEtcd{};
+    QByteArray grpcProbe{}; ///< a method without arguments to which etcd gives such a response
 };
 
 } // namespace EtcdRegistry

@@ -22,7 +22,7 @@ Transport::Transport(const ConnectionString &connection, QObject *parent)
     , m_pool(connection.endpoints)
     , m_nameSpace(connection.nameSpace)
     , m_judge(m_pool)
-    , m_channels(connection)
+    , m_channels(connection, m_judge.classifier())
     , m_hedging(m_pool, m_running)
     , m_pings(*this)
     , m_identityCheck(*this)
@@ -57,7 +57,7 @@ HttpRequest Transport::signOfLife(const QUrl &endpoint) const
 {
     // A port that speaks gRPC may speak nothing else.
     const bool isGrpc = !m_identification.grpcMethod.isEmpty() && grpc().isSpokenBy(endpoint);
-    return isGrpc ? m_identification : HttpRequest{.path = "/version"};
+    return isGrpc ? m_identification : HttpRequest{.path = "/version", .withLogin = false};
 }
 
 /// Makes a future and the function that gives it its result. If the function is
@@ -142,6 +142,7 @@ QFuture<Result<HttpReply>> Transport::ask(const QUrl &endpoint, const HttpReques
             result = std::move(reply);
         }
         measure(endpoint, request, started, result);
+        m_channels.observe(endpoint, request, result);
         if (!timeout)
             probed(endpoint, started, result);
         done(std::move(result));
@@ -216,6 +217,7 @@ std::unique_ptr<Stream> Transport::stream(const QUrl &endpoint, const HttpReques
     });
     connect(stream.get(), &Stream::ended, this, [this, endpoint, started](const Error &error) {
         qCInfo(logTransport) << "stream from" << error.endpoint << "ended:" << error.detail;
+        m_channels.gate().noteFailure(endpoint);
         if (error.detail != ErrorDetail::v2IsOffInCluster)
             m_pool.failed(endpoint, error);
         if (error.code == Error::Code::Timeout)

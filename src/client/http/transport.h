@@ -122,6 +122,8 @@ public:
         m_channels.setAuthorization(api, value);
     }
     void setProxyAuthorization(const QByteArray &value) { m_channels.setProxyAuthorization(value); }
+    /// Whether a reverse proxy has asked for basic authentication.
+    bool hasChallenge() { return m_channels.gate().hasChallenge(); }
     bool hasAuthorization(Api api) const { return !m_channels.authorization(api).isEmpty(); }
     void allowWrites() { m_channels.allowWrites(); } ///< lifts ConnectionString::readOnly
     /// The client keeps so many more registrations alive, or fewer: see HttpRequest::frequent.

@@ -69,6 +69,7 @@ void Transport::finished(const QUrl &endpoint, const std::shared_ptr<Operation> 
     m_channels.release(endpoint, operation->request, run.tier);
     operation->running.erase(found);
     measure(endpoint, operation->request, run.started, result);
+    m_channels.observe(endpoint, operation->request, result);
     if (!result)
         return failed(run, operation, result.error());
     if (needsGrpc(endpoint, *operation, *result))

@@ -78,6 +78,18 @@ QString droppedOption(const QString &text, const ConnectionString &connection)
     return warnings.value(0);
 }
 
+/// Up to 1.5.0, a read-only connection could have an option such as tls=true, which was ignored.
+/// It is read as https, so that it keeps its guards and can be edited.
+Result<ConnectionString> parseSaved(const QString &text)
+{
+    Result<ConnectionString> connection = ConnectionString::parse(text);
+    if (connection)
+        return connection;
+    const auto secure = ConnectionString::parse(
+        "https://"_L1 + text.sliced(text.startsWith("http://"_L1) ? "http://"_L1.size() : 0));
+    return secure && secure->readOnly && !secure->requiresTls() ? secure : connection;
+}
+
 /// Returns an empty text, or why the JSON is not a valid profile.
 QString readProfile(const QByteArray &json, Profile &profile)
 {
@@ -110,7 +122,7 @@ QString readProfile(const QByteArray &json, Profile &profile)
                 R"("environment" must be "development", "staging" or "production")");
         profile.environment = *environment;
     }
-    const auto connection = ConnectionString::parse(profile.connection);
+    const auto connection = parseSaved(profile.connection);
     if (!connection)
         return connection.error().message();
     if (QString warning = droppedOption(profile.connection, *connection);
