@@ -173,6 +173,7 @@ etcd_registry_library(client
         cluster/pastbudget.cpp cluster/pastbudget.h
         cluster/pastdetection.cpp cluster/pastdetection.h
         cluster/portchoice.cpp cluster/portchoice.h
+        cluster/storechoice.cpp cluster/storechoice.h
         cluster/raftstatus.cpp cluster/raftstatus.h
         cluster/servicescan.cpp cluster/servicescan.h
         cluster/sharedconnection.cpp cluster/sharedconnection.h

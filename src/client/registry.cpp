@@ -37,7 +37,7 @@ class Registry::Private
 public:
     Private(Registry *registry, const ConnectionString &connectionString)
         : q(registry)
-        , connection(connectionString)
+        , connection(connectionString, StoreChoice::Need::Always)
         , nodes(std::make_shared<Nodes>(connection))
         , holding(connection)
         , decoders(std::make_shared<Workers>(1))
@@ -433,6 +433,11 @@ QList<Holding *> Registry::Private::holdersOf(const InstanceId &id)
     for (const auto &other : others)
         holders += other->d->holdersOf(id);
     return holders;
+}
+
+void RegistryAccess::allowReadsWithoutStoreChoice(Registry &client)
+{
+    client.d->connection.storeChoice().setNeed(StoreChoice::Need::ToWrite);
 }
 
 void RegistryAccess::learnSpares(Registry &client)

@@ -17,6 +17,8 @@ struct RegistryAccess
     /// The connection to one registry of the cluster (null: the client's own), which lives as long
     /// as the client. Its store refuses the writes that the connection string or layout forbids.
     static Connection &connectionTo(Registry &client, RegistryId registry);
+    /// For a client that shows both stores: see StoreChoice::Need::ToWrite. Call it first.
+    static void allowReadsWithoutStoreChoice(Registry &client);
     /// Learns spare members now, instead of with the first registration.
     static void learnSpares(Registry &client);
     /// Polls the nodes once, besides Registry::setNodesInterval().

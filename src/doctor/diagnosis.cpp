@@ -52,7 +52,11 @@ public:
             conclude(Check::Alarm, alarms(m_seen) + keylessLeases(m_seen.keylessLeases, where()),
                      tr("No alarms are active."), alarmsUnseen(m_seen));
             if (!isRefused())
-                conclude(Check::Api, api(), whyApi() + wires());
+                conclude(Check::Api, api(), whyApi() + wires(),
+                         m_seen.isV2Unprotected
+                             ? QString()
+                             : tr("Whether v2 is open could not be checked: %1.")
+                                   .arg(m_seen.isV2Unprotected.error().reason()));
         }
         if (m_seen.opened || isRefused()) {
             concludeRight(Check::Read, m_seen.opened ? m_seen.registry : m_seen.opened.error(),
@@ -170,6 +174,16 @@ private:
                             .severity = Severity::Error,
                             .what = m_seen.opened.error().message(),
                             .where = where()}};
+        }
+        if (m_seen.isV2Unprotected && *m_seen.isV2Unprotected) {
+            found += Finding{
+                .check = Check::Api,
+                .severity = Severity::Warning,
+                .what = tr("v2 is open: v3 requires authentication, but that does not cover v2."),
+                .where = where(),
+                .advice = tr("Turn off v2 (--enable-v2=false), or enable its own authentication "
+                             "and revoke the guest role's permissions. Until then, connect with "
+                             "api=v3 or api=v2.")};
         }
         if (m_seen.inOtherStore == 0)
             return found;

@@ -31,9 +31,10 @@ struct Observations
     qsizetype keylessLeases = 0;        ///< estimated from a sample
     Result<void> write{};
     Result<void> watch{};
-    bool isWatchSilent = false; ///< the watch was neither accepted nor refused in time
-    qsizetype inOtherStore = 0; ///< number of registrations in the other API's store
-    bool usesBothApis = false;  ///< see Session::usesBothApis()
+    bool isWatchSilent = false;           ///< the watch was neither accepted nor refused in time
+    qsizetype inOtherStore = 0;           ///< number of registrations in the other API's store
+    bool usesBothApis = false;            ///< see Session::usesBothApis()
+    Result<bool> isV2Unprotected = false; ///< see StoreChoice
 
     bool isReached() const; ///< true if any node answers
 };

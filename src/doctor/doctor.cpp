@@ -53,6 +53,12 @@ QFuture<Doctor::Report> Doctor::examine()
             return askNodes();
         askStore();
         askOtherStore();
+        question(m_connection.storeChoice().isV2Unprotected(opened->api == Api::V2),
+                 [this, api = opened->api](const Result<bool> &isUnprotected) {
+                     // A port that serves only gRPC fails the v2 request.
+                     if (isUnprotected || api == Api::V2)
+                         m_seen.isV2Unprotected = isUnprotected;
+                 });
     });
     return m_promise.future();
 }

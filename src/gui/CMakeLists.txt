@@ -128,6 +128,7 @@ etcd_registry_library(gui
         edit/selection.cpp edit/selection.h
         browser/servicetree.cpp browser/servicetree.h
         browser/statechips.cpp browser/statechips.h
+        browser/storequestion.cpp browser/storequestion.h
         demo/demochoice.cpp demo/demochoice.h
         demo/demoedits.cpp demo/demoedits.h
         demo/demopanel.cpp demo/demopanel.h

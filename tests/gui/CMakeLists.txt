@@ -14,6 +14,7 @@ etcd_registry_tests(gui
         banner
         browser
         comparewindow
+        passwordwindow
         connections
         crowded
         crowdedactions

@@ -59,6 +59,7 @@ etcd_registry_tests(integration
         stress
         wrongnodes
         passwords
+        storechoice
         ${optional}
         authenticatednodes
         cliguards

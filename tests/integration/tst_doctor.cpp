@@ -366,7 +366,7 @@ void TestDoctor::logins()
     QFETCH(Api, api);
     QFETCH(QString, login);
     QFETCH(bool, readOnly);
-    EtcdCluster etcd;
+    EtcdCluster etcd({.v2 = api == Api::V2}); // an open v2 is a finding
     QVERIFY2(etcd.start(), qPrintable(etcd.error()));
     QVERIFY(registered(etcd, api, record(u"safe"_s, u"web"_s)));
     QVERIFY2(etcd.enableAuth(api, u"ops"_s, u"hunter2"_s, readOnly), qPrintable(etcd.error()));

@@ -37,6 +37,10 @@ Command::Command(Options options)
     : m_options(std::move(options))
     , m_registry(m_options.connection)
 {
+    if (!m_options.scope.needsStoreChoice)
+        RegistryAccess::allowReadsWithoutStoreChoice(m_registry);
+    connect(&RegistryAccess::connectionTo(m_registry, {}).storeChoice(), &StoreChoice::warned, this,
+            [](const QString &text) { complain(text); });
     connect(&m_registry, &Registry::strangerFound, this,
             [](const Error &error) { complain(error.message()); });
     connect(&m_registry, &Registry::clusterReplaced, this, [] {

@@ -31,6 +31,7 @@ QFuture<std::optional<bool>> hasKeysOf(const QString &name, ConnectionString tex
 {
     text.deadline = std::min<std::chrono::milliseconds>(text.deadline, std::chrono::seconds(2));
     auto *registry = new Registry(text, context);
+    RegistryAccess::allowReadsWithoutStoreChoice(*registry);
     return keysBelow(RegistryAccess::connectionTo(*registry, {}),
                      layoutOf(text).prefix(text.nameSpace, name))
            | then(context, [registry](const Result<Listing> &keys) {

@@ -12,6 +12,7 @@
 #include "layout/succession.h"
 #include "model/rows/namefit.h"
 #include "process/terminal.h"
+#include "registryaccess.h"
 
 #include <QCoreApplication>
 
@@ -25,6 +26,7 @@ static QFuture<FoundRegistries> findRegistries(const ConnectionString &connectio
                                                std::chrono::milliseconds limit, QObject *context)
 {
     auto *client = new Registry(connection, context);
+    RegistryAccess::allowReadsWithoutStoreChoice(*client);
     const auto search = std::make_shared<RegistrySearch>(*client, RegistrySearch::Mode::Counted);
     return search->result(limit) | then(client, [search, client](const FoundRegistries &found) {
                client->deleteLater();
@@ -149,17 +151,37 @@ static QFuture<Options> withCoverage(Options options, QObject *context)
     return ready(options);
 }
 
+/// Anyone could plant the only instance in an open v2: see StoreChoice.
+static QFuture<bool> mayFallBackToV2(const Options &options, QObject *context)
+{
+    if (!options.scope.needsStoreChoice || options.connection.user.isEmpty())
+        return ready(true);
+    ConnectionString native = options.connection;
+    native.api.reset();
+    native.layout = ConnectionString().layout;
+    native.root.clear();
+    auto *registry = new Registry(native, context);
+    return registry->open() | then(context, [registry](const Result<Cluster> &opened) {
+               registry->deleteLater();
+               return bool(opened);
+           });
+}
+
 static QFuture<Options> withStore(Options options, QObject *context)
 {
     if (!options.hasDefaultApi || !options.scope.fallsBackToV2)
         return ready(options);
-    return isOnlyInV2(options.connection, context) | then(context, [options](bool usesV2) mutable {
-               if (usesV2) {
-                   options.connection.api = Api::V2;
-                   complain(Command::tr("Using api=v2: only the v2 store has this registry."));
-               }
-               return options;
-           });
+    const auto check = [options, context](bool isOnlyThere) {
+        return isOnlyThere ? mayFallBackToV2(options, context) : ready(false);
+    };
+    return isOnlyInV2(options.connection, context) | then(context, check)
+           | then(context, [options](bool usesV2) mutable {
+                 if (usesV2) {
+                     options.connection.api = Api::V2;
+                     complain(Command::tr("Using api=v2: only the v2 store has this registry."));
+                 }
+                 return options;
+             });
 }
 
 /// An inferred layout has no default root, so the registry that has this layout provides it.

@@ -16,6 +16,12 @@ namespace EtcdRegistry::Cli {
 
 void SelectingCommand::start()
 {
+    if (m_options.coversAll() && m_options.scope.needsStoreChoice) {
+        m_registry.open() | then(this, [this](const Result<Cluster> &opened) {
+            opened ? survey(Snapshot()) : fail(opened.error());
+        });
+        return;
+    }
     if (m_options.coversAll())
         return survey(Snapshot());
     listOwn() | then(this, [this](const Result<Snapshot> &own) {

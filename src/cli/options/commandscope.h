@@ -35,6 +35,7 @@ struct CommandScope
     bool changesInstances = false; ///< so NAME must mean one service in one store
     bool isBackup = false;         ///< so it reports all that it leaves out, even in a script
     bool isMonitor = false;        ///< it records or publishes, and so detects all registries
+    bool needsStoreChoice = false; ///< even to read: see StoreChoice
     /// How long the search for skipped registries may delay it.
     std::chrono::seconds maxSearchTime{2};
 };

@@ -54,8 +54,10 @@ using enum CommandScope::Fallback;
 constexpr std::chrono::minutes thorough{1};
 
 constexpr CommandScope own{};
+constexpr CommandScope registration{.needsStoreChoice = true};
 constexpr CommandScope cluster{.acceptsAll = true};
-constexpr CommandScope lookup{.fallback = SameNamespace, .acceptsAll = true, .fallsBackToV2 = true};
+constexpr CommandScope lookup{
+    .fallback = SameNamespace, .acceptsAll = true, .fallsBackToV2 = true, .needsStoreChoice = true};
 constexpr CommandScope listing{.registries = OthersOnTerminal,
                                .fallback = AnyNamespaceOnTerminal,
                                .acceptsAll = true,
@@ -66,7 +68,8 @@ constexpr CommandScope backup{.fallback = AnyNamespaceOnTerminal,
                               .isBackup = true,
                               .maxSearchTime = thorough};
 constexpr CommandScope copy{.fallback = AnyNamespaceOnTerminal, .fallsBackToV2 = true};
-constexpr CommandScope removal{.fallback = AnyNamespaceIfAttended, .changesInstances = true};
+constexpr CommandScope removal{
+    .fallback = AnyNamespaceIfAttended, .changesInstances = true, .needsStoreChoice = true};
 constexpr CommandScope events{.registries = AllOnTerminal,
                               .fallback = InAdvance,
                               .acceptsAll = true,
@@ -139,7 +142,7 @@ QList<CommandInfo> CommandTable::commands()
                     + QStringList{u"wait"_s, u"slack"_s, u"check"_s, u"write-only"_s, u"no-ttl"_s}
                     + output + QStringList{u"verbose"_s},
          .handler = parseJoin,
-         .scope = Scopes::own,
+         .scope = Scopes::registration,
          .traits = CommandInfo::RunsProgram,
          .alias = u"register"_s},
         {.name = u"apply"_s,
@@ -156,7 +159,7 @@ QList<CommandInfo> CommandTable::commands()
          .most = 1,
          .options = QStringList{u"take-over"_s, u"dry-run"_s} + output,
          .handler = ApplyCommand::parse,
-         .scope = Scopes::own,
+         .scope = Scopes::registration,
          .file = true},
         {.name = u"leave"_s,
          .arguments = u"[NAME]"_s,
@@ -477,7 +480,7 @@ QList<CommandInfo> CommandTable::commands()
          .options = QStringList{u"write-only"_s, u"let-go"_s, u"take-over"_s, u"no-take-over"_s,
                                 u"dry-run"_s},
          .handler = parseImport,
-         .scope = Scopes::own,
+         .scope = Scopes::registration,
          .file = true},
         {.name = u"diff"_s,
          .arguments = u"A B"_s,

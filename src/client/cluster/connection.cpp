@@ -36,9 +36,16 @@ static QStringList trafficKeysOf(const ConnectionString &text)
     return about && !text.readOnly ? about->trafficKeys() : QStringList();
 }
 
-Connection::Connection(const ConnectionString &text)
+static bool isNativeV2(const ConnectionString &text, Api api)
+{
+    return api == Api::V2 && !descriptionOf(text);
+}
+
+Connection::Connection(const ConnectionString &text, StoreChoice::Need need)
     : Connection(text, nullptr)
-{}
+{
+    storeChoice().setNeed(need);
+}
 
 Connection::Connection(const ConnectionString &text, Connection &first)
     : Connection(text, &first)
@@ -55,6 +62,8 @@ Connection::Connection(const ConnectionString &text, Connection *first)
     if (!m_shared) {
         m_owned = std::make_unique<SharedConnection>(m_text);
         m_shared = m_owned.get();
+        if (first)
+            storeChoice().setNeed(first->storeChoice().need());
     }
     m_text.readOnly |= first && first->m_text.readOnly;
     if (checkWritable(m_text) || !trafficKeysOf(m_text).isEmpty())
@@ -64,6 +73,10 @@ Connection::Connection(const ConnectionString &text, Connection *first)
         if (m_store && !m_text.api)
             use(Api::V3);
         Q_EMIT movedToV3();
+    });
+    connect(&storeChoice(), &StoreChoice::settled, this, [this] {
+        if (m_store)
+            use(m_api);
     });
 }
 
@@ -85,10 +98,22 @@ QFuture<Result<Cluster>> Connection::open()
         return transport().later(Result<Cluster>(cluster()));
     if (const Result<void> known = checkLayout(m_text); !known)
         return transport().later(Result<Cluster>(known.error()));
-    return m_shared->open(m_text.api) | then(this, [this](const Result<Cluster> &opened) {
-               if (opened && !m_store)
-                   use(opened->api);
-               return opened;
+    const auto take = [this](const Result<Cluster> &opened) {
+        if (opened && !m_store)
+            use(opened->api);
+        return opened;
+    };
+    return m_shared->open(m_text.api) | then(this, [this, take](const Result<Cluster> &opened) {
+               if (!opened || !isNativeV2(m_text, opened->api) || storeChoice().isSettled())
+                   return ready(take(opened));
+               return storeChoice().check() | then(this, [=, this](const Result<void> &checked) {
+                          const bool isRefused =
+                              storeChoice().isMissing() && !m_text.api
+                              && storeChoice().need() == StoreChoice::Need::Always;
+                          return take(!checked    ? checked.error()
+                                      : isRefused ? StoreChoice::refusal()
+                                                  : opened);
+                      });
            });
 }
 
@@ -96,7 +121,12 @@ void Connection::use(Api api)
 {
     m_api = api;
     m_store = m_shared->store(api);
-    if (const Result<void> writable = checkWritable(m_text); m_store && !writable) {
+    if (!m_text.api)
+        storeChoice().keep(api);
+    Result<void> writable = checkWritable(m_text);
+    if (writable && isNativeV2(m_text, api) && storeChoice().isMissing())
+        writable = StoreChoice::refusal();
+    if (m_store && !writable) {
         m_store = new ReadOnlyStore(transport(), *m_store, writable.error(), trafficKeysOf(m_text));
         m_readOnlyStores.emplace_back(m_store);
     }
@@ -133,6 +163,11 @@ void Connection::close()
 Transport &Connection::transport()
 {
     return m_shared->transport();
+}
+
+StoreChoice &Connection::storeChoice()
+{
+    return m_shared->storeChoice();
 }
 
 Cluster Connection::cluster() const

@@ -5,6 +5,7 @@
 #include "base/continuation.h"
 #include "base/ready.h"
 #include "cluster/cluster.h"
+#include "cluster/storechoice.h"
 #include "etcd/store.h"
 #include "http/transport.h"
 
@@ -27,7 +28,8 @@ class Connection : public QObject
 {
     Q_OBJECT
 public:
-    explicit Connection(const ConnectionString &text);
+    explicit Connection(const ConnectionString &text,
+                        StoreChoice::Need need = StoreChoice::Need::None);
     /// Shares sockets and credentials with `first`, which must outlive it, unless the two name
     /// different hosts, users or routes. It is read-only if the string of `first` is.
     Connection(const ConnectionString &text, Connection &first);
@@ -37,6 +39,7 @@ public:
 
     const ConnectionString &text() const { return m_text; }
     Transport &transport();
+    StoreChoice &storeChoice();                  ///< shared like the transport
     bool isBorrowed() const { return !m_owned; } ///< whether it uses the transport of another
 
     /// open() fails with this error from now on, also in the connections that borrow from this one.
@@ -94,7 +97,7 @@ private:
     ConnectionString m_text;
     std::unique_ptr<SharedConnection> m_owned;
     SharedConnection *m_shared;
-    std::vector<std::unique_ptr<Store>> m_readOnlyStores; ///< two after moveToV3()
+    std::vector<std::unique_ptr<Store>> m_readOnlyStores; ///< one for each use()
     Store *m_store = nullptr;
     Api m_api = Api::V3;
 };

@@ -57,19 +57,22 @@ QFuture<Result<Cluster>> SharedConnection::open(std::optional<Api> api)
 {
     if (m_fault)
         return m_transport.later(Result<Cluster>(*m_fault));
-    const bool hasMoved = m_transport.v2State() == Transport::V2State::TurnedOff;
-    if (const Api preferred = api.value_or(hasMoved ? Api::V3 : Api::V2); store(preferred))
+    if (const Api preferred = api.value_or(m_staysOnV3 ? Api::V3 : Api::V2); store(preferred))
         return m_transport.later(Result<Cluster>(Cluster{preferred, m_version}));
     return m_waiters[api].wait([this, api] {
         (m_v2 || m_v3 ? chooseApi(api, m_transport.pool().first()) : openFirst(api))
-            | then(this,
-                   [this, api](const Result<Cluster> &cluster) { m_waiters[api].tell(cluster); });
+            | then(this, [this, api](const Result<Cluster> &cluster) {
+                  m_staysOnV3 |=
+                      !api && cluster && cluster->api == Api::V3 && !m_text.user.isEmpty();
+                  m_waiters[api].tell(cluster);
+              });
     });
 }
 
 void SharedConnection::moveToV3()
 {
     m_transport.setV2State(Transport::V2State::TurnedOff);
+    m_staysOnV3 = true;
     useV3();
     Q_EMIT movedToV3();
 }
@@ -115,6 +118,7 @@ void SharedConnection::close()
     m_transport.cancelAll();
     m_clusterWaiters.cancelAll();
     m_waiters.clear();
+    m_storeChoice.stop();
     m_pastBudget.reset();
     m_v2.reset();
     m_v3.reset();
@@ -232,6 +236,7 @@ QFuture<Result<Cluster>> SharedConnection::readVersion(std::optional<Api> api,
     m_version = quotable(text, 40);
     m_isBehindGrpcProxy = false;
     m_gatewayPath = version >= QVersionNumber(3, 4) ? "/v3" : "/v3beta";
+    m_storeChoice.setGatewayPath(m_gatewayPath);
     return chooseApi(api, versionReply->endpoint);
 }
 

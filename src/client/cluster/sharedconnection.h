@@ -4,6 +4,7 @@
 #include "base/connectionstring.h"
 #include "base/waiters.h"
 #include "cluster/cluster.h"
+#include "cluster/storechoice.h"
 #include "etcd/store.h"
 #include "http/transport.h"
 
@@ -28,7 +29,8 @@ public:
     explicit SharedConnection(const ConnectionString &text);
     ~SharedConnection() override;
 
-    /// Opens a store. Without `api`, that is v2 if the cluster serves it, else v3.
+    /// Opens a store. Without `api`, that is v2 if the cluster serves it, else v3. With a
+    /// user, v3 stays the choice even if v2 is served later.
     QFuture<Result<Cluster>> open(std::optional<Api> api);
     void moveToV3();               ///< see Connection
     QFuture<Result<void>> reach(); ///< see Connection::reach()
@@ -42,6 +44,7 @@ public:
     void setEditCheck(const EditCheck &check) { m_editCheck = check; } ///< before open()
 
     Transport &transport() { return m_transport; }
+    StoreChoice &storeChoice() { return m_storeChoice; }
     Store *store(Api api) const; ///< null until it is open
     StoreV3 *storeV3() const { return m_v3.get(); }
     PastBudget *pastBudget() const { return m_pastBudget.get(); } ///< null like storeV3()
@@ -70,6 +73,7 @@ private:
 
     const ConnectionString m_text;
     Transport m_transport;
+    StoreChoice m_storeChoice{m_transport, m_text};
     EditCheck m_editCheck;
     std::unique_ptr<Store> m_v2;
     std::unique_ptr<StoreV3> m_v3;
@@ -78,6 +82,7 @@ private:
     QByteArray m_gatewayPath = "/v3";
     QString m_version;
     bool m_hasPorts;
+    bool m_staysOnV3 = false; ///< see open()
     std::optional<bool> m_isBehindGrpcProxy;
     std::optional<Error> m_fault;
     Waiters<Result<void>> m_clusterWaiters;

@@ -228,15 +228,20 @@ QFuture<Result<bool>> KeyspaceV2::removeDirectory(const QString &directory)
 {
     const HttpRequest request{
         .method = "DELETE", .path = KeysApi::keyPath(directory) + "?dir=true", .onlyHere = true};
-    return write<HttpReply>([this, request] { return m_connection.transport().send(request); })
-           | then(this, [](const Result<HttpReply> &reply) -> Result<bool> {
-                 if (reply && reply->status < 300)
-                     return true;
-                 const Error error = reply ? errorFromReply(*reply) : reply.error();
-                 if (error.etcdCode == KeysApi::keyNotFound)
-                     return true;
-                 return error.etcdCode == v2DirectoryNotEmpty ? Result<bool>(false) : error;
-             });
+    const auto send = [this, request] {
+        Transport &transport = m_connection.transport();
+        return m_connection.storeChoice().isMissing()
+                   ? transport.later(Result<HttpReply>(StoreChoice::refusal()))
+                   : transport.send(request);
+    };
+    return write<HttpReply>(send) | then(this, [](const Result<HttpReply> &reply) -> Result<bool> {
+               if (reply && reply->status < 300)
+                   return true;
+               const Error error = reply ? errorFromReply(*reply) : reply.error();
+               if (error.etcdCode == KeysApi::keyNotFound)
+                   return true;
+               return error.etcdCode == v2DirectoryNotEmpty ? Result<bool>(false) : error;
+           });
 }
 
 } // namespace EtcdRegistry

@@ -31,6 +31,7 @@ public:
     bool isBackground = false;
     bool replaysAll = false;
     bool learnsSpares = false;
+    StoreChoice::Need storeChoice = StoreChoice::Need::None;
     bool hasListed = false;
     std::unique_ptr<Running> running; ///< made by start(), in the thread that uses it
 };
@@ -93,11 +94,17 @@ LiveCluster::LiveCluster(const ConnectionString &connection, QObject *parent)
 
 LiveCluster::~LiveCluster() = default;
 
+void LiveCluster::requireStoreChoice()
+{
+    d->storeChoice = StoreChoice::Need::Always;
+}
+
 void LiveCluster::start()
 {
     if (d->running)
         return;
     d->running = std::make_unique<Private::Running>(this, d->text);
+    d->running->connection.storeChoice().setNeed(d->storeChoice);
     d->running->leases.setBudget(d->leaseBudget);
     d->running->leases.setOnScreen(d->onScreen);
     d->running->leases.setBackground(d->isBackground);

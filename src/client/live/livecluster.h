@@ -37,7 +37,8 @@ public:
     void refresh(); ///< lists and detects now, or tries to connect now
     /// For a client that stays connected: learns spare members once a registry is listed.
     void learnSpares();
-    void detectV2Shutdown(); ///< after start(); see movedToV3()
+    void requireStoreChoice(); ///< before start(); see StoreChoice::Need::Always
+    void detectV2Shutdown();   ///< after start(); see movedToV3()
 
     /// For registries that are followed from now on: see LiveRegistry::setCheckInterval().
     void setCheckInterval(std::chrono::milliseconds interval);

@@ -20,6 +20,7 @@ void LiveRegistry::start()
     new ExitHook([this] { m_cluster.reset(); }, m_cluster.get());
     m_cluster->setCheckInterval(m_checkInterval);
     m_cluster->learnSpares();
+    m_cluster->requireStoreChoice();
     const LiveCluster *cluster = m_cluster.get();
     connect(cluster, &LiveCluster::openFailed, this,
             [this](const Error &error) { Q_EMIT statusChanged({.error = error}); });

@@ -91,7 +91,7 @@ std::shared_ptr<ResolverConnection> ResolverConnection::of(const ConnectionStrin
 ResolverConnection::ResolverConnection(ConnectionString access)
     : m_access(std::move(access))
     , m_password(std::make_shared<PasswordGuard>(m_access.credentials))
-    , m_connection(forWatching(m_access, m_password))
+    , m_connection(forWatching(m_access, m_password), StoreChoice::Need::Always)
 {
     m_nodes.setMembershipInterval(3 * roundInterval); // beginRound() comes first
     m_startTimer.setSingleShot(true);

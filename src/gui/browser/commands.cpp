@@ -5,6 +5,7 @@
 #include "base/plaintext.h"
 #include "gui/browser/joindialog.h"
 #include "gui/browser/leavedialog.h"
+#include "gui/browser/storequestion.h"
 #include "gui/edit/editcommands.h"
 #include "gui/widgets/exportdialog.h"
 #include "gui/widgets/noticebar.h"
@@ -111,16 +112,24 @@ JoinDialog *Commands::makeJoinDialog(Service prefilled, RegistryId registry, int
     guard();
     connect(dialog, &JoinDialog::joinRequested, this,
             [this, dialog](const QList<Service> &services, bool takeOver) {
-                confirmJoin(dialog, services, takeOver);
+                const auto proceed = [=, this](std::optional<RegistryId> chosen) {
+                    if (!chosen)
+                        return dialog->failed(tr("Cancelled. Nothing was changed."));
+                    // The user has not seen what the other store has at this key.
+                    confirmJoin(dialog, *chosen, services,
+                                takeOver && *chosen == dialog->registry());
+                };
+                chooseStore(m_session, dialog->registry(), StoreQuestion::Either, dialog, proceed);
             });
     return dialog;
 }
 
-void Commands::confirmJoin(JoinDialog *dialog, const QList<Service> &services, bool takeOver)
+void Commands::confirmJoin(JoinDialog *dialog, RegistryId registry, const QList<Service> &services,
+                           bool takeOver)
 {
     if (!m_session.guards().isProduction)
-        return join(dialog, services, takeOver);
-    const Instance first = plannedInstance(services.constFirst(), dialog->registry());
+        return join(dialog, registry, services, takeOver);
+    const Instance first = plannedInstance(services.constFirst(), registry);
     ConfirmDialog::Content content{(services.size() == 1
                                         ? tr("Register %1 on %2?")
                                         : tr("Register %1 and the following ports on %2?"))
@@ -134,19 +143,19 @@ void Commands::confirmJoin(JoinDialog *dialog, const QList<Service> &services, b
         content.plan.harm = Harm::Irreversible;
     }
     connect(ConfirmDialog::ask(m_session.writeGuard(), content, dialog,
-                               [=, this] { join(dialog, services, takeOver); }),
+                               [=, this] { join(dialog, registry, services, takeOver); }),
             &QDialog::rejected, dialog,
             [dialog] { dialog->failed(tr("Cancelled. Nothing was changed.")); });
 }
 
-void Commands::join(JoinDialog *dialog, const QList<Service> &services, bool takeOver)
+void Commands::join(JoinDialog *dialog, RegistryId registry, const QList<Service> &services,
+                    bool takeOver)
 {
     QList<Service> asked = services;
     for (Service &service : asked)
         service.whenThere = WhenThere::Refuse;
     if (takeOver) // the user was asked about this one only
         asked.first().whenThere = WhenThere::TakeOver;
-    const RegistryId registry = dialog->registry();
     const Batch *batch = m_session.model().join(
         asked, registry,
         dialog->leavesInPlace() ? RegistryModel::Upkeep::None : RegistryModel::Upkeep::Heartbeats,
@@ -214,8 +223,18 @@ void Commands::joinLike(const Instance &instance)
 void Commands::leave(const QList<Instance> &instances, const QString &groupName,
                      int hiddenInstances)
 {
-    if (!instances.isEmpty())
-        startLeave(instances, groupName, hiddenInstances, m_settings.confirmLeaving.value());
+    if (instances.isEmpty())
+        return;
+    const auto proceed = [=, this, self = QPointer(this)](std::optional<RegistryId> chosen) {
+        if (self && chosen)
+            startLeave(instances, groupName, hiddenInstances, m_settings.confirmLeaving.value());
+    };
+    const auto inV2 = std::ranges::find_if(instances, [](const Instance &each) {
+        return each.api == Api::V2 && isNative(each.registry);
+    });
+    if (inV2 == instances.end())
+        return proceed(RegistryId());
+    chooseStore(m_session, inV2->registry, StoreQuestion::OnlyV2, m_window, proceed);
 }
 
 void Commands::startLeave(const QList<Instance> &selected, const QString &groupName,

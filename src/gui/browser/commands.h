@@ -64,8 +64,10 @@ Q_SIGNALS:
 
 private:
     JoinDialog *makeJoinDialog(Service prefilled, RegistryId registry, int port);
-    void confirmJoin(JoinDialog *dialog, const QList<Service> &services, bool takeOver);
-    void join(JoinDialog *dialog, const QList<Service> &services, bool takeOver);
+    void confirmJoin(JoinDialog *dialog, RegistryId registry, const QList<Service> &services,
+                     bool takeOver);
+    void join(JoinDialog *dialog, RegistryId registry, const QList<Service> &services,
+              bool takeOver);
     void taken(JoinDialog *dialog, RegistryId registry, const Service &service, const Error &error);
     void startLeave(const QList<Instance> &selected, const QString &groupName, int hiddenInstances,
                     bool asksAlways);

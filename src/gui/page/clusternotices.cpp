@@ -6,6 +6,7 @@
 #include "layout/layouts.h"
 #include "model/facts/statustext.h"
 #include "model/session/session.h"
+#include "registryaccess.h"
 
 namespace EtcdRegistry {
 
@@ -29,6 +30,8 @@ ClusterNotices::ClusterNotices(Session &session, NoticeBar *bar, QObject *parent
         m_bar->show(V2Shutdown::announcement(), tr("Show the &journal"),
                     [this] { Q_EMIT journalRequested(); });
     });
+    connect(&RegistryAccess::connectionTo(session.registry(), {}).storeChoice(),
+            &StoreChoice::warned, this, [this](const QString &text) { m_bar->show(text, {}, {}); });
     lookAtNodes();
 }
 

@@ -5,6 +5,7 @@
 #include "layout/layouts.h"
 #include "model/rows/registrytitles.h"
 #include "model/session/registrylist.h"
+#include "registryaccess.h"
 
 #include <algorithm>
 
@@ -20,6 +21,7 @@ RegistryModel::RegistryModel(const ConnectionString &connection, RegistryList &r
     , m_registries(registries)
     , m_writeGuard(writeGuard)
 {
+    RegistryAccess::allowReadsWithoutStoreChoice(m_client);
     connect(&m_rows, &FilteredRows::updated, this, [this] { m_hasNewRows = true; });
     connect(&m_rows.changes(), &ChangeQueue::finished, this, &RegistryModel::announceChange);
     connectClient();
