@@ -4,6 +4,7 @@
 #include "etcdcluster.h"
 #include "isolatedtest.h"
 #include "live/liveregistry.h"
+#include "nginx.h"
 #include "registry.h"
 #include "resolver.h"
 #include "testmain.h"
@@ -51,6 +52,7 @@ private Q_SLOTS:
     void worksOnceChosen();
     void doctorWarns();
     void needsNoChoiceWhereV2IsProtected();
+    void needsNoChoiceWhereAProxyProtectsV2();
     void runningClientKeepsV2();
     void runningClientNeverReturnsToV2();
 
@@ -183,6 +185,17 @@ void TestStoreChoice::needsNoChoiceWhereV2IsProtected()
     QVERIFY(joined && etcd.get(Api::V2, joined->key));
     Cli doctor({u"-e"_s, withUser(etcd), u"doctor"_s});
     QVERIFY2(!doctor.runAside().output.contains("v2 is open"), doctor.output);
+}
+
+void TestStoreChoice::needsNoChoiceWhereAProxyProtectsV2()
+{
+    Nginx nginx(m_etcd.endpoints().constFirst(), {},
+                u"proxy_pass http://%1; } location /v2/keys { proxy_pass http://%1;"
+                "if ($http_authorization = '') { return 401; }"_s);
+    QVERIFY(nginx.start());
+    Registry registry(*ConnectionString::parse("ops:secret@"_L1 + nginx.host()));
+    const auto listed = await(registry.list());
+    QVERIFY2(listed, qPrintable(listed ? QString() : listed.error().message()));
 }
 
 void TestStoreChoice::runningClientKeepsV2()

@@ -108,10 +108,12 @@ QFuture<Result<bool>> StoreChoice::isV2Unprotected(bool isV2Served)
                            .effect = Effect::Read,
                            .withLogin = false};
     const auto askV3 = [this, read](const Result<HttpReply> &reply) {
+        // A reverse proxy's refusal is an error to send().
+        const int status = reply ? reply->status : reply.error().httpStatus;
+        if (status == 401 || status == 403 || (reply && verdictOf(read, *reply).failure))
+            return ready(Result<bool>(false));
         if (!reply)
             return ready(Result<bool>(reply.error()));
-        if (reply->status == 401 || verdictOf(read, *reply).failure)
-            return ready(Result<bool>(false));
         return v3DemandsLogin(reply->endpoint, QDeadlineTimer(m_transport.deadline()));
     };
     // send() would mark a working node as unfit for lacking an API.
