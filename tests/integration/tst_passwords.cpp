@@ -303,7 +303,10 @@ void TestPasswords::addsNoRequestForOneHost()
     Registry registry(*ConnectionString::parse(hosts(relay, false) + "?timeout=30s&"_L1 + options));
     QVERIFY(await(registry.list()));
     QVERIFY(WrongServer::hasPassword(relay.sent()));
-    QCOMPARE(relay.sent().count("GET /version"), 1);
+    QByteArray before = relay.sent(); // later, a slow listing may cause a ping
+    while (WrongServer::hasPassword(before))
+        before.chop(1);
+    QCOMPARE(before.count("GET /version"), 1);
 }
 
 QTEST_GUILESS_MAIN(TestPasswords)
