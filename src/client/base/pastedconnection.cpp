@@ -226,7 +226,7 @@ private:
 Result<UnwrappedConnection> unwrapConnection(const QString &text)
 {
     // A byte order mark comes along with $(cat FILE).
-    return Unwrapper().read(text.mid(text.startsWith(u'\ufeff') ? 1 : 0).trimmed());
+    return Unwrapper().read(text.mid(text.startsWith(QChar::ByteOrderMark) ? 1 : 0).trimmed());
 }
 
 } // namespace EtcdRegistry

@@ -21,6 +21,8 @@ bool isPlain(char32_t character);
 /// The character that begins at index i: a surrogate pair, or a single UTF-16 unit.
 char32_t characterAt(QStringView text, qsizetype i);
 
+constexpr QByteArrayView utf8ByteOrderMark = "\xef\xbb\xbf";
+
 constexpr qsizetype wholeText = std::numeric_limits<qsizetype>::max();
 constexpr qsizetype longestLine = 400; ///< shown in a window, in UTF-16 units: nobody reads more
 

@@ -2,6 +2,7 @@
 #include "base/secrets.h"
 
 #include "base/json.h"
+#include "base/plaintext.h"
 
 #include <QRegularExpression>
 #include <QSet>
@@ -440,8 +441,8 @@ QByteArray maskValue(const QByteArray &value, const QString &path)
         return value;
     if (!isUtf8)
         return masked.toLatin1();
-    const QByteArray byteOrderMark = "\xef\xbb\xbf"; // decoding drops it
-    return (value.startsWith(byteOrderMark) ? byteOrderMark : QByteArray()) + masked.toUtf8();
+    const bool isMarked = value.startsWith(utf8ByteOrderMark); // decoding drops the mark
+    return (isMarked ? utf8ByteOrderMark.toByteArray() : QByteArray()) + masked.toUtf8();
 }
 
 /// For each mask in a value, the text before it in its line, sorted.

@@ -2,6 +2,7 @@
 #include "etcd/gatewayjson.h"
 
 #include "base/json.h"
+#include "base/plaintext.h"
 #include "etcd/etcderror.h"
 
 #include <QCoreApplication>
@@ -34,7 +35,7 @@ QString keyFrom(const QByteArray &bytes)
 {
     const QString text = QString::fromUtf8(bytes);
     // fromUtf8() drops a leading byte order mark
-    if (!text.contains(QChar::ReplacementCharacter) && !bytes.startsWith("\xef\xbb\xbf"))
+    if (!text.contains(QChar::ReplacementCharacter) && !bytes.startsWith(utf8ByteOrderMark))
         return text;
     QString result;
     for (qsizetype at = 0; at < bytes.size();) {

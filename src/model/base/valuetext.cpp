@@ -10,11 +10,9 @@
 
 namespace EtcdRegistry {
 
-constexpr QByteArrayView byteOrderMark = "\xef\xbb\xbf";
-
 static QByteArray withoutByteOrderMark(const QByteArray &value)
 {
-    return value.startsWith(byteOrderMark) ? value.sliced(byteOrderMark.size()) : value;
+    return value.startsWith(utf8ByteOrderMark) ? value.sliced(utf8ByteOrderMark.size()) : value;
 }
 
 static QByteArray withUnixLineEnds(QByteArray text)
@@ -66,7 +64,7 @@ ValueText::ValueText(QByteArray original)
 
 bool ValueText::hasByteOrderMark(const QByteArray &value)
 {
-    return value.startsWith(byteOrderMark);
+    return value.startsWith(utf8ByteOrderMark);
 }
 
 bool ValueText::hasWindowsLineEnds(const QByteArray &value)
