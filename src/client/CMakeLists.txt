@@ -10,7 +10,7 @@ etcd_registry_library(client
         base/connectionoptions.cpp base/connectionoptions.h
         base/connectionstring.cpp base/connectionstring.h
         base/continuation.cpp base/continuation.h
-        base/credentials.h
+        base/credentials.cpp base/credentials.h
         base/duration.cpp base/duration.h
         base/error.cpp base/error.h
         base/errordetails.h
@@ -142,6 +142,7 @@ etcd_registry_library(client
         layout/serviceaddress.cpp layout/serviceaddress.h
         layout/servicenames.cpp layout/servicenames.h
         layout/siblingkeys.cpp layout/siblingkeys.h
+        layout/instanceorder.h
         layout/snapshot.h
         layout/succession.cpp layout/succession.h
         layout/titledlayout.cpp layout/titledlayout.h
@@ -164,7 +165,8 @@ etcd_registry_library(client
         cluster/keysurvey.cpp cluster/keysurvey.h
         cluster/memberrows.cpp cluster/memberrows.h
         cluster/members.cpp cluster/members.h
-        cluster/node.cpp cluster/node.h
+        cluster/node.h
+        cluster/nodetexts.cpp cluster/nodetexts.h
         cluster/nodeanswers.cpp cluster/nodeanswers.h
         cluster/nodelimits.cpp cluster/nodelimits.h
         cluster/nodeprobe.cpp cluster/nodeprobe.h
@@ -195,15 +197,17 @@ etcd_registry_library(client
         holding/leaving.cpp holding/leaving.h
         holding/pacer.cpp holding/pacer.h
         holding/pausing.cpp holding/pausing.h
-        holding/registration.cpp holding/registration.h
+        holding/registration.h
         holding/registrationstate.cpp holding/registrationstate.h
+        holding/registrationtexts.cpp holding/registrationtexts.h
         keys/keyspace.cpp keys/keyspace.h
         keys/keyspacev2.cpp keys/keyspacev2.h
         keys/keyspacev3.cpp keys/keyspacev3.h
         keys/leasesv3.cpp
         keys/pagerv3.cpp keys/pagerv3.h
         live/backofftimer.h
-        live/beattimes.cpp
+        live/beattimes.cpp live/beattimes.h
+        live/changekinds.h
         live/firstlisting.cpp live/firstlisting.h
         live/follower.cpp live/follower.h
         live/instanceindex.cpp live/instanceindex.h
@@ -216,6 +220,7 @@ etcd_registry_library(client
         live/liveinstance.cpp live/liveinstance.h
         live/liveregistry.cpp live/liveregistry.h
         live/livereport.cpp live/livereport.h
+        live/freshness.h
         live/livestatus.cpp live/livestatus.h
         live/livesync.cpp live/livesync.h
         live/livetable.cpp live/livetable.h

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 // The qDebug() output of the public types.
+#include "base/plaintext.h"
 #include "base/secrets.h"
 #include "holding/registration.h"
 #include "live/livestatus.h"

@@ -2,6 +2,7 @@
 #include "registry.h"
 
 #include "base/continuation.h"
+#include "base/duration.h"
 #include "base/exithook.h"
 #include "base/log.h"
 #include "base/ready.h"

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "demo/demosession.h"
 
+#include "base/ready.h"
+
 #include <algorithm>
 
 namespace EtcdRegistry {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "doctor/connectiontest.h"
 
+#include "base/address.h"
 #include "base/continuation.h"
 #include "cluster/deniedkeys.h"
 #include "cluster/detection.h"

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "doctor/diagnosis.h"
 
+#include "base/address.h"
+#include "cluster/nodetexts.h"
 #include "doctor/nodechecks.h"
 #include "doctor/registrychecks.h"
 #include "layout/layouts.h"

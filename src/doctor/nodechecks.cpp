@@ -4,6 +4,7 @@
 #include "base/address.h"
 #include "cluster/memberrows.h"
 #include "cluster/nodelimits.h"
+#include "cluster/nodetexts.h"
 #include "doctor/addressfaults.h"
 
 #include <QCoreApplication>

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: MIT
+#include "base/duration.h"
 #include "conditions.h"
 #include "etcdcluster.h"
 #include "leasefleet.h"
+#include "live/changekinds.h"
 #include "measure.h"
 #include "seencluster.h"
 

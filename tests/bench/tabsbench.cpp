@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "tabsbench.h"
 
+#include "base/duration.h"
 #include "gui/browser/browser.h"
 #include "gui/browser/instancepanel.h"
 #include "gui/overview/summaryview.h"

@@ -4,6 +4,8 @@
 //
 //   ["sample"]   waits until nothing is under way but beats, and says what it has and what it takes
 #include "base/continuation.h"
+#include "holding/registrationtexts.h"
+#include "live/changekinds.h"
 #include "live/liveregistry.h"
 #include "measure.h"
 #include "registry.h"

@@ -3,6 +3,7 @@
 
 #include "base/json.h"
 #include "base/secrets.h"
+#include "layout/instanceorder.h"
 #include "layout/nativelayout.h"
 #include "layout/snapshot.h"
 

@@ -11,6 +11,7 @@
 #include "gui/wall/walltile.h"
 #include "gui/wall/walltiles.h"
 #include "gui/window/mainwindow.h"
+#include "holding/registrationtexts.h"
 #include "hostiletexts.h"
 #include "isolatedtest.h"
 #include "model/rows/headline.h"

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "cluster/nodetexts.h"
 #include "demoshow.h"
 #include "testmain.h"
 #include "waiting.h"

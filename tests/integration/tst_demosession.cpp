@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "await.h"
+#include "base/ready.h"
 #include "demo/demosession.h"
 #include "isolatedtest.h"
 #include "testmain.h"

@@ -2,6 +2,7 @@
 // The lambdas end with a local sender or context, before the variables that they capture.
 // clazy:excludeall=lambda-in-connect
 #include "await.h"
+#include "base/ready.h"
 #include "demo/demosession.h"
 #include "demo/recording.h"
 #include "isolatedtest.h"

@@ -6,6 +6,7 @@
 #include "etcdcluster.h"
 #include "fakeserver.h"
 #include "fill.h"
+#include "layout/instanceorder.h"
 #include "registry.h"
 #include "testmain.h"
 #include "waiting.h"

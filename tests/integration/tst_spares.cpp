@@ -5,6 +5,7 @@
 #include "conditions.h"
 #include "etcdcluster.h"
 #include "grpcproxy.h"
+#include "live/changekinds.h"
 #include "live/liveregistry.h"
 #include "recordingrelay.h"
 #include "registry.h"

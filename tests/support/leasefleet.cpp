@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "leasefleet.h"
 
+#include "base/duration.h"
 #include "etcdcluster.h"
 #include "fill.h"
 #include "plainhttp.h"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "live/changekinds.h"
 #include "live/liveregistry.h"
 #include "waiting.h"
 

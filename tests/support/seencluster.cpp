@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "seencluster.h"
+#include "live/changekinds.h"
 
 #include <algorithm>
 

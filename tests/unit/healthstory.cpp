@@ -2,6 +2,7 @@
 #include "healthstory.h"
 
 #include "layout/nativelayout.h"
+#include "live/changekinds.h"
 #include "model/history/summaries.h"
 
 namespace EtcdRegistry {

@@ -3,6 +3,7 @@
 
 #include "cluster/pastbudget.h"
 #include "fakeserver.h"
+#include "live/changekinds.h"
 #include "live/liveregistry.h"
 
 #include <QJsonDocument>

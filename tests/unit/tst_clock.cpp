@@ -2,6 +2,7 @@
 // clazy:excludeall=lambda-in-connect
 #include "await.h"
 #include "base/bootclock.h"
+#include "base/duration.h"
 #include "historyrecords.h"
 #include "livefixture.h"
 #include "model/history/history.h"

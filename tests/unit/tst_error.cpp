@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "base/error.h"
+#include "base/plaintext.h"
 #include "cluster/deniedkeys.h"
 #include "testmain.h"
 

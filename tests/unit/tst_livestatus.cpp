@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "live/freshness.h"
 #include "live/livestatus.h"
 #include "testmain.h"
 

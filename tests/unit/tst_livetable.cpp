@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "live/changekinds.h"
 #include "live/livetable.h"
 #include "testmain.h"
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "holding/registrationstate.h"
+#include "holding/registrationtexts.h"
 #include "testmain.h"
 
 #include <QTest>

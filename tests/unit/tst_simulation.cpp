@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "live/changekinds.h"
 #include "model/rows/servicestate.h"
 #include "seededrandom.h"
 #include "simulatedfleet.h"

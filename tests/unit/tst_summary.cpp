@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "base/duration.h"
 #include "model/health/healthmonitor.h"
 #include "model/items/summarymodel.h"
 #include "modelfixture.h"

@@ -12,6 +12,7 @@
 #include "cluster/elsewhere.h"
 #include "cluster/servicescan.h"
 #include "cluster/v2shutdown.h"
+#include "holding/registrationtexts.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
 #include "layout/servicenames.h"

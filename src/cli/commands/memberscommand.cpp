@@ -7,6 +7,7 @@
 #include "cli/output/output.h"
 #include "cli/output/resulttable.h"
 #include "cluster/memberrows.h"
+#include "cluster/nodetexts.h"
 #include "model/base/translation.h"
 
 #include <algorithm>

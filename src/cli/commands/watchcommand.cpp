@@ -13,6 +13,7 @@
 #include "cli/output/table.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
+#include "live/changekinds.h"
 #include "model/base/translation.h"
 #include "model/history/history.h"
 #include "model/rows/instancestate.h"

@@ -5,6 +5,7 @@
 #include "base/plaintext.h"
 #include "cli/output/output.h"
 #include "holding/formerowners.h"
+#include "holding/registrationtexts.h"
 #include "layout/layouts.h"
 #include "model/base/documentdifference.h"
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "cli/usage/help.h"
 
+#include "cluster/nodetexts.h"
+
 using namespace Qt::StringLiterals;
 
 namespace EtcdRegistry::Cli {

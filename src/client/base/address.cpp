@@ -116,4 +116,21 @@ bool isLoopbackHost(const QString &host)
            || QHostAddress(host).isLoopback();
 }
 
+bool isUnixSocket(const QUrl &endpoint)
+{
+    return endpoint.scheme().startsWith("unix"_L1);
+}
+
+bool usesTls(const QUrl &endpoint)
+{
+    return endpoint.scheme() == "https"_L1 || endpoint.scheme() == "unixs"_L1;
+}
+
+QUrl originOf(const QUrl &endpoint)
+{
+    if (!isUnixSocket(endpoint))
+        return endpoint;
+    return QUrl(usesTls(endpoint) ? u"https://localhost"_s : u"http://localhost"_s);
+}
+
 } // namespace EtcdRegistry

@@ -4,6 +4,7 @@
 
 #include <QRegularExpression>
 #include <QString>
+#include <QUrl>
 
 namespace EtcdRegistry {
 
@@ -39,5 +40,10 @@ bool isUsableUrl(const QString &url);
 QString withoutBrackets(const QString &host); ///< of an IPv6 address
 bool isWildcardHost(QStringView host);        ///< an IPv6 address may have brackets
 bool isLoopbackHost(const QString &host);     ///< by its text, without a DNS query
+
+bool isUnixSocket(const QUrl &endpoint); ///< unix or unixs; the URL's path is the socket's
+bool usesTls(const QUrl &endpoint);      ///< https or unixs
+/// The scheme and host that HTTP and TLS see: the endpoint itself, or localhost for a Unix socket.
+QUrl originOf(const QUrl &endpoint);
 
 } // namespace EtcdRegistry

@@ -34,9 +34,4 @@ struct BootClock
     }
 };
 
-inline std::chrono::milliseconds since(BootClock::time_point then)
-{
-    return std::chrono::duration_cast<std::chrono::milliseconds>(BootClock::now() - then);
-}
-
 } // namespace EtcdRegistry

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "base/connectionoptions.h"
 
+#include "base/address.h"
 #include "base/duration.h"
 #include "base/percent.h"
 #include "base/readonlyspelling.h"

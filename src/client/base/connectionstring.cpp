@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "base/connectionstring.h"
 
+#include "base/address.h"
 #include "base/connectionoptions.h"
 #include "base/pastedconnection.h"
 #include "base/percent.h"
@@ -346,29 +347,6 @@ private:
 };
 
 } // namespace
-
-bool isPkcs12(const QString &file)
-{
-    return file.endsWith(".p12"_L1, Qt::CaseInsensitive)
-           || file.endsWith(".pfx"_L1, Qt::CaseInsensitive);
-}
-
-bool isUnixSocket(const QUrl &endpoint)
-{
-    return endpoint.scheme().startsWith("unix"_L1);
-}
-
-bool usesTls(const QUrl &endpoint)
-{
-    return endpoint.scheme() == "https"_L1 || endpoint.scheme() == "unixs"_L1;
-}
-
-QUrl originOf(const QUrl &endpoint)
-{
-    if (!isUnixSocket(endpoint))
-        return endpoint;
-    return QUrl(usesTls(endpoint) ? u"https://localhost"_s : u"http://localhost"_s);
-}
 
 Result<ConnectionString> ConnectionString::parse(const QString &text)
 {

@@ -14,14 +14,6 @@
 
 namespace EtcdRegistry {
 
-/// Whether the name is that of a PKCS#12 file, which holds a certificate and its key.
-bool isPkcs12(const QString &file);
-
-bool isUnixSocket(const QUrl &endpoint); ///< unix or unixs; the URL's path is the socket's
-bool usesTls(const QUrl &endpoint);      ///< https or unixs
-/// The scheme and host that HTTP and TLS see: the endpoint itself, or localhost for a Unix socket.
-QUrl originOf(const QUrl &endpoint);
-
 /// How to reach a cluster, as users write it:
 /// `protocol://user:password@host1,host2/namespace?options`. This is the connection string of the
 /// npm package etcd-registry 2.1.1 with some additions. Defaults are in parentheses.

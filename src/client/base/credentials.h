@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "base/ready.h"
 #include "base/result.h"
 
+#include <QFuture>
 #include <QString>
 
 #include <memory>
@@ -39,10 +39,7 @@ public:
         , m_passphrase(std::move(passphrase))
     {}
 
-    QFuture<Result<QString>> ask(Secret secret) override
-    {
-        return ready(Result<QString>(secret == Secret::Password ? m_password : m_passphrase));
-    }
+    QFuture<Result<QString>> ask(Secret secret) override;
 
 private:
     const QString m_password;

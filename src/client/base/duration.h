@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "base/bootclock.h"
 #include "base/result.h"
 
 #include <chrono>
@@ -23,5 +24,10 @@ struct DurationRules
 /// `1d`, `PT30S` or `01:30:00`. The result is rounded to milliseconds. Fails with InvalidArgument
 /// and a sentence that says whether the text is invalid, ambiguous or out of range. Any thread.
 Result<std::chrono::milliseconds> parseDuration(const QString &text, const DurationRules &rules);
+
+inline std::chrono::milliseconds since(BootClock::time_point then)
+{
+    return std::chrono::duration_cast<std::chrono::milliseconds>(BootClock::now() - then);
+}
 
 } // namespace EtcdRegistry

@@ -29,12 +29,6 @@ QString withoutSecrets(const QString &text)
 
 } // namespace
 
-QString quotable(const QString &said, qsizetype most)
-{
-    return plainText(maskSecrets(said).left(2 * most).simplified(),
-                     most); // twice as many, as simplified() may shorten the text
-}
-
 bool Error::retryable() const
 {
     switch (code) {

@@ -73,8 +73,4 @@ QDebug operator<<(QDebug debug, Error::Code code)
     return DebugOutputPrivate::print(std::move(debug), code);
 }
 
-/// Text that a node sent, made fit for a line that people read: on one line, with at most `most`
-/// characters, and none that would control a terminal or reverse the text's direction.
-QString quotable(const QString &said, qsizetype most = 200);
-
 } // namespace EtcdRegistry

@@ -2,6 +2,7 @@
 #include "base/jsonedit.h"
 
 #include "base/jsonparser.h"
+#include "base/plaintext.h"
 
 #include <QHash>
 

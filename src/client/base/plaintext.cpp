@@ -180,4 +180,10 @@ QByteArray plainJson(const QByteArray &json)
     return result;
 }
 
+QString quotable(const QString &said, qsizetype most)
+{
+    return plainText(maskSecrets(said).left(2 * most).simplified(),
+                     most); // twice as many, as simplified() may shorten the text
+}
+
 } // namespace EtcdRegistry

@@ -61,4 +61,8 @@ QString plainTip(const QString &text);
 /// Equivalent JSON, with characters that are not plain escaped (\u202e). Precondition: valid JSON.
 QByteArray plainJson(const QByteArray &json);
 
+/// Text that a node sent, made fit for a line that people read: on one line, with at most `most`
+/// characters, and none that would control a terminal or reverse the text's direction.
+QString quotable(const QString &said, qsizetype most = 200);
+
 } // namespace EtcdRegistry

@@ -2,6 +2,7 @@
 #include "cluster/clusterchoice.h"
 
 #include "base/continuation.h"
+#include "base/ready.h"
 #include "cluster/discovery.h"
 #include "etcd/answer.h"
 #include "etcd/apiv3.h"

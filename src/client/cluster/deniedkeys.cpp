@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "cluster/deniedkeys.h"
 
+#include "base/plaintext.h"
 #include "cluster/keyscope.h"
 #include "layout/layouts.h"
 

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "cluster/members.h"
 
+#include "base/address.h"
 #include "base/continuation.h"
+#include "base/plaintext.h"
 #include "base/ready.h"
 #include "cluster/connection.h"
 #include "cluster/discovery.h"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "cluster/nodeanswers.h"
 
+#include "base/plaintext.h"
 #include "cluster/discovery.h"
 #include "etcd/answer.h"
 #include "etcd/apiv3.h"

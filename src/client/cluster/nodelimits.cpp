@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "cluster/nodelimits.h"
 
+#include "base/address.h"
 #include "base/continuation.h"
 #include "base/ready.h"
 #include "cluster/connection.h"

@@ -2,6 +2,7 @@
 #include "cluster/nodeprobe.h"
 
 #include "base/error.h"
+#include "base/plaintext.h"
 
 #include <QNetworkProxy>
 #include <QPromise>

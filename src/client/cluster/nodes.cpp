@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "cluster/nodes.h"
 
+#include "base/address.h"
 #include "base/continuation.h"
 #include "cluster/connection.h"
 #include "cluster/nodelimits.h"

@@ -2,6 +2,7 @@
 #include "cluster/sharedconnection.h"
 
 #include "base/continuation.h"
+#include "base/plaintext.h"
 #include "base/ready.h"
 #include "cluster/clusterchoice.h"
 #include "cluster/discovery.h"

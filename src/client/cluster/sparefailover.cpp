@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "cluster/sparefailover.h"
 
+#include "base/duration.h"
 #include "base/log.h"
 #include "cluster/connection.h"
 #include "etcd/apiv3.h"

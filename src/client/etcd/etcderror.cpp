@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "etcd/etcderror.h"
 
+#include "base/plaintext.h"
 #include "etcd/answer.h"
 #include "etcd/apiv3.h"
 #include "etcd/protobuf.h"

@@ -183,6 +183,9 @@ struct Written
     qint64 takenLease() const { return displaced ? displaced->lease : 0; }
 };
 
+/// Attempts at a write, while somebody else keeps changing the key.
+inline constexpr int mostRounds = 5;
+
 } // namespace EtcdRegistry
 
 Q_DECLARE_TYPEINFO(EtcdRegistry::Entry, Q_RELOCATABLE_TYPE); // lists of 100,000 grow faster

@@ -2,6 +2,7 @@
 #include "etcd/watchv3.h"
 
 #include "base/json.h"
+#include "base/plaintext.h"
 #include "etcd/answer.h"
 #include "etcd/apiv3.h"
 #include "etcd/entriesv3.h"

@@ -10,7 +10,4 @@ enum class WhenThere {
     TakeOver, ///< replaces it for good, even if it is permanent. Since 2.0.0.
 };
 
-/// Attempts at a write, while somebody else keeps changing the key.
-inline constexpr int mostRounds = 5;
-
 } // namespace EtcdRegistry

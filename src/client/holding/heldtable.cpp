@@ -2,6 +2,7 @@
 #include "holding/heldtable.h"
 
 #include "base/log.h"
+#include "holding/registrationtexts.h"
 
 #include <atomic>
 

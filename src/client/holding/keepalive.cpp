@@ -3,6 +3,7 @@
 
 #include "base/log.h"
 #include "cluster/deniedkeys.h"
+#include "holding/registrationtexts.h"
 #include "layout/layouts.h"
 
 #include <algorithm>

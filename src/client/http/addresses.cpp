@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "http/addresses.h"
 
+#include "base/address.h"
 #include "base/connectionstring.h"
 #include "platform/network.h"
 

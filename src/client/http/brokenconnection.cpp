@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "http/brokenconnection.h"
 
+#include "base/address.h"
+
 #include <QCoreApplication>
 
 using namespace Qt::StringLiterals;

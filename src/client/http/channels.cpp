@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "http/channels.h"
 
+#include "base/address.h"
 #include "base/log.h"
 #include "http/http1exchange.h"
 #include "http/http1request.h"

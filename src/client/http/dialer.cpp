@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "http/dialer.h"
 
+#include "base/address.h"
 #include "base/connectionstring.h"
 #include "base/continuation.h"
 #include "base/userfile.h"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "http/grpcnodes.h"
 
+#include "base/address.h"
 #include "http/http.h"
 #include "http/http2connection.h"
 #include "http/route.h"

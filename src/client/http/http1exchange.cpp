@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "http/http1exchange.h"
 
+#include "base/address.h"
 #include "http/brokenconnection.h"
 #include "http/route.h"
 

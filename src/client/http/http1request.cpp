@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "http/http1request.h"
 
+#include "base/address.h"
 #include "base/connectionstring.h"
 #include "base/version.h"
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "http/http2connection.h"
 
+#include "base/address.h"
 #include "base/version.h"
 #include "http/grpc.h"
 #include "http/http.h"

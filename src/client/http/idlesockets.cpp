@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "http/idlesockets.h"
 
+#include "base/duration.h"
 #include "base/exithook.h"
 
 #include <QSslSocket>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "http/managerpool.h"
 
+#include "base/duration.h"
 #include "http/idlesockets.h"
 
 #include <QNetworkProxyFactory>

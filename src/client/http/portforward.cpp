@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "http/tunnelprocess.h"
 
+#include "base/address.h"
+
 #include <QCoreApplication>
 #include <QElapsedTimer>
 #include <QNetworkProxy>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "http/replyexchange.h"
 
+#include "base/address.h"
 #include "base/continuation.h"
 #include "base/exithook.h"
 #include "http/brokenconnection.h"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "http/route.h"
 
+#include "base/address.h"
 #include "base/ready.h"
 #include "base/userfile.h"
 #include "http/dialedsocket.h"

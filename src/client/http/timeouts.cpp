@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "http/timeouts.h"
 
+#include "base/address.h"
+
 #include <algorithm>
 
 using namespace std::chrono_literals;

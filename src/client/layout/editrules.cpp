@@ -3,6 +3,7 @@
 
 #include "base/jsonedit.h"
 #include "base/jsonpath.h"
+#include "base/plaintext.h"
 #include "base/secrets.h"
 #include "base/typedtext.h"
 #include "layout/entryreader.h"

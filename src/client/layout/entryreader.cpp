@@ -2,6 +2,7 @@
 #include "layout/entryreader.h"
 
 #include "base/jsonpath.h"
+#include "base/plaintext.h"
 #include "base/secrets.h"
 #include "layout/addresssearch.h"
 #include "layout/fieldtype.h"

@@ -50,7 +50,7 @@ struct Instance
 
     bool hasTtl = false; ///< false: the instance never expires by itself
     /// The TTL that was granted: exact for v3 leases, and for v2 if an event told it (`ttlTold`).
-    /// Else, in v2, the time that was left, or an estimate from that (see grantedTtl()).
+    /// Else, in v2, the time that was left, or an estimate from that.
     std::optional<std::chrono::milliseconds> ttl;
     bool ttlTold = false;
     /// When the instance expires unless it is renewed; no value: not known (yet). On a monotonic

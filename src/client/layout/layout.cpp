@@ -3,6 +3,7 @@
 
 #include "base/parallel.h"
 #include "base/perthread.h"
+#include "layout/instanceorder.h"
 #include "layout/lockkeys.h"
 #include "layout/siblingkeys.h"
 #include "layout/snapshot.h"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "layout/instanceorder.h"
 #include "layout/snapshot.h"
 
 #include <QAnyStringView>

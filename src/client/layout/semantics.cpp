@@ -4,6 +4,7 @@
 
 #include "base/address.h"
 #include "base/jsonpath.h"
+#include "base/plaintext.h"
 #include "base/secrets.h"
 #include "layout/addresssearch.h"
 #include "layout/contradiction.h"

@@ -4,6 +4,7 @@
 #include "base/address.h"
 #include "base/json.h"
 #include "base/jsonpath.h"
+#include "base/plaintext.h"
 #include "layout/layouts.h"
 
 #include <QCoreApplication>

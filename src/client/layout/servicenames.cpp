@@ -3,6 +3,7 @@
 
 #include "base/json.h"
 #include "base/jsonpath.h"
+#include "base/plaintext.h"
 #include "layout/layouts.h"
 #include "layout/nativelayout.h"
 #include "layout/usability.h"

@@ -8,7 +8,7 @@
 namespace EtcdRegistry {
 
 /// Everything that is registered below the connection's namespace at one revision, sorted by
-/// namespace, then service, then key (see instanceLess). Implicitly shared: a copy is cheap.
+/// namespace, then service, then key. Implicitly shared: a copy is cheap.
 struct Snapshot
 {
     QList<Instance> instances;
@@ -21,20 +21,5 @@ struct Snapshot
 
     bool operator==(const Snapshot &) const = default;
 };
-
-/// Compares like QString, but faster if both share their text, as namespaces and services of
-/// neighbours mostly do.
-inline int compareShared(const QString &a, const QString &b)
-{
-    return a.constData() == b.constData() && a.size() == b.size() ? 0 : a.compare(b);
-}
-
-inline bool instanceLess(const Instance &a, const Instance &b)
-{
-    int c = compareShared(a.nameSpace, b.nameSpace);
-    if (c == 0)
-        c = compareShared(a.service, b.service);
-    return c == 0 ? a.key < b.key : c < 0;
-}
 
 } // namespace EtcdRegistry

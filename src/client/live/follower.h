@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "base/duration.h"
 #include "cluster/keyscope.h"
 #include "etcd/watch.h"
 #include "live/backofftimer.h"

@@ -2,6 +2,7 @@
 #include "live/leasechecker.h"
 
 #include "etcd/gatewayjson.h"
+#include "live/changekinds.h"
 #include "live/livesync.h"
 
 #include <algorithm>

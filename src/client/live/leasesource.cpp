@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "live/leasesource.h"
 
+#include "base/duration.h"
+
 #include <algorithm>
 
 using namespace std::chrono_literals;

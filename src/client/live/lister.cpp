@@ -3,6 +3,7 @@
 
 #include "base/bootclock.h"
 #include "base/continuation.h"
+#include "base/duration.h"
 #include "layout/layouts.h"
 
 #include <QPointer>

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "live/liveinstance.h"
 
+#include "live/beattimes.h"
+#include "live/changekinds.h"
+
 #include <algorithm>
 
 namespace EtcdRegistry {

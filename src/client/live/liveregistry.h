@@ -42,7 +42,7 @@ public:
     void setOnScreen(const QStringList &keys);
 
 Q_SIGNALS:
-    /// The first listing, sorted by instanceLess(); once, before any changed().
+    /// The first listing, sorted by namespace, service and key; once, before any changed().
     void began(const QList<EtcdRegistry::LiveInstance> &instances);
     void changed(const QList<EtcdRegistry::Change> &changes); ///< in the order of what happened
     /// v2: all deadlines were looked at; an instance without a beat until then was not renewed.

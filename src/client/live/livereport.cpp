@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "live/livereport.h"
 
+#include "base/duration.h"
 #include "base/log.h"
+#include "live/changekinds.h"
 
 #include <algorithm>
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "live/freshness.h"
 #include "live/livestatus.h"
 
 #include <QObject>

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "live/livestatus.h"
 
+#include "live/freshness.h"
+
 #include <algorithm>
 #include <iterator>
 

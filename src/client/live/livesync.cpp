@@ -5,6 +5,7 @@
 #include "cluster/deniedkeys.h"
 #include "etcd/etcderror.h"
 #include "layout/layouts.h"
+#include "live/changekinds.h"
 using namespace std::chrono_literals;
 
 namespace EtcdRegistry {

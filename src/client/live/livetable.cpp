@@ -2,6 +2,7 @@
 #include "live/livetable.h"
 
 #include "layout/nativelayout.h"
+#include "live/changekinds.h"
 #include "live/firstlisting.h"
 
 #include <QSet>

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "live/lostevents.h"
 
+#include "live/changekinds.h"
+
 #include <algorithm>
 
 namespace EtcdRegistry {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "layout/packedinstance.h"
+#include "live/beattimes.h"
 #include "live/liveinstance.h"
 
 namespace EtcdRegistry {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "live/replay.h"
 
+#include "base/duration.h"
 #include "cluster/pastdetection.h"
 #include "etcd/keyranges.h"
 #include "etcd/rangesv3.h"

@@ -3,6 +3,7 @@
 
 #include "cluster/deniedkeys.h"
 #include "etcd/etcderror.h"
+#include "live/changekinds.h"
 
 using namespace std::chrono_literals;
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "gui/demo/sightings.h"
 
+#include "cluster/nodetexts.h"
 #include "model/session/session.h"
 
 #include <QSet>

@@ -11,6 +11,7 @@
 #include "gui/widgets/elidedlabel.h"
 #include "gui/widgets/pagelayout.h"
 #include "gui/widgets/viewswitch.h"
+#include "live/changekinds.h"
 #include "model/history/history.h"
 
 #include <QBoxLayout>

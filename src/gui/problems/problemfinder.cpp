@@ -4,6 +4,7 @@
 #include "base/plaintext.h"
 #include "base/sentence.h"
 #include "doctor/healthfindings.h"
+#include "holding/registrationtexts.h"
 #include "layout/layouts.h"
 #include "model/rows/headline.h"
 #include "model/rows/permanentkeys.h"

@@ -7,6 +7,7 @@
 #include "gui/scenario/scenariofile.h"
 #include "gui/widgets/noticebar.h"
 #include "gui/widgets/writeguards.h"
+#include "holding/registrationtexts.h"
 #include "model/base/savefile.h"
 #include "model/edit/edittexts.h"
 #include "model/join/joinlike.h"

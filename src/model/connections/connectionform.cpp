@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "model/connections/connectionform.h"
 
+#include "base/address.h"
+
 #include <QCoreApplication>
 #include <QFileInfo>
 

@@ -2,6 +2,7 @@
 #include "model/connections/keychain.h"
 
 #include "base/continuation.h"
+#include "base/ready.h"
 
 #include <QCoreApplication>
 #include <QPromise>

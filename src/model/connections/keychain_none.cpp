@@ -2,6 +2,8 @@
 // For builds without QtKeychain: no secret is kept.
 #include "model/connections/keychain.h"
 
+#include "base/ready.h"
+
 #include <QCoreApplication>
 
 namespace EtcdRegistry {

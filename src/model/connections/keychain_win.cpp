@@ -2,6 +2,8 @@
 #ifdef _WIN32
 #include "model/connections/keychain.h"
 
+#include "base/ready.h"
+
 #include <string>
 
 #include <windows.h>

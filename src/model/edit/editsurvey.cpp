@@ -4,6 +4,7 @@
 #include "etcd/leaseid.h"
 #include "etcd/leaserenewal.h"
 #include "layout/layouts.h"
+#include "live/beattimes.h"
 #include "live/liveinstance.h"
 #include "model/rows/serviceid.h"
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "base/address.h"
 #include "base/result.h"
 #include "etcd/values.h"
 #include "model/edit/edit.h"

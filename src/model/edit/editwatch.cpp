@@ -4,6 +4,7 @@
 #include "base/continuation.h"
 #include "layout/editrules.h"
 #include "layout/semantics.h"
+#include "live/changekinds.h"
 #include "model/edit/editor.h"
 
 #include <algorithm>

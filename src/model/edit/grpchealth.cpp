@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/edit/grpchealth.h"
 
+#include "base/plaintext.h"
 #include "etcd/protobuf.h"
 #include "http/exchange.h"
 #include "http/grpc.h"

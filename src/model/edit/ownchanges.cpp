@@ -3,6 +3,7 @@
 
 #include "base/json.h"
 #include "base/jsonpath.h"
+#include "live/changekinds.h"
 #include "model/edit/editlog.h"
 #include "model/edit/editsurvey.h"
 #include "model/edit/rebase.h"

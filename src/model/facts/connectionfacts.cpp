@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/facts/connectionfacts.h"
 
+#include "base/address.h"
 #include "layout/layouts.h"
 
 #include <QCoreApplication>

@@ -2,6 +2,7 @@
 #include "model/facts/statustext.h"
 
 #include "base/plaintext.h"
+#include "cluster/nodetexts.h"
 #include "model/base/durationtext.h"
 #include "model/base/timetext.h"
 

@@ -7,6 +7,7 @@
 #include "layout/servicenames.h"
 #include "layout/usability.h"
 #include "layout/valuerules.h"
+#include "live/changekinds.h"
 #include "model/health/loopcauses.h"
 #include "model/health/ownership.h"
 

@@ -2,6 +2,7 @@
 #include "model/health/rowkeeper.h"
 
 #include "layout/usability.h"
+#include "live/changekinds.h"
 
 #include <algorithm>
 

@@ -2,6 +2,7 @@
 #include "model/history/eventtrace.h"
 
 #include "layout/semantics.h"
+#include "live/changekinds.h"
 #include "live/observation.h"
 #include "model/health/ownership.h"
 #include "model/health/review.h"

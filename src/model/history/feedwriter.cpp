@@ -5,6 +5,7 @@
 #include "etcd/gatewayjson.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
+#include "live/changekinds.h"
 
 #include <QSet>
 

@@ -3,6 +3,7 @@
 
 #include "layout/layouts.h"
 #include "layout/succession.h"
+#include "live/changekinds.h"
 #include "model/history/feedsuccession.h"
 #include "model/history/feedwriter.h"
 #include "model/history/journaltable.h"

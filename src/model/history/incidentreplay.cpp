@@ -2,6 +2,7 @@
 #include "model/history/incidentreplay.h"
 
 #include "layout/layouts.h"
+#include "live/changekinds.h"
 #include "model/health/incidents.h"
 #include "model/health/judgement.h"
 

@@ -2,6 +2,7 @@
 #include "model/history/ordinarychanges.h"
 
 #include "layout/semantics.h"
+#include "live/changekinds.h"
 #include "model/history/versionchanges.h"
 
 namespace EtcdRegistry {

@@ -2,6 +2,7 @@
 #include "model/history/sharedjoin.h"
 
 #include "etcd/gatewayjson.h"
+#include "live/changekinds.h"
 #include "model/health/rules.h"
 #include "model/history/clusternotes.h"
 #include "model/history/pastreader.h"

@@ -4,6 +4,7 @@
 #include "etcd/gatewayjson.h"
 #include "layout/layouts.h"
 #include "layout/snapshot.h"
+#include "live/changekinds.h"
 #include "model/history/sharedversion.h"
 
 namespace EtcdRegistry {

@@ -2,7 +2,9 @@
 #include "model/history/summarytexts.h"
 
 #include "base/plaintext.h"
+#include "holding/registrationtexts.h"
 #include "layout/semantics.h"
+#include "live/changekinds.h"
 #include "model/base/durationtext.h"
 #include "model/rows/headline.h"
 

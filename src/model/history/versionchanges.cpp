@@ -2,6 +2,7 @@
 #include "model/history/versionchanges.h"
 
 #include "layout/semantics.h"
+#include "live/changekinds.h"
 
 namespace EtcdRegistry {
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/items/instancemodel.h"
 
+
 #include <QHash>
 
 #include <algorithm>

@@ -3,6 +3,7 @@
 
 #include "base/plaintext.h"
 #include "cluster/nodelimits.h"
+#include "cluster/nodetexts.h"
 #include "model/base/durationtext.h"
 #include "model/base/naturalorder.h"
 #include "model/base/timetext.h"

@@ -2,6 +2,7 @@
 #include "model/items/registrationmodel.h"
 
 #include "base/plaintext.h"
+#include "holding/registrationtexts.h"
 #include "layout/layouts.h"
 #include "model/base/durationtext.h"
 #include "model/rows/registrytitles.h"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/items/summarymodel.h"
 
+#include "base/duration.h"
 #include "base/plaintext.h"
 #include "model/base/durationtext.h"
 #include "model/base/naturalorder.h"

@@ -5,6 +5,7 @@
 #include "base/plaintext.h"
 #include "base/userfile.h"
 #include "layout/layouts.h"
+#include "live/beattimes.h"
 #include "live/liveinstance.h"
 #include "platform/shell.h"
 
@@ -105,7 +106,9 @@ QString endpoint(const ConnectionString &connection)
 /// curl and etcdctl have the same flags for them.
 QString tlsFlags(const ConnectionString &connection)
 {
-    const bool isCombined = connection.keyFile.isEmpty() && !isPkcs12(connection.certFile);
+    const bool isCombined = connection.keyFile.isEmpty()
+                            && !connection.certFile.endsWith(".p12"_L1, Qt::CaseInsensitive)
+                            && !connection.certFile.endsWith(".pfx"_L1, Qt::CaseInsensitive);
     return shellOption(u"--cacert"_s, expandedPath(connection.caFile))
            + shellOption(u"--cert"_s, expandedPath(connection.certFile))
            + shellOption(u"--key"_s,

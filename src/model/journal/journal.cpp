@@ -2,6 +2,7 @@
 #include "model/journal/journal.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
+#include "live/changekinds.h"
 #include "model/rows/serviceid.h"
 
 namespace EtcdRegistry {

@@ -2,6 +2,7 @@
 #include "model/journal/journalentry.h"
 
 #include "layout/semantics.h"
+#include "live/changekinds.h"
 #include "model/base/durationtext.h"
 #include "model/rows/registrytitles.h"
 #include "model/rows/rowoverlay.h"

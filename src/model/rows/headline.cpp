@@ -2,6 +2,7 @@
 #include "model/rows/headline.h"
 
 #include "base/sentence.h"
+#include "holding/registrationtexts.h"
 #include "model/rows/servicestate.h"
 
 #include <QCoreApplication>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/rows/summary.h"
 
+#include "base/duration.h"
 #include "model/base/naturalorder.h"
 #include "model/rows/servicestate.h"
 

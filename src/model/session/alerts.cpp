@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/session/alerts.h"
 
+#include "holding/registrationtexts.h"
 #include "model/facts/statustext.h"
 #include "model/rows/headline.h"
 #include "model/rows/servicestate.h"

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "model/session/clusteridentity.h"
 
+#include "base/address.h"
+
 #include <algorithm>
 
 namespace EtcdRegistry {

@@ -3,6 +3,7 @@
 
 #include "base/json.h"
 #include "base/plaintext.h"
+#include "cluster/nodetexts.h"
 #include "layout/layouts.h"
 #include "model/history/history.h"
 #include "model/session/session.h"

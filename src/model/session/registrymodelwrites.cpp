@@ -2,6 +2,7 @@
 // The members of RegistryModel that change the cluster.
 #include "base/continuation.h"
 #include "base/ready.h"
+#include "holding/registrationtexts.h"
 #include "layout/editrules.h"
 #include "model/edit/deregistration.h"
 #include "model/join/joinlike.h"

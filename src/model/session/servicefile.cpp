@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/session/servicefile.h"
 
+#include "base/plaintext.h"
 #include "layout/layouts.h"
 #include "model/base/clusterfile.h"
 #include "model/base/savefile.h"

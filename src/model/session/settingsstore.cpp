@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/session/settingsstore.h"
 
+#include "base/plaintext.h"
 #include "base/sentence.h"
 #include "base/typedtext.h"
 #include "base/userfile.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "holding/registration.h"
+#include "holding/registrationtexts.h"
 
 #include "base/plaintext.h"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "cluster/node.h"
+#include "cluster/nodetexts.h"
 
 #include <QCoreApplication>
 
