@@ -400,7 +400,7 @@ QList<CommandInfo> CommandTable::commands()
              "an event that was not "
              "observed; earliest and latest then give its bounds, if known. Inside a gap, the "
              "revision of a departure is null too. An event that only the shared history has adds "
-             "shared, and its secrets are masked."),
+             "shared, and stripped if its document has only the allowed fields."),
          .most = 1,
          .options = QStringList{u"since"_s, u"url"_s, u"full"_s, u"yes"_s} + output,
          .handler = HistoryCommand::parse,

@@ -6,6 +6,8 @@
 #include "holding/registrationtexts.h"
 #include "layout/layouts.h"
 
+#include <QCoreApplication>
+
 #include <algorithm>
 
 using namespace std::chrono_literals;
@@ -24,8 +26,10 @@ constexpr qsizetype maxKeysPerAuthenticatedLease = 50;
 void logWaiting(const Registration &registration)
 {
     qCWarning(logRegistry).noquote()
-        << KeepAlive::tr("%1 is not registered. %2 To replace it, set Service::whenThere to "
-                         "WhenThere::TakeOver.")
+        << QCoreApplication::translate(
+               "EtcdRegistry::KeepAlive",
+               "%1 is not registered. %2 To replace it, set Service::whenThere to "
+               "WhenThere::TakeOver.")
                .arg(registration.service.name, causeText(registration));
 }
 

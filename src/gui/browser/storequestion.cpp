@@ -25,7 +25,6 @@ struct StoreQuestionText
 void chooseStore(Session &session, RegistryId registry, StoreQuestion question, QWidget *parent,
                  const std::function<void(std::optional<RegistryId>)> &next)
 {
-    using Text = StoreQuestionText;
     Connection &target = RegistryAccess::connectionTo(session.registry(), registry);
     const QPointer<StoreChoice> choice = &target.storeChoice();
     if (choice->isSettled() || registry.api() != Api::V2 || !isNative(registry))
@@ -35,18 +34,20 @@ void chooseStore(Session &session, RegistryId registry, StoreQuestion question, 
         if (!choice || !choice->isMissing())
             return next(registry);
         const bool offersV3 = question == StoreQuestion::Either;
-        auto *box =
-            new QMessageBox(QMessageBox::NoIcon, Text::tr("Choose a store"),
-                            Text::tr("This cluster requires authentication in v3, but not in v2."),
-                            QMessageBox::Cancel, parent);
-        box->setInformativeText(
-            Text::tr("v3 is protected, but npm's clients do not see it. v2 is the store that they "
-                     "use, and is open to clients without a password.\n\nTo choose permanently, "
-                     "add api=v3 or api=v2 to the connection."));
+        auto *box = new QMessageBox(
+            QMessageBox::NoIcon, StoreQuestionText::tr("Choose a store"),
+            StoreQuestionText::tr("This cluster requires authentication in v3, but not in v2."),
+            QMessageBox::Cancel, parent);
+        box->setInformativeText(StoreQuestionText::tr(
+            "v3 is protected, but npm's clients do not see it. v2 is the store that they "
+            "use, and is open to clients without a password.\n\nTo choose permanently, "
+            "add api=v3 or api=v2 to the connection."));
         box->setAttribute(Qt::WA_DeleteOnClose);
-        const QPushButton *v3 =
-            offersV3 ? box->addButton(Text::tr("Write to v&3"), QMessageBox::AcceptRole) : nullptr;
-        const QPushButton *v2 = box->addButton(Text::tr("Write to v&2"), QMessageBox::AcceptRole);
+        const QPushButton *v3 = offersV3 ? box->addButton(StoreQuestionText::tr("Write to v&3"),
+                                                          QMessageBox::AcceptRole)
+                                         : nullptr;
+        const QPushButton *v2 =
+            box->addButton(StoreQuestionText::tr("Write to v&2"), QMessageBox::AcceptRole);
         box->setDefaultButton(QMessageBox::Cancel);
         QObject::connect(box, &QDialog::finished, parent, [=] {
             if (choice && box->clickedButton() == v2) {
