@@ -105,6 +105,10 @@
         <source>invalid response to a write</source>
         <translation>写入的响应无效</translation>
     </message>
+    <message>
+        <source>it offers no basic authentication</source>
+        <translation>它不提供基本认证</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::AboutBox</name>
@@ -1184,6 +1188,21 @@
         <source>%1 earlier changes of documents are not printed. Select fewer with NAME or --since.</source>
         <translation>未输出 %1 项更早的文档变更。可用 NAME 或 --since 缩小范围。</translation>
     </message>
+    <message>
+        <source>Events from the shared history have only some fields of a document. The other fields are not shared.</source>
+        <translation>来自共享历史的事件只包含文档的部分字段，其他字段未共享。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Cli::ImportPlanCommand</name>
+    <message>
+        <source>Checking</source>
+        <translation>正在检查</translation>
+    </message>
+    <message>
+        <source>Documents that would not be written: %1. Pass --take-over to replace permanent entries.</source>
+        <translation>不会写入的文档：%1。使用 --take-over 可替换永久条目。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Cli::JoinCommand</name>
@@ -1341,6 +1360,26 @@
     <message>
         <source>Documents that were not written: %1. Use edit to change an existing instance, or deregister it first.</source>
         <translation>未写入的文档：%1 个。请用 edit 修改现有实例，或先将其注销。</translation>
+    </message>
+    <message>
+        <source>Its document is different. Pass --take-over to replace it.</source>
+        <translation>其文档不同。使用 --take-over 可替换它。</translation>
+    </message>
+    <message>
+        <source>%1 is not registered. %2 Pass --take-over to replace it.</source>
+        <translation>%1 未注册。%2 使用 --take-over 可替换它。</translation>
+    </message>
+    <message>
+        <source>%1 was given back to its former owner, which is still running.</source>
+        <translation>%1 已归还给仍在运行的原注册方。</translation>
+    </message>
+    <message>
+        <source>%1 is registered now.</source>
+        <translation>%1 现已注册。</translation>
+    </message>
+    <message>
+        <source>If it renews that lease while this command runs, it gets the key back afterwards.</source>
+        <translation>如果它在本命令运行期间续租，之后会重新获得该键。</translation>
     </message>
 </context>
 <context>
@@ -1594,6 +1633,10 @@
     <message>
         <source>Not written: %1</source>
         <translation>未写入：%1</translation>
+    </message>
+    <message>
+        <source>%1 was not written, because its key exists: %2. Pass --take-over to replace it.</source>
+        <translation>未写入 %1，因为其键已存在：%2。使用 --take-over 可替换它。</translation>
     </message>
 </context>
 <context>
@@ -2248,6 +2291,10 @@
         <source>Nothing was changed, because --where also matches %1, which is not on the host %2. Give the whole name or address, in quotes: --where &apos;host=&quot;HOST&quot;&apos;.</source>
         <translation>未做任何更改，因为 --where 还匹配了 %1，而它不在主机 %2 上。请给出完整的名称或地址并加上引号：--where &apos;host=&quot;HOST&quot;&apos;。</translation>
     </message>
+    <message>
+        <source>--take-over and --no-take-over can&apos;t be used together.</source>
+        <translation>--take-over 和 --no-take-over 不能同时使用。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::CommandTable</name>
@@ -2444,10 +2491,6 @@ JSON 字段：layout、namespace、name、url、key、reachable、status、ms �
         <translation>键被其他客户端删除或覆盖时不重新注册。在 v3 中，保留租约的编辑永远不会被还原。</translation>
     </message>
     <message>
-        <source>Fail if the key exists with a different document (default: overwrite it and warn).</source>
-        <translation>键已存在且文档不同时失败（默认：覆盖并警告）。</translation>
-    </message>
-    <message>
         <source>Delay between deregistering and sending SIGTERM to COMMAND, in milliseconds or with a unit (default: 2000).</source>
         <translation>从注销到向 COMMAND 发送 SIGTERM 的延迟，以毫秒计或带单位（默认：2000）。</translation>
     </message>
@@ -2628,16 +2671,6 @@ JSON 字段：layout、namespace、name、differences、a、b、fields 和 insta
         <translation>忽略此点分路径所指的字段；可重复使用。</translation>
     </message>
     <message>
-        <source>Reads FILE (- for stdin) and runs until SIGINT or SIGTERM, then deregisters the instances. Permanent keys stay permanent. A key on another client&apos;s lease is skipped, and is not deleted on exit.
-FILE is the output of export, list --json, watch --json or etcdctl get -w json, and may be indented.
-Each instance keeps its layout, unless --layout converts it to another.
-If the connection has a namespace, all instances must be in or under it.</source>
-        <translation>读取 FILE（- 表示 stdin）并持续运行，收到 SIGINT 或 SIGTERM 后注销实例。永久键保持永久。绑定在其他客户端租约上的键会被跳过，退出时也不会删除。
-FILE 是 export、list --json、watch --json 或 etcdctl get -w json 的输出，可以带缩进。
-每个实例保留其布局，除非用 --layout 转换为其他布局。
-若连接带有命名空间，所有实例都必须位于该命名空间或其下级。</translation>
-    </message>
-    <message>
         <source>Read a past moment: an age (90m), a time (18:02, 2026-01-31T18:02) or a revision (rev:1234).</source>
         <translation>读取过去某一时刻的实例：距今时长（90m）、时间（18:02、2026-01-31T18:02）或修订版本（rev:1234）。</translation>
     </message>
@@ -2774,16 +2807,6 @@ JSON 字段（任何退出状态下都会输出）：name、met、matching、oth
         <translation>重放 etcd 仍保留的所有事件。这可能阻塞其写入数秒。history 会先输出估算结果，并在终端上请求确认。watch 会重放中断期间错过的事件。</translation>
     </message>
     <message>
-        <source>Without COMMAND, registers the instance immediately and keeps it alive. On SIGINT or SIGTERM, deregisters it and exits. Gives up if the cluster confirms nothing for three seconds.
-With COMMAND, runs it with PORT, HOST and SERVICE_NAME in its environment. The instance is registered when COMMAND accepts connections on the port, and deregistered when COMMAND exits. The exit status is that of COMMAND. Registration problems are reported on stderr.
-On SIGTERM, the instance is deregistered first. COMMAND receives SIGTERM after --wait, so that clients have time to stop using it, and SIGKILL after a further --slack. SIGINT skips --wait, and another signal cuts any wait short.
-SCRIPT is short for -- node SCRIPT. It is a file, with or without its extension, or a package&apos;s folder.</source>
-        <translation>不带 COMMAND 时，立即注册实例并保活。收到 SIGINT 或 SIGTERM 后注销实例并退出。如果集群三秒内没有任何确认，则放弃注销。
-带 COMMAND 时，运行该命令，并在其环境中设置 PORT、HOST 和 SERVICE_NAME。COMMAND 在端口上接受连接后注册实例，COMMAND 退出时注销实例。退出状态即 COMMAND 的退出状态。注册问题会输出到 stderr。
-收到 SIGTERM 时先注销实例。经过 --wait 后才向 COMMAND 发送 SIGTERM，让客户端有时间停止使用它；再经过 --slack 后发送 SIGKILL。SIGINT 会跳过 --wait，再次收到信号则提前结束任何等待。
-SCRIPT 是 -- node SCRIPT 的简写。它可以是文件（可省略扩展名），也可以是软件包的文件夹。</translation>
-    </message>
-    <message>
         <source>Covers all detected registries, unless a layout or a namespace is given. A service is down if no instance is in traffic. It is degraded if it has lost instances, is restarting, has late or broken instances, or has fewer than expected. It is unknown if some leases could not be checked.
 It finds earlier losses in the stored history and in etcd&apos;s past revisions, and stores nothing without --record. What they have in common, such as a host, is printed on stderr.
 The exit status is 0 if all services are healthy. It is 1 if a service is not healthy, none is found or the search for registries was incomplete, and 3 if the cluster can&apos;t be read.
@@ -2872,12 +2895,6 @@ With PREFIX, you can correct the guess. A SOURCE is the number of a key segment,
         <translation>忽略此字段（如时间戳）的变化；可重复指定。</translation>
     </message>
     <message>
-        <source>First adds to the history what happened since the last recording, as far as etcd can replay it without a long delay to writes. Then prints one line per event, the oldest first, from all detected registries. Incidents, deploys and gaps are reported on stderr. The exit status is 1 if there is no event.
-JSON fields: those of watch, and revision. etcd stores no times, so time is null for an event that was not observed; earliest and latest then give its bounds, if known. Inside a gap, the revision of a departure is null too. An event that only the shared history has adds shared, and its secrets are masked.</source>
-        <translation>先在不长时间延迟 etcd 写入的限度内，把自上次记录以来的事件补入历史记录，然后按从旧到新的顺序，为所有检测到的注册中心的每个事件输出一行。故障、部署和缺口在 stderr 上报告。没有事件时退出状态为 1。
-JSON 字段：watch 的各字段，以及 revision。etcd 不存储时间，因此未被观察到的事件的 time 为 null；若已知其范围，则由 earliest 和 latest 给出。在缺口之内，实例消失事件的 revision 也为 null。仅共享历史中才有的事件会增加 shared 字段，其中的敏感信息已被隐藏。</translation>
-    </message>
-    <message>
         <source>With --record, also leave the history in etcd, where windows, status and history find it. The exit status is 3 without v3 or the permission.</source>
         <translation>与 --record 一起使用，将历史同时保存到 etcd 中，供窗口、status 和 history 读取。没有 v3 或没有权限时，退出状态为 3。</translation>
     </message>
@@ -2888,6 +2905,48 @@ JSON 字段：watch 的各字段，以及 revision。etcd 不存储时间，因�
     <message>
         <source>--where selects as in drain. The exit status is then 3 if an instance stays drained.</source>
         <translation>--where 的选择方式与 drain 相同。此时若有实例仍处于摘流状态，退出状态为 3。</translation>
+    </message>
+    <message>
+        <source>Without COMMAND, registers the instance immediately and keeps it alive. On SIGINT or SIGTERM, deregisters it and exits. Gives up if the cluster confirms nothing for three seconds. While its key is a permanent entry, it waits.
+With COMMAND, runs it with PORT, HOST and SERVICE_NAME in its environment. The instance is registered when COMMAND accepts connections on the port, and deregistered when COMMAND exits. The exit status is that of COMMAND. Registration problems are reported on stderr.
+On SIGTERM, the instance is deregistered first. COMMAND receives SIGTERM after --wait, so that clients have time to stop using it, and SIGKILL after a further --slack. SIGINT skips --wait, and another signal cuts any wait short.
+SCRIPT is short for -- node SCRIPT. It is a file, with or without its extension, or a package&apos;s folder.</source>
+        <translation>不带 COMMAND 时，立即注册实例并保活。收到 SIGINT 或 SIGTERM 后注销实例并退出。如果集群三秒内没有任何确认，则放弃注销。其键为永久条目时会一直等待。
+带 COMMAND 时，运行该命令，并在其环境中设置 PORT、HOST 和 SERVICE_NAME。COMMAND 在端口上接受连接后注册实例，COMMAND 退出时注销实例。退出状态即 COMMAND 的退出状态。注册问题会输出到 stderr。
+收到 SIGTERM 时先注销实例。经过 --wait 后才向 COMMAND 发送 SIGTERM，让客户端有时间停止使用它；再经过 --slack 后发送 SIGKILL。SIGINT 会跳过 --wait，再次收到信号则提前结束任何等待。
+SCRIPT 是 -- node SCRIPT 的简写。它可以是文件（可省略扩展名），也可以是软件包的文件夹。</translation>
+    </message>
+    <message>
+        <source>Reads FILE (- for stdin) and runs until SIGINT or SIGTERM, then deregisters the instances. Permanent keys stay permanent. An existing key is skipped if it is permanent or on another client&apos;s lease, and is not deleted on exit.
+FILE is the output of export, list --json, watch --json or etcdctl get -w json, and may be indented.
+Each instance keeps its layout, unless --layout converts it to another.
+If the connection has a namespace, all instances must be in or under it.</source>
+        <translation>读取 FILE（- 表示 stdin）并持续运行，收到 SIGINT 或 SIGTERM 后注销实例。永久键保持永久。已存在的永久键或绑定在其他客户端租约上的键会被跳过，退出时也不会删除。
+FILE 是 export、list --json、watch --json 或 etcdctl get -w json 的输出，可以带缩进。
+每个实例保留其布局，除非用 --layout 转换为其他布局。
+若连接带有命名空间，所有实例都必须位于该命名空间或其下级。</translation>
+    </message>
+    <message>
+        <source>Replace a permanent entry at the key. join also takes a running instance&apos;s key for good, instead of giving it back.</source>
+        <translation>替换该键上的永久条目。join 还会永久占用正在运行的实例的键，而不再归还。</translation>
+    </message>
+    <message>
+        <source>Fail if the key exists with a different document, even if it has a TTL.</source>
+        <translation>键已存在且文档不同时失败，即使它有 TTL。</translation>
+    </message>
+    <message>
+        <source>Show which keys would be created, replaced or skipped. The exit status is 3 if a skipped key has a different document.</source>
+        <translation>显示哪些键会被创建、替换或跳过。如果被跳过的键的文档不同，退出状态为 3。</translation>
+    </message>
+    <message>
+        <source>Also label the targets with this field, such as metadata.team, unless it is an object; may be repeated.</source>
+        <translation>同时将此字段（如 metadata.team）用作目标的标签，对象除外；可重复指定。</translation>
+    </message>
+    <message>
+        <source>First adds to the history what happened since the last recording, as far as etcd can replay it without a long delay to writes. Then prints one line per event, the oldest first, from all detected registries. Incidents, deploys and gaps are reported on stderr. The exit status is 1 if there is no event.
+JSON fields: those of watch, and revision. etcd stores no times, so time is null for an event that was not observed; earliest and latest then give its bounds, if known. Inside a gap, the revision of a departure is null too. An event that only the shared history has adds shared, and stripped if its document has only the allowed fields.</source>
+        <translation>先在不长时间延迟 etcd 写入的限度内，把自上次记录以来的事件补入历史记录，然后按从旧到新的顺序，为所有检测到的注册中心的每个事件输出一行。故障、部署和缺口在 stderr 上报告。没有事件时退出状态为 1。
+JSON 字段：watch 的各字段，以及 revision。etcd 不存储时间，因此未被观察到的事件的 time 为 null；若已知其范围，则由 earliest 和 latest 给出。在缺口之内，实例消失事件的 revision 也为 null。仅共享历史中才有的事件会增加 shared 字段；如果其文档只包含允许的字段，还会增加 stripped 字段。</translation>
     </message>
 </context>
 <context>
@@ -3019,6 +3078,10 @@ JSON 字段：watch 的各字段，以及 revision。etcd 不存储时间，因�
     <message>
         <source>%1 could not leave. %2</source>
         <translation>%1无法注销。%2</translation>
+    </message>
+    <message>
+        <source>Cannot copy a lost instance that only the shared history knows, because its other fields are not shared. Use the recorder&apos;s machine.</source>
+        <translation>无法复制仅存在于共享历史中的已丢失实例，因为其他字段未共享。请在记录程序所在的机器上操作。</translation>
     </message>
 </context>
 <context>
@@ -3897,6 +3960,14 @@ JSON 字段：watch 的各字段，以及 revision。etcd 不存储时间，因�
         <source>Read the history that a recorder shares in etcd (default), or only this machine&apos;s.</source>
         <translation>读取记录程序在 etcd 中共享的历史（默认），或只读取本机的历史。</translation>
     </message>
+    <message>
+        <source>Unknown option %1: for TLS, write https:// before the host. Otherwise remove the option.</source>
+        <translation>未知选项 %1：要使用 TLS，请在主机前写 https://；否则请删除此选项。</translation>
+    </message>
+    <message>
+        <source>Unknown option %1: to use only https nodes, set ca or servername. Otherwise remove the option.</source>
+        <translation>未知选项 %1：要只使用 https 节点，请设置 ca 或 servername；否则请删除此选项。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::ConnectionTest</name>
@@ -4726,6 +4797,18 @@ JSON 字段：watch 的各字段，以及 revision。etcd 不存储时间，因�
     <message>
         <source>Clients of etcd-registry use %1. If these keys have a format of their own, describe it with Show as services or detect --save.</source>
         <translation>etcd-registry 的客户端使用 %1。如果这些键有自己的格式，请用“显示为服务”或 detect --save 描述它。</translation>
+    </message>
+    <message>
+        <source>Whether v2 is open could not be checked: %1.</source>
+        <translation>无法检查 v2 是否开放：%1。</translation>
+    </message>
+    <message>
+        <source>v2 is open: v3 requires authentication, but that does not cover v2.</source>
+        <translation>v2 处于开放状态：v3 需要认证，但这不涵盖 v2。</translation>
+    </message>
+    <message>
+        <source>Turn off v2 (--enable-v2=false), or enable its own authentication and revoke the guest role&apos;s permissions. Until then, connect with api=v3 or api=v2.</source>
+        <translation>请关闭 v2（--enable-v2=false），或启用它自己的认证并撤销 guest 角色的权限。在此之前，请使用 api=v3 或 api=v2 连接。</translation>
     </message>
 </context>
 <context>
@@ -5764,6 +5847,14 @@ JSON 字段：watch 的各字段，以及 revision。etcd 不存储时间，因�
         <source>These expected services are absent, or in a hidden or unreadable registry: %1.</source>
         <translation>这些预期服务不存在，或位于已隐藏或无法读取的注册中心：%1。</translation>
     </message>
+    <message>
+        <source>longer than %1 bytes</source>
+        <translation>超过 %1 字节</translation>
+    </message>
+    <message>
+        <source>more than %1 services and patterns. Use a file for each namespace, or a pattern for optional services</source>
+        <translation>服务和模式超过 %1 个。请为每个命名空间使用单独的文件，或对可选服务使用模式</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::FilterField</name>
@@ -6378,6 +6469,18 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>%1: the shared history lacks changes of documents up to revision %2, but no join or departure.</source>
         <translation>%1：共享历史缺少修订版本 %2 及之前的文档变更，但不缺少加入或离开事件。</translation>
+    </message>
+    <message>
+        <source>only in fields that are not shared</source>
+        <translation>仅涉及未共享的字段</translation>
+    </message>
+    <message>
+        <source>From the shared history. The other fields are not shared.</source>
+        <translation>来自共享历史，其他字段未共享。</translation>
+    </message>
+    <message>
+        <source>%1 changed: %2</source>
+        <translation>%1 已变更：%2</translation>
     </message>
 </context>
 <context>
@@ -7257,10 +7360,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>its key does not match its name and URL.</source>
         <translation>其键与名称和 URL 不匹配。</translation>
-    </message>
-    <message>
-        <source>Alive</source>
-        <translation>存活</translation>
     </message>
     <message>
         <source>Paused</source>
@@ -8418,6 +8517,13 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>expected an integer from %1 to %2</source>
         <translation>应为 %1 到 %2 之间的整数</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::KeepAlive</name>
+    <message>
+        <source>%1 is not registered. %2 To replace it, set Service::whenThere to WhenThere::TakeOver.</source>
+        <translation>%1 未注册。%2 要替换它，请将 Service::whenThere 设为 WhenThere::TakeOver。</translation>
     </message>
 </context>
 <context>
@@ -10749,8 +10855,8 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>大小上限已删除部分变更，因此文档可能较旧。</translation>
     </message>
     <message>
-        <source>From the shared history, which has no secrets and may have older documents.</source>
-        <translation>来自共享历史，其中不含敏感信息，文档也可能较旧。</translation>
+        <source>From the shared history, which may have older documents.</source>
+        <translation>来自共享历史，文档可能较旧。</translation>
     </message>
 </context>
 <context>
@@ -11349,10 +11455,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>v3 数据库的大小。超出配额后 etcd 会拒绝写入。若节点未报告配额，则假定为 etcd 的默认值。</translation>
     </message>
     <message>
-        <source>Endpoint</source>
-        <translation>端点</translation>
-    </message>
-    <message>
         <source>Name</source>
         <translation>名称</translation>
     </message>
@@ -11371,10 +11473,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Version</source>
         <translation>版本</translation>
-    </message>
-    <message>
-        <source>Database / quota</source>
-        <translation>数据库 / 配额</translation>
     </message>
     <message>
         <source>Raft lag</source>
@@ -12569,6 +12667,14 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Skipped %1: it exists, and read permission is needed to see who owns it.</source>
         <translation>已跳过 %1：该键已存在，需要读权限才能确定其所有者。</translation>
     </message>
+    <message>
+        <source>Its key exists, and read permission is needed to see who owns it. Waiting until the key has gone.</source>
+        <translation>其键已存在，需要读权限才能查看其注册方。正在等待该键消失。</translation>
+    </message>
+    <message>
+        <source>Its key is a permanent entry, which stays as it is. Waiting until that entry is deleted.</source>
+        <translation>其键是永久条目，将保持不变。正在等待该条目被删除。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::RegistrationModel</name>
@@ -12729,6 +12835,18 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>%1 is not registered. %2</source>
         <translation>%1 未注册。%2</translation>
+    </message>
+    <message>
+        <source>read permission is needed to see who owns it</source>
+        <translation>需要读权限才能查看其注册方</translation>
+    </message>
+    <message>
+        <source>its owner may be running, and would not register again</source>
+        <translation>其注册方可能仍在运行，且不会重新注册</translation>
+    </message>
+    <message>
+        <source>it is a permanent entry with a different document</source>
+        <translation>它是文档不同的永久条目</translation>
     </message>
 </context>
 <context>
@@ -13496,6 +13614,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>%1 is locked by another process. Nothing was saved. Try again.</source>
         <translation>%1 已被其他进程锁定。未保存任何内容。请重试。</translation>
+    </message>
+    <message>
+        <source>%1 is part of a database, such as the history, and was not overwritten. Select another file.</source>
+        <translation>%1 是数据库（如历史记录）的一部分，未被覆盖。请选择其他文件。</translation>
     </message>
 </context>
 <context>
@@ -14770,12 +14892,16 @@ This can&apos;t be undone.</source>
         <translation>%1：%2 必须是 true 或 false。</translation>
     </message>
     <message>
-        <source>%1: %2 must be a whole number.</source>
-        <translation>%1：%2 必须是整数。</translation>
-    </message>
-    <message>
         <source>%1: put the value of %2 in double quotes.</source>
         <translation>%1：请用双引号括起 %2 的值。</translation>
+    </message>
+    <message>
+        <source>%1: %2 must be one of %3.</source>
+        <translation>%1：%2 必须是 %3 之一。</translation>
+    </message>
+    <message>
+        <source>%1: %2 must be a whole number from %3 to %4.</source>
+        <translation>%1：%2 必须是 %3 到 %4 之间的整数。</translation>
     </message>
 </context>
 <context>
@@ -15309,6 +15435,44 @@ This can&apos;t be undone.</source>
         <source>%1, %2 unreachable</source>
         <comment>3 nodes, 1 unreachable</comment>
         <translation>%1，%2 个不可达</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::StoreChoice</name>
+    <message>
+        <source>This cluster requires authentication in v3 but not in v2, so it is unclear which store you mean. Add api=v3 to the connection for the protected store, which npm&apos;s clients do not see. Or add api=v2 for the store that they use, which is open to clients without a password.</source>
+        <translation>此集群的 v3 需要认证，但 v2 不需要，因此无法确定你要使用哪个存储。在连接中添加 api=v3 可使用受保护的存储，但 npm 客户端看不到它；添加 api=v2 可使用这些客户端所用的存储，但没有密码的客户端也能访问它。</translation>
+    </message>
+    <message>
+        <source>This cluster now requires authentication in v3, but serves v2 without it. This program keeps using %1. Add api=v3 or api=v2 to the connection before its next start.</source>
+        <translation>此集群的 v3 现在需要认证，但 v2 无需认证即可访问。本程序继续使用 %1。请在下次启动前在连接中添加 api=v3 或 api=v2。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::StoreQuestion</name>
+    <message>
+        <source>Choose a store</source>
+        <translation>选择存储</translation>
+    </message>
+    <message>
+        <source>This cluster requires authentication in v3, but not in v2.</source>
+        <translation>此集群的 v3 需要认证，但 v2 不需要。</translation>
+    </message>
+    <message>
+        <source>v3 is protected, but npm&apos;s clients do not see it. v2 is the store that they use, and is open to clients without a password.
+
+To choose permanently, add api=v3 or api=v2 to the connection.</source>
+        <translation>v3 受到保护，但 npm 客户端看不到它。v2 是这些客户端使用的存储，没有密码的客户端也能访问。
+
+若要永久选择，请在连接中添加 api=v3 或 api=v2。</translation>
+    </message>
+    <message>
+        <source>Write to v&amp;3</source>
+        <translation>写入 v3(&amp;3)</translation>
+    </message>
+    <message>
+        <source>Write to v&amp;2</source>
+        <translation>写入 v2(&amp;2)</translation>
     </message>
 </context>
 <context>
@@ -16065,22 +16229,6 @@ This can&apos;t be undone.</source>
         <translation>这是场景文件。请用 apply 运行。</translation>
     </message>
     <message>
-        <source>YAML is not supported: %1</source>
-        <translation>不支持 YAML：%1</translation>
-    </message>
-    <message>
-        <source>CSV and TSV are not supported: %1</source>
-        <translation>不支持 CSV 和 TSV：%1</translation>
-    </message>
-    <message>
-        <source>this is not a JSON object: %1</source>
-        <translation>这不是 JSON 对象：%1</translation>
-    </message>
-    <message>
-        <source>invalid JSON: %1, at line %2, column %3.</source>
-        <translation>JSON 无效：%1，位于第 %2 行第 %3 列。</translation>
-    </message>
-    <message>
         <source>this value has no service name or key: %1</source>
         <translation>此值没有服务名或键：%1</translation>
     </message>
@@ -16167,6 +16315,10 @@ This can&apos;t be undone.</source>
     <message>
         <source>this object has no key, and no name and address as in a native document. Use an export that includes the keys.</source>
         <translation>此对象没有键，也没有原生文档中的名称和地址。请使用包含键的导出文件。</translation>
+    </message>
+    <message>
+        <source>invalid JSON: %1, at line %2, column %3; %4</source>
+        <translation>JSON 无效：%1，位于第 %2 行第 %3 列；%4</translation>
     </message>
 </context>
 <context>
@@ -16302,10 +16454,6 @@ This can&apos;t be undone.</source>
 <context>
     <name>EtcdRegistry::UserFile</name>
     <message>
-        <source>it is a binary file, not text</source>
-        <translation>它是二进制文件，不是文本</translation>
-    </message>
-    <message>
         <source>line %1, column %2 is not UTF-8. Save the file as UTF-8</source>
         <translation>第 %1 行第 %2 列不是 UTF-8。请将文件保存为 UTF-8</translation>
     </message>
@@ -16328,6 +16476,14 @@ This can&apos;t be undone.</source>
     <message>
         <source>it is not valid %1. Save the file as UTF-8</source>
         <translation>它不是有效的 %1。请将文件保存为 UTF-8</translation>
+    </message>
+    <message>
+        <source>it is part of a database, such as the history. Select another file</source>
+        <translation>它是数据库（如历史记录）的一部分。请选择其他文件</translation>
+    </message>
+    <message>
+        <source>it is binary, or UTF-16 without a byte order mark. Save the file as UTF-8</source>
+        <translation>它是二进制文件，或不带字节顺序标记的 UTF-16。请将文件保存为 UTF-8</translation>
     </message>
 </context>
 <context>
@@ -16830,6 +16986,10 @@ The text seems to have been copied while its secrets were hidden. etcd would get
     <message>
         <source>exit status %1</source>
         <translation>退出状态 %1</translation>
+    </message>
+    <message>
+        <source>the server is not etcd</source>
+        <translation>该服务器不是 etcd</translation>
     </message>
 </context>
 </TS>
