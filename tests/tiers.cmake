@@ -166,4 +166,5 @@ set(test_seconds
     tst_undo_long=40 tst_valuerules=40 tst_verdict=390 tst_wait=40 tst_windowguards=50 tst_wires=40
     tst_wrongnodes=90 tst_legibility=150 tst_crowdedpast=100 tst_elections=110 tst_historynoise_long=200
     tst_incidents_long=90 tst_team=90 tst_teamfaults=260 tst_sharedstories_long=90
+    tst_allowedfields=40 tst_passwords=30 tst_passwords_long=90 tst_otherskeys_long=120
     tst_sharedhistory_long=70 tst_manyresolvers_long=90 tst_upgrade_long=70)

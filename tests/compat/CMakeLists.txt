@@ -5,8 +5,8 @@ etcd_registry_tests(compat
     CLASSES
         releasedcommands
         releasedfiles
+        releasedsegments
         releasedstores
-        takeover
 )
 add_dependencies(compat_tests etcd-registry)
 if(ETCD_REGISTRY_GUI)

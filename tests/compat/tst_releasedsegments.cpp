@@ -12,10 +12,10 @@
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 
-namespace TakeoverTests {
+namespace ReleasedSegmentsTests {
 
 /// A recorder replaces the shared history that release 1.5.0 wrote.
-class TestTakeover : public QObject
+class TestReleasedSegments : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
@@ -175,8 +175,8 @@ private:
     QList<Entry> m_released;
 };
 
-QTEST_GUILESS_MAIN(TestTakeover)
+QTEST_GUILESS_MAIN(TestReleasedSegments)
 
-} // namespace TakeoverTests
+} // namespace ReleasedSegmentsTests
 
-#include "tst_takeover.moc"
+#include "tst_releasedsegments.moc"
