@@ -1370,8 +1370,12 @@
         <translation>%1 未注册。%2 使用 --take-over 可替换它。</translation>
     </message>
     <message>
-        <source>%1 was given back to its former owner, which is still running.</source>
-        <translation>%1 已归还给仍在运行的原注册方。</translation>
+        <source>%1 was given back to its former owner.</source>
+        <translation>%1 已归还给原注册方。</translation>
+    </message>
+    <message>
+        <source>Waiting up to %1 s for its heartbeat, to delete the key if none comes. Press Ctrl+C to skip this.</source>
+        <translation>最多等待 %1 秒以确认其心跳，若没有心跳则删除该键。按 Ctrl+C 可跳过等待。</translation>
     </message>
     <message>
         <source>%1 is registered now.</source>

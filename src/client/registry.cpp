@@ -403,7 +403,8 @@ QFuture<QList<Registration>> Registry::shutDownFully(std::chrono::milliseconds l
             timer->start(0ms);
     });
     connect(this, &Registry::registrationsChanged, timer, [waited](const QList<Registration> &all) {
-        if (std::ranges::count(all, Registration::State::Left, &Registration::state) > 0)
+        if (std::ranges::count(all, Registration::State::Left, &Registration::state) > 0
+            || std::ranges::count(all, Registration::Cause::GivenBack, &Registration::cause) > 0)
             *waited = 0ms;
     });
     return d->shutDown(timer);

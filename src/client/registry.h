@@ -111,7 +111,8 @@ public:
     static constexpr std::chrono::seconds shutDownLimit{3};
     QFuture<QList<Registration>> shutDown(std::chrono::milliseconds limit = shutDownLimit);
     /// Like shutDown(), but the limit starts again whenever a registration has been left: a cluster
-    /// that responds gets the time to delete any number of keys.
+    /// that responds gets the time to delete any number of keys. Like leave(), it also waits up to
+    /// 25 s for the heartbeat of an owner that has got its key back.
     QFuture<QList<Registration>> shutDownFully(std::chrono::milliseconds limit = shutDownLimit);
 
     /// Runs shutDown() when the application quits, and delays its exit until that has finished.

@@ -61,6 +61,7 @@ private Q_SLOTS:
     void takeOverReplaces();
     void everyWayOfLeavingGivesBack_data() { addV3WireRows(); }
     void everyWayOfLeavingGivesBack();
+    void runShorterThanAHeartbeat();
     void withoutReadPermission();
 
 private:
@@ -499,6 +500,50 @@ void TestOthersKeys::everyWayOfLeavingGivesBack()
     }
     QCOMPARE(stored(keyOf(Stopped)), Stored());
     QCOMPARE(stored(keyOf(TakenOver)), Stored());
+}
+
+void TestOthersKeys::runShorterThanAHeartbeat()
+{
+    enum Port { Running = 1, Crashed, Impatient, Leave, ShutDown, Last, Neighbour };
+    m_connection = m_etcd.connectionString(u"?api=v3"_s);
+    const qint64 running = RawKeys::grant(m_etcd, 60), crashed = RawKeys::grant(m_etcd, 30);
+    const auto keyOf = [this](int port) { return recordOf(service(port)).key; };
+    const auto isTheirs = [&](int port) {
+        const Stored now = stored(keyOf(port));
+        return now.value == otherValue(recordOf(service(port)).value)
+               && now.lease == (port == Crashed ? crashed : running);
+    };
+    for (int port = Running; port < Last; ++port) {
+        const auto [key, value] = recordOf(service(port));
+        QVERIFY(RawKeys::put(m_etcd, key.toUtf8(), otherValue(value),
+                             port == Crashed ? crashed : running));
+    }
+    QTRY_VERIFY(timeLeft(running) < 59);
+
+    std::map<int, Process> commands;
+    for (const int port : {Crashed, Running, Impatient}) {
+        const Process &cli = commands[port] = hold(joinLine(service(port)));
+        QVERIFY(!isTheirs(port));
+        cli->terminate();
+        QTRY_VERIFY(cli->errorSoFar().contains("for its heartbeat"));
+        QVERIFY(isTheirs(port));
+    }
+    commands[Impatient]->kill();
+    Registry leaving(m_connection), quitting(m_connection);
+    QVERIFY(await(leaving.join(service(Leave))) && await(leaving.join(service(Neighbour))));
+    const auto left = leaving.leaveAll();
+    QTRY_COMPARE(stored(keyOf(Neighbour)), Stored());
+    QVERIFY(await(quitting.join(service(ShutDown))));
+    QVERIFY(await(quitting.shutDown()).isEmpty());
+    QVERIFY(!left.isFinished());
+
+    QVERIFY(renew({}, running) && await(left));
+    QCOMPARE(commands[Running]->end().status(), 0);
+    QCOMPARE(commands[Crashed]->end().status(), 0);
+    for (const int port : {Running, Impatient, Leave, ShutDown})
+        QVERIFY2(isTheirs(port), QByteArray::number(port));
+    QCOMPARE(stored(keyOf(Crashed)), Stored());
+    QVERIFY(timeLeft(crashed) > 0); // so the key has not merely expired
 }
 
 void TestOthersKeys::withoutReadPermission()

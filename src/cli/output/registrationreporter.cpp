@@ -122,6 +122,8 @@ void RegistrationReporter::tell(const Registration &registration)
         complain(tr("%1 is not registered. %2 Pass --take-over to replace it.")
                      .arg(nameOf(registration, m_registry.connection()), causeText(registration)));
     }
+    if (registration.cause == Registration::Cause::GivenBack)
+        tellGivenBack(registration, told);
     if (registration.state == State::Joining)
         m_skipped.remove(registration.key);
     if (registration.state == State::Alive)
@@ -145,9 +147,6 @@ void RegistrationReporter::tell(const Registration &registration)
     case State::Rejoining:
         return complain(tr("%1 is being re-registered. %2").arg(name, cause));
     case State::Left:
-        if (registration.cause == Registration::Cause::GivenBack)
-            complain(
-                tr("%1 was given back to its former owner, which is still running.").arg(name));
         if (wasLeaving)
             return;
         complain(tr("%1 will not be re-registered. %2").arg(name, cause));
@@ -169,6 +168,21 @@ void RegistrationReporter::tell(const Registration &registration)
     case State::Leaving:
         return;
     }
+}
+
+void RegistrationReporter::tellGivenBack(const Registration &registration, Told &told) const
+{
+    if (std::exchange(told.givenBack, true))
+        return;
+    QString text = tr("%1 was given back to its former owner.")
+                       .arg(nameOf(registration, m_registry.connection()));
+    if (registration.state == Registration::State::Leaving) {
+        text += u' '
+                + tr("Waiting up to %1 s for its heartbeat, to delete the key if none comes. Press "
+                     "Ctrl+C to skip this.")
+                      .arg(FormerOwners::maxWait.count());
+    }
+    complain(text);
 }
 
 void RegistrationReporter::tellAlive(const Registration &registration, Told &told)

@@ -49,11 +49,13 @@ private:
         bool contested = false;
         bool takenLease = false;
         bool waits = false;
+        bool givenBack = false;
     };
 
     static QString replacedText(const QString &name, const Instance &found);
     static void reportSkipped(const Service &service, const Instance &found);
     void tell(const Registration &registration);
+    void tellGivenBack(const Registration &registration, Told &told) const;
     void tellAlive(const Registration &registration, Told &told);
     void tellNotLeft(const Registration &registration) const;
 

@@ -37,24 +37,32 @@ static QFuture<void> delayOf(std::chrono::milliseconds time, QObject *context)
     return over->future();
 }
 
+enum class OwnersBeat { Seen, Missed, DueSoon };
+
 /// A lease was last renewed one TTL before it ends. An election looks the same, which at worst
 /// brings a dead instance back for one TTL.
-static QFuture<Result<bool>> isRenewedSince(Store &store, qint64 lease, BootClock::time_point start,
-                                            BootClock::time_point askUntil)
+static QFuture<Result<OwnersBeat>>
+beatSince(Store &store, qint64 lease, BootClock::time_point start, BootClock::time_point askUntil)
 {
-    return store.timeToLive(lease) | then(&store, [=, &store](const Result<LeaseTime> &time) {
-               if (!time) {
-                   const bool hasEnded = time.error().code == Error::Code::NotFound;
-                   return ready(hasEnded ? Result<bool>(false) : time.error());
-               }
-               const auto renewal = time->observed + time->left - time->granted;
-               const bool isRenewed = renewal - time->roundTrip > start;
-               if (isRenewed || renewal + leaseTimeResolution <= start || time->observed > askUntil)
-                   return ready(Result<bool>(isRenewed));
-               return delayOf(100ms, &store) | then(&store, [=, &store] {
-                          return isRenewedSince(store, lease, start, askUntil);
-                      });
-           });
+    const auto judge = [=, &store](const Result<LeaseTime> &time) {
+        using Beat = Result<OwnersBeat>;
+        if (!time) {
+            const bool hasEnded = time.error().code == Error::Code::NotFound;
+            return ready(hasEnded ? Beat(OwnersBeat::Missed) : time.error());
+        }
+        const auto renewal = time->observed + time->left - time->granted;
+        if (renewal - time->roundTrip > start)
+            return ready(Beat(OwnersBeat::Seen));
+        if (renewal + leaseTimeResolution > start && time->observed <= askUntil) {
+            return delayOf(100ms, &store)
+                   | then(&store, [=, &store] { return beatSince(store, lease, start, askUntil); });
+        }
+        // etcd's clients renew after a third of the TTL.
+        const auto untilOverdue = renewal + time->granted / 3 + 3s - time->observed;
+        const bool isDueSoon = untilOverdue > 0s && untilOverdue <= FormerOwners::maxWait;
+        return ready(Beat(isDueSoon ? OwnersBeat::DueSoon : OwnersBeat::Missed));
+    };
+    return store.timeToLive(lease) | then(&store, judge);
 }
 
 /// v2 has no leases. An owner's renewal shows in the key's index instead.
@@ -65,12 +73,14 @@ static bool isRenewedInV2(const Entry &now, const FormerOwners::Ours &ours,
            || ours.kept.renewedByOther > std::max(start, BootClock::now() - ttl);
 }
 
-static QFuture<Result<bool>> putBack(Store &store, const Entry &former,
-                                     const FormerOwners::Ours &ours, BootClock::time_point start)
+static QFuture<Result<FormerOwners::Outcome>> putBack(Store &store, const Entry &former,
+                                                      const FormerOwners::Ours &ours,
+                                                      BootClock::time_point start, OwnersBeat beat)
 {
+    using Outcome = Result<FormerOwners::Outcome>;
     const auto put = [=, &store](const Result<std::optional<Entry>> &found) {
         if (!found)
-            return ready(Result<bool>(found.error()));
+            return ready(Outcome(found.error()));
         const std::optional<Entry> &now = *found;
         const bool isV2 = former.lease == 0;
         const Lease lease{former.lease,
@@ -80,36 +90,57 @@ static QFuture<Result<bool>> putBack(Store &store, const Entry &former,
                            : now ? std::ranges::count(ours.leases, now->lease, &Lease::id) > 0
                                  : ours.hasExpired;
         if (!isDue)
-            return ready(Result<bool>(false));
+            return ready(Outcome(FormerOwners::Outcome()));
         const Kept entry{.value = former.value,
                          .sent = ours.kept.value,
                          .revision = now ? now->modRevision : 0,
                          .yields = !isV2};
         return store.put(former.key, entry, lease, WhenThere::Refuse)
-               | then(&store, [](const Result<Written> &written) -> Result<bool> {
+               | then(&store, [=](const Result<Written> &written) -> Outcome {
                      if (!written && written.error().code != Error::Code::NotFound) // the lease
                          return written.error();
-                     return written && !written->refused;
+                     FormerOwners::Outcome outcome{.isGivenBack = written && !written->refused};
+                     if (outcome.isGivenBack && beat == OwnersBeat::DueSoon)
+                         outcome.unconfirmed = former;
+                     return outcome;
                  });
     };
     return store.find(former.key) | then(&store, put);
 }
 
-QFuture<Result<bool>> FormerOwners::giveBack(Store &store, const Ours &ours) const
+QFuture<Result<FormerOwners::Outcome>> FormerOwners::giveBack(Store &store, const Ours &ours) const
 {
     if (isEmpty())
-        return ready(Result<bool>(false));
+        return ready(Result<Outcome>(Outcome()));
     FormerOwners earlier = *this;
     const Entry latest = earlier.m_entries.takeLast();
     if (latest.lease == 0)
-        return putBack(store, latest, ours, m_since);
-    return isRenewedSince(store, latest.lease, m_since, BootClock::now() + leaseTimeResolution)
-           | then(&store, [=, &store](const Result<bool> &isRenewed) {
-                 if (!isRenewed)
-                     return ready(isRenewed);
-                 return *isRenewed ? putBack(store, latest, ours, earlier.m_since)
-                                   : earlier.giveBack(store, ours);
+        return putBack(store, latest, ours, m_since, OwnersBeat::Seen);
+    return beatSince(store, latest.lease, m_since, BootClock::now() + leaseTimeResolution)
+           | then(&store, [=, &store](const Result<OwnersBeat> &beat) {
+                 if (!beat)
+                     return ready(Result<Outcome>(beat.error()));
+                 return *beat == OwnersBeat::Missed
+                            ? earlier.giveBack(store, ours)
+                            : putBack(store, latest, ours, earlier.m_since, *beat);
              });
+}
+
+QFuture<bool> FormerOwners::confirm(Store &store, const Entry &unconfirmed,
+                                    const std::function<void()> &waiting) const
+{
+    const auto decide = [=, owners = *this, &store](const Result<OwnersBeat> &beat) {
+        if (!beat || *beat == OwnersBeat::Seen)
+            return ready(true);
+        if (*beat == OwnersBeat::Missed) {
+            return store.removeOwn(unconfirmed.key, {}, {.id = unconfirmed.lease})
+                   | then(&store, [](const Result<bool> &removed) { return !removed; });
+        }
+        waiting();
+        return delayOf(500ms, &store)
+               | then(&store, [=, &store] { return owners.confirm(store, unconfirmed, waiting); });
+    };
+    return beatSince(store, unconfirmed.lease, m_since, {}) | then(&store, decide);
 }
 
 } // namespace EtcdRegistry

@@ -12,7 +12,7 @@ namespace EtcdRegistry {
 bool mustGiveBack(const Service &service, const ConnectionString &connection);
 
 /// The entries that a registration has taken its key from. When it leaves, the latest owner that
-/// has renewed meanwhile gets its entry back. A crashed predecessor does not. A value.
+/// is still running gets its entry back. A crashed predecessor does not keep it. A value.
 class FormerOwners
 {
 public:
@@ -25,15 +25,28 @@ public:
         bool isQuiet = true;     ///< v2: only another client can have changed kept.revision
     };
 
+    struct Outcome
+    {
+        bool isGivenBack = false;
+        /// Given back before its owner's next heartbeat was due: call confirm().
+        std::optional<Entry> unconfirmed{};
+    };
+    /// A heartbeat that is due later than this is not waited for.
+    static constexpr std::chrono::seconds maxWait{25};
+
     bool isEmpty() const { return m_entries.isEmpty(); }
     void add(const Entry &displaced);
     /// Another client has deleted or overwritten the key. A deletion may be the owner's shutdown,
     /// so earlier renewals no longer count, unless add() then shows that it was an overwrite.
     void noteKeyGone() { m_sinceIfOverwritten = std::exchange(m_since, BootClock::now()); }
 
-    /// Returns whether the key was given back. It is not if another client has deleted or written
-    /// it. Takes up to a second longer if etcd's rounding hides whether a lease was renewed.
-    QFuture<Result<bool>> giveBack(Store &store, const Ours &ours) const;
+    /// The key is not given back if another client has deleted or written it. Takes up to a second
+    /// longer if etcd's rounding hides whether a lease was renewed.
+    QFuture<Result<Outcome>> giveBack(Store &store, const Ours &ours) const;
+    /// Waits for the owner's heartbeat, and deletes the entry again if that is overdue. Returns
+    /// whether it stays, which it does after any error. Calls `waiting` about twice a second.
+    QFuture<bool> confirm(Store &store, const Entry &unconfirmed,
+                          const std::function<void()> &waiting) const;
 
 private:
     QList<Entry> m_entries; ///< the latest last; one for each lease

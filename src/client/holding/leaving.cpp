@@ -5,6 +5,8 @@
 #include "base/ready.h"
 #include "cluster/deniedkeys.h"
 
+#include <QPointer>
+
 #include <algorithm>
 
 namespace EtcdRegistry {
@@ -102,7 +104,8 @@ Leaving::Ended Leaving::giveBackAndDelete(const QList<Leave> &leaves, bool mayRe
 {
     if (std::ranges::all_of(leaves, &FormerOwners::isEmpty, &Leave::formerOwners))
         return mayRevoke ? revoke(leaves) : remove(leaves);
-    QList<QFuture<Result<bool>>> returns;
+    using Outcome = Result<FormerOwners::Outcome>;
+    QList<QFuture<Outcome>> returns;
     for (const Leave &leave : leaves) {
         returns += whenAll(leave.underWay, this) | then(this, [this, leave] {
                        return leave.formerOwners.giveBack(
@@ -110,18 +113,43 @@ Leaving::Ended Leaving::giveBackAndDelete(const QList<Leave> &leaves, bool mayRe
                            {leave.kept, leave.leases, leave.hasExpired, leave.isQuiet});
                    });
     }
-    return whenAll(returns, this) | then(this, [=, this](const QList<Result<bool>> &done) {
+    return whenAll(returns, this) | then(this, [=, this](const QList<Outcome> &done) {
                QList<Ended> ends;
                QList<Leave> rest;
+               bool revokes = mayRevoke;
                for (qsizetype i = 0; i < leaves.size(); ++i) {
-                   if (done[i])
-                       rest.emplaceBack(leaves[i]).isGivenBack = *done[i];
-                   else
+                   if (!done[i]) {
                        ends += ready(ended({leaves[i]}, done[i].error()));
+                       revokes = false;
+                   } else if (const std::optional<Entry> &entry = done[i]->unconfirmed) {
+                       ends += confirm(leaves[i], *entry);
+                   } else {
+                       rest.emplaceBack(leaves[i]).isGivenBack = done[i]->isGivenBack;
+                   }
                }
-               ends += mayRevoke && ends.isEmpty() ? revoke(rest) : remove(rest);
+               if (revokes && rest.isEmpty()) // it has no key left, so a failure does no harm
+                   m_connection.store().revoke(leaves.first().leases.first());
+               ends += revokes && !rest.isEmpty() ? revoke(rest) : remove(rest);
                return together(ends, this);
            });
+}
+
+/// The key is given back already, so a program that ends during this wait harms no owner.
+Leaving::Ended Leaving::confirm(const Leave &leave, const Entry &unconfirmed)
+{
+    const auto waiting = [self = QPointer(this), id = leave.id] {
+        if (HeldRegistration *held = self ? self->m_table.find(id) : nullptr) {
+            held->registration.cause = Cause::GivenBack;
+            Q_EMIT self->m_table.changed({held->registration});
+        }
+    };
+    waiting();
+    return leave.formerOwners.confirm(m_connection.store(), unconfirmed, waiting)
+           | then(this, [this, leave](bool stays) {
+                 Leave done = leave;
+                 done.isGivenBack = stays;
+                 return ended({done}, {});
+             });
 }
 
 /// Revokes the one lease that all these keys are on.
@@ -214,7 +242,9 @@ Leaving::Ended Leaving::shutDown(const QTimer &limit)
         if (promise->future().isFinished())
             return;
         waiting->deleteLater();
-        promise->addResult(m_notLeft + m_table.registrations());
+        QList<Registration> notLeft = m_notLeft + m_table.registrations();
+        notLeft.removeIf([](const Registration &each) { return each.cause == Cause::GivenBack; });
+        promise->addResult(notLeft);
         promise->finish();
     };
     const auto look = [this, end] {

@@ -33,6 +33,7 @@ private:
 
     Leave begin(HeldRegistration &held);
     Ended giveBackAndDelete(const QList<Leave> &leaves, bool mayRevoke);
+    Ended confirm(const Leave &leave, const Entry &unconfirmed);
     Ended revoke(const QList<Leave> &leaves);
     Ended remove(const QList<Leave> &leaves);
     Ended remove(const Leave &leave);

@@ -41,7 +41,9 @@ struct Registration
         /// It waits, as Joining or Rejoining, because its key is a permanent entry (`found`).
         /// Since 2.0.0.
         Permanent,
-        GivenBack, ///< it was left, and its former owner has the key again. Since 2.0.0.
+        /// Its former owner has the key again. While Leaving, that owner's heartbeat is awaited,
+        /// and the key is deleted if none comes. Since 2.0.0.
+        GivenBack,
     };
 
     qint64 id = 0; ///< unique within the Registry, never used again
