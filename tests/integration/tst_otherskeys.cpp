@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
-#include "apitest.h"
 #include "await.h"
-#include "cli.h"
+#include "commandtest.h"
 #include "conditions.h"
 #include "layout/layouts.h"
 #include "rawkeys.h"
@@ -41,7 +40,7 @@ char *toString(const Stored &key)
 }
 
 /// Nothing that would not come back is destroyed without --take-over.
-class TestOthersKeys : public ApiTest
+class TestOthersKeys : public CommandTest
 {
     Q_OBJECT
 private Q_SLOTS:
@@ -65,22 +64,6 @@ private Q_SLOTS:
     void withoutReadPermission();
 
 private:
-    using Process = std::unique_ptr<Cli>;
-
-    Process start(const QString &line, const QByteArray &input = {}) const
-    {
-        auto cli = std::make_unique<Cli>(QStringList{u"-e"_s, m_connection} + line.split(u' '));
-        cli->start();
-        cli->write(input);
-        cli->closeWriteChannel();
-        return cli;
-    }
-    Process run(const QString &line, const QByteArray &input = {}) const
-    {
-        Process cli = start(line, input);
-        cli->end();
-        return cli;
-    }
     /// Returns when the command has printed its instances, waits, or has ended.
     Process hold(const QString &line, const QByteArray &input = {}) const
     {
@@ -92,11 +75,6 @@ private:
             },
             hangLimit);
         return cli;
-    }
-    static int stop(const Process &cli)
-    {
-        cli->terminate();
-        return cli->end().status();
     }
 
     /// In a layout whose clients never register again, unless `layout` names another.
@@ -172,7 +150,6 @@ private:
 
     EtcdCluster m_etcd;
     Api m_api = Api::V3;
-    QString m_connection;
     QString m_name; ///< a new one for each row
     int m_rows = 0;
 };

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
-#include "apitest.h"
 #include "await.h"
-#include "cli.h"
+#include "commandtest.h"
 #include "conditions.h"
 #include "etcd/leaseid.h"
 #include "rawkeys.h"
@@ -26,7 +25,7 @@ constexpr char scenario[] =
     R"({"registrations":[{"name":"web","hostname":"h","port":80,"ttl":4}]})";
 
 /// `import` and `apply` restore what is missing, and leave other owners' keys alone.
-class TestRestore : public ApiTest
+class TestRestore : public CommandTest
 {
     Q_OBJECT
 private Q_SLOTS:
@@ -52,33 +51,12 @@ private Q_SLOTS:
     void marksLeases();
 
 private:
-    using Process = std::unique_ptr<Cli>;
-
-    Process start(const QString &line, const QByteArray &input = {}) const
-    {
-        auto cli = std::make_unique<Cli>(QStringList{u"-e"_s, m_connection} + line.split(u' '));
-        cli->start();
-        cli->write(input);
-        cli->closeWriteChannel();
-        return cli;
-    }
-    Process run(const QString &line, const QByteArray &input = {}) const
-    {
-        Process cli = start(line, input);
-        cli->end();
-        return cli;
-    }
     /// Returns when the command has printed its instances, or has failed.
     Process hold(const QString &line, const QByteArray &input = {}) const
     {
         Process cli = start(line, input);
         cli->waitForReadyRead(hangLimit);
         return cli;
-    }
-    static int stop(const Process &cli)
-    {
-        cli->terminate();
-        return cli->end().status();
     }
     /// The key's lease; in v2, the index that created it. 0: permanent; -1: absent.
     qint64 ownerOf(const QByteArray &key)
@@ -97,7 +75,6 @@ private:
 
     std::optional<EtcdCluster> m_etcd;
     Api m_api = Api::V3;
-    QString m_connection;
     QByteArray m_key;  ///< of the scenario's instance
     QByteArray m_line; ///< its export
 };
