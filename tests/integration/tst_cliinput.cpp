@@ -91,6 +91,9 @@ void TestCliInput::readsAnyEncoding_data()
     QTest::newRow("connections") << u"etcd-registry-browser/connections.json"_s
                                  << uR"({"profiles": [{"name": "grün", "connection": "a:1"}]})"_s
                                  << u"er profiles"_s;
+    QTest::newRow("expected services")
+        << u"f"_s << uR"({"version": 1, "services": [{"name": "grün-db"}]})"_s
+        << u"er status --expect f grün-db; test $? = 1 || exit 2"_s;
 }
 
 void TestCliInput::readsAnyEncoding()
