@@ -107,8 +107,8 @@ void TestOverview::answersWithoutAClick()
              (std::vector<int>{State, Url, InstanceColumn::count(), InstanceColumn::count() + 1,
                                UpFor, LivesOn}));
     QCOMPARE(panel.columns()->wanted(),
-             (std::vector<int>{State, Host, Port, Url, UpFor, LivesOn, LastBeat, Store,
-                               InstanceColumn::count(), InstanceColumn::count() + 1}));
+             (std::vector<int>{State, Host, Port, Url, InstanceColumn::count(),
+                               InstanceColumn::count() + 1, UpFor, LivesOn, LastBeat, Store}));
 
     // No action applies to a row that is out of sight.
     const auto *leave = window->findChild<QAction *>(u"leaveAction"_s);

@@ -213,11 +213,13 @@ void TestCliFailures::masksSecrets()
                  QByteArray(line + f.printed));
     }
     for (const char *line :
-         {"lookup cart --layout kratos", "lookup cart --layout all",
-          "lookup cart --layout kratos --output table", "export --layout all",
+         {"lookup cart --layout kratos", "lookup cart --layout all", "export --layout all",
           "copy-as etcdctl cart --layout kratos", "history --json", "diff rev:3 now --json"})
         QVERIFY2(isZeroOrOne(f.run(line)) && f.printed.count("MARK2") >= 2,
                  QByteArray(line + f.printed));
+    QVERIFY2(f.run("lookup cart --layout kratos --output table") == 0
+                 && f.printed.contains("grpc://me:MARK2@"),
+             f.printed);
 }
 
 QTEST_GUILESS_MAIN(TestCliFailures)
