@@ -61,6 +61,7 @@ private Q_SLOTS:
     void everyWayOfLeavingGivesBack_data() { addV3WireRows(); }
     void everyWayOfLeavingGivesBack();
     void runShorterThanAHeartbeat();
+    void givesBackInOtherLayouts();
     void withoutReadPermission();
 
 private:
@@ -521,6 +522,28 @@ void TestOthersKeys::runShorterThanAHeartbeat()
         QVERIFY2(isTheirs(port), QByteArray::number(port));
     QCOMPARE(stored(keyOf(Crashed)), Stored());
     QVERIFY(timeLeft(crashed) > 0); // so the key has not merely expired
+}
+
+/// These clients register again only after they lose their lease, or only if configured to.
+void TestOthersKeys::givesBackInOtherLayouts()
+{
+    m_connection = m_etcd.connectionString(u"?api=v3"_s);
+    const qint64 lease = RawKeys::grant(m_etcd, 600);
+    const QList<Service> services{service(80, u"goframe"_s), service(80, u"rpcx"_s)};
+    std::vector<Process> commands;
+    for (const Service &each : services) {
+        const auto [key, value] = recordOf(each);
+        QVERIFY(RawKeys::put(m_etcd, key.toUtf8(), value, lease));
+        QCOMPARE(run(joinLine(each) + " --write-only"_L1)->status(), 0);
+        QCOMPARE(stored(key).lease, lease);
+        commands.push_back(hold(joinLine(each)));
+        QVERIFY(stored(key).lease != lease);
+    }
+    QVERIFY(waitForTicks(lease) && renew({}, lease));
+    for (const Process &cli : commands)
+        QCOMPARE(stop(cli), 0);
+    for (const Service &each : services)
+        QCOMPARE(stored(recordOf(each).key).lease, lease);
 }
 
 void TestOthersKeys::withoutReadPermission()

@@ -14,8 +14,8 @@ namespace EtcdRegistry {
 
 bool mustGiveBack(const Service &service, const ConnectionString &connection)
 {
-    const LayoutDescription *about = descriptionOf(connection);
-    return about && !about->reregisters && !service.restores
+    // Only native clients are known to write their key again at every heartbeat.
+    return descriptionOf(connection) && !service.restores
            && service.whenThere != WhenThere::TakeOver;
 }
 

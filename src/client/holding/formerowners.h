@@ -7,7 +7,7 @@
 
 namespace EtcdRegistry {
 
-/// Whether a client that loses its key to this service would stay unregistered, and the caller has
+/// Whether a client that loses its key to this service may stay unregistered, and the caller has
 /// not accepted that.
 bool mustGiveBack(const Service &service, const ConnectionString &connection);
 
