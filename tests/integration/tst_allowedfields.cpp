@@ -85,6 +85,27 @@ private Q_SLOTS:
         }
     }
 
+    void briefWatchWritesTargetsAndNamesUnusedLabels()
+    {
+        EtcdCluster etcd({.v2 = false});
+        QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+        QVERIFY(RawKeys::put(etcd, "/microservices/cart/1",
+                             R"({"id":"1","name":"cart","metadata":{"team":"shop","token":"x"},)"
+                             R"("endpoints":["http://10.0.0.1:80"]})",
+                             RawKeys::grant(etcd, 600)));
+        TeamMachine server(etcd.connectionString());
+        const auto watch =
+            server.command(u"watch --layout kratos --targets t.json --for 1 --label metadata.team "
+                           "--label metadata --label metadata.taem --label metadata.token"_s);
+        watch->start();
+        QCOMPARE(watch->end().status(), 0);
+        QVERIFY(
+            bytesInFile(server.home.filePath(u"t.json"_s)).contains(R"(metadata_team":"shop")"));
+        QVERIFY2(watch->error.count("labels no target") == 3
+                     && !watch->error.contains("--label metadata.team"),
+                 watch->error);
+    }
+
     void noPlantedSecretLeaves()
     {
         EtcdCluster etcd({.v2 = false});

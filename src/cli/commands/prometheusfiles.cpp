@@ -2,6 +2,8 @@
 #include "cli/commands/prometheusfiles.h"
 
 #include "base/databasefile.h"
+#include "base/plaintext.h"
+#include "cli/output/output.h"
 #include "layout/layouts.h"
 #include "model/base/savefile.h"
 #include "model/health/rules.h"
@@ -81,6 +83,12 @@ void PrometheusFiles::write()
 {
     writeMetrics(); // first, so that the time for the targets does not count as etcd's silence
     writeTargets();
+}
+
+bool PrometheusFiles::isWritten() const
+{
+    return (m_paths.metrics.isEmpty() || m_hasVerdict)
+           && (m_paths.targets.isEmpty() || !m_targets.text().isEmpty());
 }
 
 void PrometheusFiles::writeMetrics()
@@ -165,6 +173,13 @@ void PrometheusFiles::writeTargets()
     work.start();
     if (hasChanged || !QFile::exists(m_paths.targets))
         save(m_paths.targets, m_targets.text());
+    if (!m_targets.isEmpty() && !std::exchange(m_hasCheckedLabels, true)) {
+        for (const QStringList unused = m_targets.unusedFields(); const QString &field : unused) {
+            complain(tr("--label %1 labels no target yet. Name a single value by its dotted path, "
+                        "such as metadata.team. Secrets never become labels.")
+                         .arg(plainLine(field)));
+        }
+    }
     m_targetsPause.setRemainingTime(
         pauseAfter(work, hasOtherRows ? m_targets.text().size() : 0, 2300ms));
 }

@@ -28,6 +28,9 @@ public:
                     const QStringList &labels, const HistorySharer *sharer);
 
     void write(); ///< now; it also happens by itself
+    /// Whether each file has been written. That waits until the cluster and its past have been
+    /// read.
+    bool isWritten() const;
 
 Q_SIGNALS:
     void failed(const QString &error); ///< a file can't be written
@@ -50,6 +53,7 @@ private:
     bool m_hasOtherRows = true;   ///< than m_targets
     bool m_hasNews = true;
     bool m_hasVerdict = false;
+    bool m_hasCheckedLabels = false;
     QDeadlineTimer m_startLimit; ///< for the first verdict
     QDeadlineTimer m_silenceLimit;
     QDeadlineTimer m_metricsPause;

@@ -121,7 +121,7 @@ void WatchCommand::start()
     connect(termination, &TerminationSignals::received, this,
             [this] { finishStored(m_request.until.isEmpty() ? Done : NothingFound); });
     if (m_request.timeLimit)
-        callAfter(*m_request.timeLimit, [this] { end(); });
+        callAfter(*m_request.timeLimit, [this] { end(QDeadlineTimer(recorderPatience)); });
     m_session ? m_session->learnSpares() : m_live.learnSpares();
     if (!m_session)
         return m_registries.start({});
@@ -197,8 +197,15 @@ void WatchCommand::finishStored(ExitStatus status)
 }
 
 /// The time of --for is over, and the event of --until, if there is one, has not happened.
-void WatchCommand::end()
+void WatchCommand::end(QDeadlineTimer filesLimit)
 {
+    if (m_begun && m_files && !m_files->isWritten()) {
+        if (!filesLimit.hasExpired())
+            return callAfter(lateInterval, [this, filesLimit] { end(filesLimit); });
+        complain(tr("The cluster has not been read completely, so the files for Prometheus are not "
+                    "up to date. Run doctor, or give --for more time."));
+        return finishStored(Failed);
+    }
     if (m_begun)
         return finishStored(m_request.until.isEmpty() ? Done : NothingFound);
     if (m_outage.isEmpty())

@@ -49,7 +49,7 @@ private:
     void tellEvent(const LiveEvent &event);
     void reportStates();
     void printEvent(const QString &event, const QByteArray &line);
-    void end();
+    void end(QDeadlineTimer filesLimit);
     void share();
     void checkRecorder();
     void finishStored(ExitStatus status);

@@ -52,11 +52,16 @@ QByteArray labelsText(const Labels &labels)
 }
 
 /// One invalid name would make Prometheus reject the whole list.
+QString labelOfField(const QString &path)
+{
+    static const QRegularExpression invalid(u"[^a-zA-Z0-9_]"_s);
+    return "field_"_L1 + path.left(longestLine).replace(invalid, u"_"_s);
+}
+
 void addFieldLabels(Labels &labels, RegistryId registry, const QByteArray &allowed,
                     const QStringList &further)
 {
     constexpr qsizetype maxFields = 100;
-    static const QRegularExpression invalid(u"[^a-zA-Z0-9_]"_s);
     const LayoutDescription *about = descriptionOf(registry);
     const QByteArrayView version =
         Json::valueAt(allowed, u"version", about ? about->sensitivity() : Qt::CaseSensitive);
@@ -70,7 +75,7 @@ void addFieldLabels(Labels &labels, RegistryId registry, const QByteArray &allow
     });
     std::ranges::stable_sort(fields, {}, &Json::Field::name);
     for (const Json::Field &field : std::as_const(fields)) {
-        const QString stem = "field_"_L1 + field.name.left(longestLine).replace(invalid, u"_"_s);
+        const QString stem = labelOfField(field.name);
         QString name = stem;
         for (int number = 2; labels.contains(name); ++number)
             name = stem + u'_' + QString::number(number);
@@ -208,6 +213,16 @@ QByteArray lastKnownMetrics(const QByteArray &earlier, const Session &session,
         text.replace(type, QByteArray(type + lines));
     }
     return text;
+}
+
+QStringList PrometheusTargets::unusedFields() const
+{
+    QStringList unused = m_further;
+    unused.removeIf([this](const QString &field) {
+        return QLatin1String(m_text).contains(QString(labelOfField(field) + u'"'),
+                                              Qt::CaseInsensitive);
+    });
+    return unused;
 }
 
 bool PrometheusTargets::update(const Rows &rows, const Options &options)

@@ -37,6 +37,8 @@ public:
     /// Reads only the documents that have changed. Returns whether text() has.
     bool update(const Rows &rows, const Options &options);
     const QByteArray &text() const { return m_text; } ///< empty before the first update
+    bool isEmpty() const { return m_groups.isEmpty(); }
+    QStringList unusedFields() const; ///< the further fields that label no target
 
 private:
     struct Target
