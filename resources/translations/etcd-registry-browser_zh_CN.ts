@@ -1200,8 +1200,12 @@
         <translation>正在检查</translation>
     </message>
     <message>
-        <source>Documents that would not be written: %1. Pass --take-over to replace permanent entries.</source>
-        <translation>不会写入的文档：%1。使用 --take-over 可替换永久条目。</translation>
+        <source>Documents that would not be written: %1.</source>
+        <translation>不会写入的文档：%1。</translation>
+    </message>
+    <message>
+        <source>Pass --take-over to replace permanent entries.</source>
+        <translation>使用 --take-over 可替换永久条目。</translation>
     </message>
 </context>
 <context>
@@ -1316,6 +1320,13 @@
     </message>
 </context>
 <context>
+    <name>EtcdRegistry::Cli::PrometheusFiles</name>
+    <message>
+        <source>--label %1 labels no target yet. Name a single value by its dotted path, such as metadata.team. Secrets never become labels.</source>
+        <translation>--label %1 尚未用于任何目标。请用点分路径指定单个值，例如 metadata.team。机密不会成为标签。</translation>
+    </message>
+</context>
+<context>
     <name>EtcdRegistry::Cli::RegistrationReporter</name>
     <message>
         <source>%1 was already registered with a different document, which was overwritten: %2</source>
@@ -1384,6 +1395,10 @@
     <message>
         <source>If it renews that lease while this command runs, it gets the key back afterwards.</source>
         <translation>如果它在本命令运行期间续租，之后会重新获得该键。</translation>
+    </message>
+    <message>
+        <source>%1 was deleted, because its former owner sent no heartbeat.</source>
+        <translation>%1 已被删除，因为其原注册方没有发送心跳。</translation>
     </message>
 </context>
 <context>
@@ -1622,6 +1637,10 @@
     <message>
         <source>--share writes to etcd, but the connection is read-only. Remove readonly=true or --share.</source>
         <translation>--share 会写入 etcd，但该连接是只读的。请去掉 readonly=true 或 --share。</translation>
+    </message>
+    <message>
+        <source>The cluster has not been read completely, so the files for Prometheus are not up to date. Run doctor, or give --for more time.</source>
+        <translation>集群尚未读取完整，因此 Prometheus 文件不是最新的。请运行 doctor，或为 --for 指定更长的时间。</translation>
     </message>
 </context>
 <context>
@@ -5736,8 +5755,8 @@ JSON 字段：watch 的各字段，以及 revision。etcd 不存储时间，因�
         <translation>%1 要求使用 https%2。请在主机前写上 https://。</translation>
     </message>
     <message>
-        <source>A proxy or web server at %1 requires authentication%2. Put its user:password@ before the host, or check them.</source>
-        <translation>%1 上的代理或 Web 服务器要求认证%2。请在主机前写上它的 user:password@，或检查凭据。</translation>
+        <source>A proxy or web server at %1 requires authentication%2. Put its user:password@ before the host, or check them. They are sent only if it asks for Basic authentication.</source>
+        <translation>%1 上的代理或 Web 服务器要求认证%2。请在主机前写上它的 user:password@，或检查凭据。只有它要求 Basic 认证时才会发送凭据。</translation>
     </message>
     <message>
         <source>%1 is a web server or a proxy, not etcd%2. Check that the address is a client URL, or set path= for a reverse proxy.</source>
@@ -16912,8 +16931,8 @@ The text seems to have been copied while its secrets were hidden. etcd would get
         <translation>HTTP 响应无效</translation>
     </message>
     <message>
-        <source>the server may require https, or serve gRPC only</source>
-        <translation>服务器可能要求使用 https，或只提供 gRPC</translation>
+        <source>the server may require https:// before the host, or serve gRPC only</source>
+        <translation>服务器可能要求在主机前写上 https://，或只提供 gRPC</translation>
     </message>
     <message>
         <source>Connection closed</source>
@@ -16928,8 +16947,8 @@ The text seems to have been copied while its secrets were hidden. etcd would get
         <translation>代理未建立连接：%1</translation>
     </message>
     <message>
-        <source>the server may require https, or serve gRPC only: %1</source>
-        <translation>服务器可能要求使用 https，或只提供 gRPC：%1</translation>
+        <source>the server may require https:// before the host, or serve gRPC only: %1</source>
+        <translation>服务器可能要求在主机前写上 https://，或只提供 gRPC：%1</translation>
     </message>
     <message>
         <source>the server may be using plain http: %1</source>

@@ -521,6 +521,7 @@ void TestOthersKeys::runShorterThanAHeartbeat()
     for (const int port : {Running, Impatient, Leave, ShutDown})
         QVERIFY2(isTheirs(port), QByteArray::number(port));
     QCOMPARE(stored(keyOf(Crashed)), Stored());
+    QVERIFY2(commands[Crashed]->error.contains("sent no heartbeat"), commands[Crashed]->error);
     QVERIFY(timeLeft(crashed) > 0); // so the key has not merely expired
 }
 

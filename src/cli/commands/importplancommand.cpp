@@ -74,6 +74,7 @@ QStringList ImportPlanCommand::rowOf(const Service &service, const std::optional
     const bool replaces =
         wouldReplace(service, *found) && (isSame || service.whenThere != WhenThere::Refuse);
     m_unwritten += !replaces && !isSame;
+    m_needsTakeOver |= !replaces && !isSame && !found->hasTtl;
     return {replaces ? u"replace"_s : u"skip"_s, planned.key,
             found->hasTtl ? u"with TTL"_s : u"permanent"_s,
             isSame ? QString() : differenceText(instanceDifference(there, planned))};
@@ -86,9 +87,10 @@ void ImportPlanCommand::printPlan()
         table.addDetail(row);
     const bool isPrinted = print(table.text());
     if (m_unwritten > 0) {
-        complain(tr("Documents that would not be written: %1. Pass --take-over to replace "
-                    "permanent entries.")
-                     .arg(m_unwritten));
+        QString text = tr("Documents that would not be written: %1.").arg(m_unwritten);
+        if (m_needsTakeOver)
+            text += u' ' + tr("Pass --take-over to replace permanent entries.");
+        complain(text);
     }
     finish(isPrinted && m_unwritten == 0 ? Done : Failed);
 }

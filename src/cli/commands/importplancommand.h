@@ -28,7 +28,8 @@ private:
     QList<QStringList> m_rows; ///< one for each service
     qsizetype m_next = 0;
     qsizetype m_done = 0;
-    qsizetype m_unwritten = 0; ///< skipped, and with a different document
+    qsizetype m_unwritten = 0;    ///< skipped, and with a different document
+    bool m_needsTakeOver = false; ///< one of those is permanent
 };
 
 } // namespace EtcdRegistry::Cli

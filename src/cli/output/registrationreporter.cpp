@@ -87,7 +87,7 @@ void RegistrationReporter::reportWrite(const Service &service, const Registry::W
     const QString &name = service.name;
     if (written.skipped)
         reportSkipped(service, *written.skipped);
-    if (written.replaced)
+    if (written.replaced && !isInPlace(service, *written.replaced))
         complain(replacedText(name, *written.replaced));
     if (written.takenLease != 0)
         complain(takenLeaseText(name, written.takenLease));
@@ -147,6 +147,8 @@ void RegistrationReporter::tell(const Registration &registration)
     case State::Rejoining:
         return complain(tr("%1 is being re-registered. %2").arg(name, cause));
     case State::Left:
+        if (told.givenBack && registration.cause != Registration::Cause::GivenBack)
+            complain(tr("%1 was deleted, because its former owner sent no heartbeat.").arg(name));
         if (wasLeaving)
             return;
         complain(tr("%1 will not be re-registered. %2").arg(name, cause));

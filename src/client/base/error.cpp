@@ -193,7 +193,8 @@ QString Error::message() const
                 .arg(where, because);
         if (httpStatus == 401) {
             return ErrorText::tr("A proxy or web server at %1 requires authentication%2. Put its "
-                                 "user:password@ before the host, or check them.")
+                                 "user:password@ before the host, or check them. They are sent "
+                                 "only if it asks for Basic authentication.")
                 .arg(where, because);
         }
         if (httpStatus >= 300) {

@@ -30,9 +30,11 @@ Error BrokenConnection::diagnosis() const
     if (!isFresh || !wasConnected || (!usesTls && !wasClosed))
         return unreachable(why);
     if (!usesTls) {
-        return unreachable(QCoreApplication::translate(
-                               "Transport", "the server may require https, or serve gRPC only: %1")
-                               .arg(why));
+        return unreachable(
+            QCoreApplication::translate(
+                "Transport",
+                "the server may require https:// before the host, or serve gRPC only: %1")
+                .arg(why));
     }
     if (!encrypted.isValid()) {
         if (!certificateError.isEmpty())

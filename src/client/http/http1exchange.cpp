@@ -92,8 +92,9 @@ void Http1Exchange::receive()
         const QString why =
             status() > 0 || usesTls(m_endpoint)
                 ? QCoreApplication::translate("Transport", "invalid HTTP response")
-                : QCoreApplication::translate("Transport",
-                                              "the server may require https, or serve gRPC only");
+                : QCoreApplication::translate(
+                    "Transport",
+                    "the server may require https:// before the host, or serve gRPC only");
         finish(Error{.code = Error::Code::Unreachable, .detail = why});
     }
 }
