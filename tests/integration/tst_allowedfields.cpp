@@ -100,7 +100,7 @@ private Q_SLOTS:
         watch->start();
         QCOMPARE(watch->end().status(), 0);
         QVERIFY(
-            bytesInFile(server.home.filePath(u"t.json"_s)).contains(R"(metadata_team":"shop")"));
+            bytesInFile(server.home.filePath(u"t.json"_s)).contains("metadata_team\":\"shop\""));
         QVERIFY2(watch->error.count("labels no target") == 3
                      && !watch->error.contains("--label metadata.team"),
                  watch->error);
