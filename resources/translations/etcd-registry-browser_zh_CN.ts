@@ -1322,8 +1322,8 @@
 <context>
     <name>EtcdRegistry::Cli::PrometheusFiles</name>
     <message>
-        <source>--label %1 labels no target yet. Name a single value by its dotted path, such as metadata.team. Secrets never become labels.</source>
-        <translation>--label %1 尚未用于任何目标。请用点分路径指定单个值，例如 metadata.team。机密不会成为标签。</translation>
+        <source>--label %1 labels no target yet. Name a single value by its dotted path, such as metadata.team.</source>
+        <translation>--label %1 尚未用于任何目标。请用点分路径指定单个值，例如 metadata.team。</translation>
     </message>
 </context>
 <context>

@@ -90,7 +90,7 @@ private Q_SLOTS:
         EtcdCluster etcd({.v2 = false});
         QVERIFY2(etcd.start(), qPrintable(etcd.error()));
         QVERIFY(RawKeys::put(etcd, "/microservices/cart/1",
-                             R"({"id":"1","name":"cart","metadata":{"team":"shop","token":"x"},)"
+                             R"({"id":"1","name":"cart","metadata":{"team":"shop","token":"s3cr"},)"
                              R"("endpoints":["http://10.0.0.1:80"]})",
                              RawKeys::grant(etcd, 600)));
         TeamMachine server(etcd.connectionString());
@@ -99,9 +99,10 @@ private Q_SLOTS:
                            "--label metadata --label metadata.taem --label metadata.token"_s);
         watch->start();
         QCOMPARE(watch->end().status(), 0);
-        QVERIFY(
-            bytesInFile(server.home.filePath(u"t.json"_s)).contains("metadata_team\":\"shop\""));
-        QVERIFY2(watch->error.count("labels no target") == 3
+        const QByteArray targets = bytesInFile(server.home.filePath(u"t.json"_s));
+        QVERIFY2(targets.contains("metadata_team\":\"shop\"") && !targets.contains("s3cr"),
+                 targets);
+        QVERIFY2(watch->error.count("labels no target") == 2
                      && !watch->error.contains("--label metadata.team"),
                  watch->error);
     }

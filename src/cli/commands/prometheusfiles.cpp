@@ -176,7 +176,7 @@ void PrometheusFiles::writeTargets()
     if (!m_targets.isEmpty() && !std::exchange(m_hasCheckedLabels, true)) {
         for (const QStringList unused = m_targets.unusedFields(); const QString &field : unused) {
             complain(tr("--label %1 labels no target yet. Name a single value by its dotted path, "
-                        "such as metadata.team. Secrets never become labels.")
+                        "such as metadata.team.")
                          .arg(plainLine(field)));
         }
     }
