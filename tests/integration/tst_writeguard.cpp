@@ -109,6 +109,7 @@ void TestWriteGuard::session()
     const bool byLayout = guard == "layout"_L1, byOption = guard == "option"_L1;
     const QString key = byLayout ? u"/service/db/members/a"_s : u"/rpcx_test/a/tcp@10.0.0.1:80"_s;
     m_etcd->remove(Api::V3, key + u'0');
+    m_etcd->remove(Api::V3, u"/rpcx_test/new/tcp@10.0.0.2:80"_s); // an earlier row has joined it
     QVERIFY(m_etcd->put(Api::V3, key, byLayout ? patroniMember : "group=a", 3600));
     QVERIFY(open(m_etcd->connectionString(u"?api=v3&layout=%1&readonly=%2"_s.arg(
         byLayout ? "patroni"_L1 : "rpcx"_L1, byOption ? "true"_L1 : "false"_L1))));
