@@ -72,8 +72,9 @@ private Q_SLOTS:
                  "Node,Name,Role,Status,Latency,Database,Version,"
                  "Raft lag,Certificate expiry,Last error");
         const QString exported = QString::fromUtf8(file.readLine().replace('\t', ','));
-        TRY_MATCHES(exported,
-                    uR"(^http://%1,node1,Leader,Healthy,\S+ ms,.*%\),[\d.]+,\d+,No TLS,)"_s.arg(address));
+        TRY_MATCHES(
+            exported,
+            uR"(^http://%1,node1,Leader,Healthy,\S+ ms,.*%\),[\d.]+,\d+,No TLS,)"_s.arg(address));
 
         QVERIFY(etcd.kill(0));
         TRY_MATCHES(paintedRow(table, 0),

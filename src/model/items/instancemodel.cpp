@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "model/items/instancemodel.h"
 
-
 #include <QHash>
 
 #include <algorithm>
