@@ -62,6 +62,8 @@ private Q_SLOTS:
     void everyWayOfLeavingGivesBack();
     void runShorterThanAHeartbeat();
     void givesBackInOtherLayouts();
+    void overlappingJoins_data() { addV3WireRows(); }
+    void overlappingJoins();
     void withoutReadPermission();
 
 private:
@@ -545,6 +547,39 @@ void TestOthersKeys::givesBackInOtherLayouts()
         QCOMPARE(stop(cli), 0);
     for (const Service &each : services)
         QCOMPARE(stored(recordOf(each).key).lease, lease);
+}
+
+/// The second join takes the key from the first, so it never meets the owner.
+void TestOthersKeys::overlappingJoins()
+{
+    enum Port : quint8 { FirstStops = 81, FirstIsKilled, Compacted };
+    const qint64 lease = RawKeys::grant(m_etcd, 600);
+    std::map<int, Process> seconds;
+    for (const int port : {Compacted, FirstStops, FirstIsKilled}) {
+        const auto [key, value] = recordOf(service(port));
+        QVERIFY(RawKeys::put(m_etcd, key.toUtf8(), otherValue(value), lease));
+        const Process first = hold(joinLine(service(port)));
+        const qint64 firstLease = stored(key).lease;
+        if (port != FirstStops) {
+            first->kill();
+            first->end();
+        }
+        seconds[port] = hold(joinLine(service(port)));
+        if (port == FirstStops) {
+            QVERIFY(waitForTicks(lease));
+            QCOMPARE(stop(first), 0);
+        }
+        QTRY_VERIFY(!QList({qint64(0), lease, firstLease}).contains(stored(key).lease));
+        if (port == Compacted)
+            QVERIFY(RawKeys::compact(m_etcd));
+    }
+    QVERIFY(waitForTicks(lease) && renew({}, lease));
+    for (const auto &[port, cli] : seconds) {
+        QCOMPARE(stop(cli), 0);
+        const auto [key, value] = recordOf(service(port));
+        QCOMPARE(stored(key).lease, port == Compacted ? 0 : lease);
+        QCOMPARE(stored(key).value, port == Compacted ? QByteArray() : otherValue(value));
+    }
 }
 
 void TestOthersKeys::withoutReadPermission()

@@ -20,9 +20,9 @@ public:
 
     Api api() const override { return m_store->api(); }
     QFuture<Result<Listing>> list(const QString &prefix) override { return m_store->list(prefix); }
-    QFuture<Result<std::optional<Entry>>> find(const QString &key) override
+    QFuture<Result<std::optional<Entry>>> find(const QString &key, qint64 revision = 0) override
     {
-        return m_store->find(key);
+        return m_store->find(key, revision);
     }
     QFuture<Result<QStringList>> lost(const Lease &lease, const QStringList &keys) override
     {

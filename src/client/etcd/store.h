@@ -39,8 +39,9 @@ public:
     /// Every key below the prefix; an empty list if there is none. If no node has a leader, the
     /// listing is what one of them has (see Listing::noLeader).
     virtual QFuture<Result<Listing>> list(const QString &prefix) = 0;
-    /// One key, as a quorum has it; no value: it is absent.
-    virtual QFuture<Result<std::optional<Entry>>> find(const QString &key) = 0;
+    /// One key, as a quorum has it; no value: it is absent. With a revision, as it was then, which
+    /// only v3 can tell, and only until that revision is compacted.
+    virtual QFuture<Result<std::optional<Entry>>> find(const QString &key, qint64 revision = 0) = 0;
 
     /// Makes the lease that put() attaches keys to. v2: no request, as keys have their own TTL.
     virtual QFuture<Result<Lease>> grant(std::chrono::milliseconds ttl,

@@ -304,9 +304,10 @@ void StoreV2::keepAlive(const Lease &lease, const QMap<QString, Kept> &keys, Kep
     m_writes.keepAlive(keys.firstKey(), keys.first(), lease, std::move(done));
 }
 
-QFuture<Result<std::optional<Entry>>> StoreV2::find(const QString &key)
+QFuture<Result<std::optional<Entry>>> StoreV2::find(const QString &key, qint64 revision)
 {
-    return m_writes.find(key);
+    return revision == 0 ? m_writes.find(key)
+                         : m_transport.later(Result<std::optional<Entry>>(std::nullopt));
 }
 
 QFuture<Result<std::optional<Entry>>> StoreV2::remove(const Entry &seen)

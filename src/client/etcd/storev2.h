@@ -23,7 +23,7 @@ public:
 
     Api api() const override { return Api::V2; }
     QFuture<Result<Listing>> list(const QString &prefix) override;
-    QFuture<Result<std::optional<Entry>>> find(const QString &key) override;
+    QFuture<Result<std::optional<Entry>>> find(const QString &key, qint64 revision = 0) override;
     QFuture<Result<Lease>> grant(std::chrono::milliseconds ttl,
                                  const LeaseMark &mark = {}) override;
     QFuture<Result<Written>> put(const QString &key, const Kept &own, const Lease &lease,

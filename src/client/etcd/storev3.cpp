@@ -173,10 +173,11 @@ QFuture<Result<QStringList>> StoreV3::lost(const Lease &lease, const QStringList
              });
 }
 
-QFuture<Result<std::optional<Entry>>> StoreV3::find(const QString &key)
+QFuture<Result<std::optional<Entry>>> StoreV3::find(const QString &key, qint64 revision)
 {
     using Found = Result<std::optional<Entry>>;
-    return m_calls.call(m_calls.requestOf(V3::range, {{V3::Range::key, bytesOf(key)}}))
+    const Message range{{V3::Range::key, bytesOf(key)}, {V3::Range::revision, revision}};
+    return m_calls.call(m_calls.requestOf(V3::range, range))
            | then(this, [](const Result<HttpReply> &reply) -> Found {
                  bool hasMore = false;
                  const Result<Listing> found =

@@ -19,12 +19,20 @@ bool mustGiveBack(const Service &service, const ConnectionString &connection)
            && service.whenThere != WhenThere::TakeOver;
 }
 
+constexpr qsizetype maxEntries = 4;
+
+static bool isOwner(const Entry &entry)
+{
+    return markOf(entry.lease).mode == WriteMode::Join; // an import gives way for good
+}
+
 void FormerOwners::add(const Entry &displaced)
 {
-    constexpr qsizetype maxEntries = 4;
     m_since = m_sinceIfOverwritten;
-    if (markOf(displaced.lease).mode != WriteMode::Join) // an import gives way for good
+    if (!isOwner(displaced))
         return;
+    if (isEmpty())
+        m_oldest = displaced;
     m_entries.removeIf([&](const Entry &each) { return each.lease == displaced.lease; });
     m_entries = m_entries.last(std::min(m_entries.size(), maxEntries - 1)) << displaced;
 }
@@ -111,7 +119,7 @@ static QFuture<Result<FormerOwners::Outcome>> putBack(Store &store, const Entry 
 QFuture<Result<FormerOwners::Outcome>> FormerOwners::giveBack(Store &store, const Ours &ours) const
 {
     if (isEmpty())
-        return ready(Result<Outcome>(Outcome()));
+        return giveBackToPredecessor(store, ours);
     FormerOwners earlier = *this;
     const Entry latest = earlier.m_entries.takeLast();
     if (latest.lease == 0)
@@ -124,6 +132,25 @@ QFuture<Result<FormerOwners::Outcome>> FormerOwners::giveBack(Store &store, cons
                             ? earlier.giveBack(store, ours)
                             : putBack(store, latest, ours, earlier.m_since, *beat);
              });
+}
+
+/// Our former owner may have been another join, which has ended without giving the key back. etcd's
+/// history then names the owner before it.
+QFuture<Result<FormerOwners::Outcome>> FormerOwners::giveBackToPredecessor(Store &store,
+                                                                           const Ours &ours) const
+{
+    if (m_oldest.modRevision == m_oldest.createRevision || m_versionsRead == maxEntries)
+        return ready(Result<Outcome>(Outcome()));
+    const auto offer = [owners = *this, ours, &store](const Result<std::optional<Entry>> &found) {
+        if (!found || !*found || (*found)->lease == 0 || !isOwner(**found))
+            return ready(Result<Outcome>(Outcome()));
+        FormerOwners earlier = owners;
+        earlier.m_oldest = **found;
+        earlier.m_entries = {**found};
+        ++earlier.m_versionsRead;
+        return earlier.giveBack(store, ours);
+    };
+    return store.find(m_oldest.key, m_oldest.modRevision - 1) | then(&store, offer);
 }
 
 QFuture<bool> FormerOwners::confirm(Store &store, const Entry &unconfirmed,

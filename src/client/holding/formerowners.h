@@ -49,7 +49,11 @@ public:
                           const std::function<void()> &waiting) const;
 
 private:
+    QFuture<Result<Outcome>> giveBackToPredecessor(Store &store, const Ours &ours) const;
+
     QList<Entry> m_entries; ///< the latest last; one for each lease
+    Entry m_oldest;         ///< the oldest version of the key that is known
+    int m_versionsRead = 0;
     BootClock::time_point m_since = BootClock::now();
     BootClock::time_point m_sinceIfOverwritten = m_since;
 };
