@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "await.h"
 #include "isolatedtest.h"
+#include "live/changekinds.h"
 #include "model/history/history.h"
 #include "model/history/incidentreport.h"
 #include "model/session/session.h"
