@@ -41,6 +41,7 @@ etcd_registry_tests(gui
         scenarios
         secretviews
         selection
+        servicetree
         sessionpage
         ownership
         ownregistrations

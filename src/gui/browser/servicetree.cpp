@@ -171,8 +171,12 @@ Scope ServiceTree::resolved(const Scope &scope) const
 void ServiceTree::selectScope()
 {
     const QScopedValueRollback following(m_following, true);
-    if (m_model.waiting() > 0 && !m_model.find(m_scope).isValid())
-        m_model.showWaiting(); // it may be among those
+    const auto isInScope = [this](const ServiceCounts &each) {
+        return m_scope.contains(each.id());
+    };
+    if (m_model.waiting() > 0 && !m_model.find(m_scope).isValid()
+        && std::ranges::any_of(m_model.filteredRows().services(), isInScope))
+        m_model.showWaiting();
     const QModelIndex index = m_model.find(m_scope);
     for (QModelIndex above = index.parent(); above.isValid(); above = above.parent())
         expand(above);

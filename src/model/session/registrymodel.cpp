@@ -35,7 +35,7 @@ void RegistryModel::apply(const RowsUpdatePtr &update)
 void RegistryModel::announceChange()
 {
     if (std::exchange(m_hasTreeChanged, false))
-        Q_EMIT treeChanged();
+        m_rows.changes().run([this] { Q_EMIT treeChanged(); });
     if (std::exchange(m_hasNewRows, false))
         Q_EMIT updated(update());
 }

@@ -94,7 +94,7 @@ public:
 Q_SIGNALS:
     // These two follow a finished change, so a view may respond with requests.
     void updated(const EtcdRegistry::RowsUpdatePtr &update);
-    void treeChanged();
+    void treeChanged(); ///< requests take effect after its last receiver has returned
 
     /// At most every 50 ms, with all registrations().
     void registrationsChanged(const QList<EtcdRegistry::Registration> &all);
