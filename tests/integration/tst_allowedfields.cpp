@@ -90,7 +90,8 @@ private Q_SLOTS:
         EtcdCluster etcd({.v2 = false});
         QVERIFY2(etcd.start(), qPrintable(etcd.error()));
         QVERIFY(RawKeys::put(etcd, "/microservices/cart/1",
-                             R"({"id":"1","name":"cart","metadata":{"team":"shop","token":"s3cr"},)"
+                             R"({"id":"1","name":"cart","version":"field_metadata_taem",)"
+                             R"("metadata":{"team":"shop","token":"s3cr"},)"
                              R"("endpoints":["http://10.0.0.1:80"]})",
                              RawKeys::grant(etcd, 600)));
         TeamMachine server(etcd.connectionString());

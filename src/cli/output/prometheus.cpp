@@ -27,6 +27,8 @@ namespace {
 
 using Labels = QMap<QString, QString>;
 
+constexpr auto metaPrefix = "__meta_etcd_registry_"_L1;
+
 Labels serviceLabels(const ServiceId &id)
 {
     return {{u"api"_s, id.registry.api() == Api::V2 ? u"v2"_s : u"v3"_s},
@@ -219,8 +221,9 @@ QStringList PrometheusTargets::unusedFields() const
 {
     QStringList unused = m_further;
     unused.removeIf([this](const QString &field) {
-        return QLatin1String(m_text).contains(QString(labelOfField(field) + u'"'),
-                                              Qt::CaseInsensitive);
+        // No value can contain this, because its quotes are escaped.
+        const QString member = u'"' + metaPrefix + labelOfField(field) + "\":"_L1;
+        return QLatin1String(m_text).contains(member, Qt::CaseInsensitive);
     });
     return unused;
 }
@@ -261,7 +264,7 @@ bool PrometheusTargets::update(const Rows &rows, const Options &options)
         addFieldLabels(labels, instance.registry, allowed.fields(instance), m_further);
         Json::Fields fields;
         for (const auto &[name, value] : labels.asKeyValueRange())
-            fields.append({"__meta_etcd_registry_"_L1 + name, Json::quoted(value)});
+            fields.append({metaPrefix + name, Json::quoted(value)});
         if (url.scheme() == "https"_L1) // otherwise the job's own scheme applies
             fields.append({u"__scheme__"_s, Json::quoted(url.scheme())});
         target = {address, plainJson(Json::object({{u"targets"_s, jsonStrings({address})},
