@@ -95,9 +95,9 @@ public:
     QFuture<Result<void>> change(qint64 registration, const QByteArray &document);
 
     /// Stops the heartbeat of a registration that we hold, and deletes its key or gives it back
-    /// (see Service::whenThere). Whether or not that succeeds, it is no longer held; on an error it
-    /// expires with its TTL. If an earlier write may still be carried out late, the key is checked
-    /// for another 30 s.
+    /// (see Service::whenThere). Whether or not that succeeds, it is no longer held. After an
+    /// error, or if an earlier write may still be carried out late, it tries again for 30 s. A key
+    /// that remains then goes with its lease or TTL.
     QFuture<Result<void>> leave(qint64 registration);
     /// Leaves those of the registrations that we hold. Returns the first error, if any.
     QFuture<Result<void>> leave(const QList<qint64> &registrations);

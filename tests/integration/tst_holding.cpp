@@ -5,8 +5,10 @@
 #include "etcdcluster.h"
 #include "fakeserver.h"
 #include "holdingfixture.h"
+#include "recordingrelay.h"
 #include "registry.h"
 #include "scenario/scenarioinstance.h"
+#include "testclock.h"
 #include "testmain.h"
 #include "waiting.h"
 
@@ -46,6 +48,7 @@ private Q_SLOTS:
     void saysWhatItCouldNotLeave_data() { stores(); }
     void saysWhatItCouldNotLeave();
     void leavesAllWhileTheClusterResponds();
+    void deletesAKeyAfterALongOutage();
     void deletesWhatALateWriteBringsBack();
     void letsBeWhatSomebodyElseWrote();
     void doesNotStormAClusterInTrouble();
@@ -417,6 +420,24 @@ void TestHolding::leavesAllWhileTheClusterResponds()
     QCOMPARE(await(registry.shutDownFully()).size(), 0);
     QCOMPARE(node.deletions().size(), many);
     QVERIFY(fixedLimit.hasExpired()); // or this test shows nothing
+}
+
+/// The key would not expire, because another registration keeps their lease alive.
+void TestHolding::deletesAKeyAfterALongOutage()
+{
+    const int port = m_etcd.endpoints().constFirst().port();
+    RecordingRelay relay;
+    relay.setTarget(port);
+    Registry registry(relay.url().authority() + "?api=v3&refresh=false&ttl=600"_L1);
+    const auto kept = await(registry.join({.name = u"outage"_s, .port = 1}));
+    const auto left = await(registry.join({.name = u"outage"_s, .port = 2}));
+    QVERIFY(kept && left);
+    relay.setTarget(0);
+    QVERIFY(!await(registry.leave(left->id)));
+    advanceClock(1min);
+    relay.setTarget(port);
+    QTRY_VERIFY(!m_etcd.get(Api::V3, left->key));
+    QVERIFY(m_etcd.get(Api::V3, kept->key));
 }
 
 void TestHolding::deletesWhatALateWriteBringsBack()

@@ -4,6 +4,7 @@
 #include "conditions.h"
 #include "layout/layouts.h"
 #include "rawkeys.h"
+#include "recordingrelay.h"
 #include "registry.h"
 #include "testmain.h"
 #include "waiting.h"
@@ -64,6 +65,8 @@ private Q_SLOTS:
     void givesBackInOtherLayouts();
     void overlappingJoins_data() { addV3WireRows(); }
     void overlappingJoins();
+    void givesBackAfterAFailure_data();
+    void givesBackAfterAFailure();
     void withoutReadPermission();
 
 private:
@@ -580,6 +583,47 @@ void TestOthersKeys::overlappingJoins()
         QCOMPARE(stored(key).lease, port == Compacted ? 0 : lease);
         QCOMPARE(stored(key).value, port == Compacted ? QByteArray() : otherValue(value));
     }
+}
+
+void TestOthersKeys::givesBackAfterAFailure_data()
+{
+    QTest::addColumn<Api>("api");
+    QTest::addColumn<QString>("options");
+    QTest::addColumn<bool>("isBehindAJoin");
+    const QString options = u"?api=v3&wire=gateway&refresh=false"_s;
+    QTest::newRow("the owner's lease is not read") << Api::V3 << options << false;
+    QTest::newRow("the key's history is not read") << Api::V3 << options << true;
+}
+
+void TestOthersKeys::givesBackAfterAFailure()
+{
+    QFETCH(QString, options);
+    QFETCH(bool, isBehindAJoin);
+    RecordingRelay relay;
+    relay.setTarget(m_etcd.endpoints().constFirst().port());
+    m_connection = relay.url().authority() + options;
+    const auto [key, value] = recordOf(service());
+    const qint64 lease = RawKeys::grant(m_etcd, 600);
+    QVERIFY(RawKeys::put(m_etcd, key.toUtf8(), otherValue(value), lease));
+    const QByteArray lostRequest = isBehindAJoin
+                                       ? uR"("revision":"%1")"_s.arg(stored(key).revision).toUtf8()
+                                       : QByteArray("timetolive");
+    const qint64 endedLease = RawKeys::grant(m_etcd, 600);
+    QVERIFY(!isBehindAJoin || RawKeys::put(m_etcd, key.toUtf8(), value, endedLease));
+    Registry registry(m_connection);
+    const auto joined = await(registry.join(service()));
+    QVERIFY(joined);
+    QCOMPARE(m_etcd.post(u"/v3/lease/revoke"_s, {{u"ID"_s, QString::number(endedLease)}}).status,
+             200);
+    QVERIFY(waitForTicks(lease) && renew({}, lease));
+
+    relay.dropAlwaysAt(lostRequest);
+    QVERIFY(!await(registry.leave(joined->id)));
+    QCOMPARE(stored(key).value, value);
+    relay.dropAlwaysAt({});
+    QTRY_VERIFY(stored(key).value != value);
+    QCOMPARE(stored(key).value, otherValue(value));
+    QCOMPARE(stored(key).lease, lease);
 }
 
 void TestOthersKeys::withoutReadPermission()

@@ -34,6 +34,8 @@ public:
     }
     /// Closes the next connection that sends this text, without passing it on.
     void dropOnceAt(const QByteArray &text) { m_dropAt = text; }
+    /// The same for every connection, until it is called with an empty text.
+    void dropAlwaysAt(const QByteArray &text) { m_alwaysDropAt = text; }
     /// Passes on the body of a request with this text later than its head.
     void delayBodyAfter(const QByteArray &text, std::chrono::milliseconds delay)
     {
@@ -58,6 +60,8 @@ private:
                 m_dropAt.clear();
                 return client->deleteLater();
             }
+            if (!m_alwaysDropAt.isEmpty() && bytes.contains(m_alwaysDropAt))
+                return client->deleteLater();
             forward(bytes, server);
         });
         connect(server, &QTcpSocket::readyRead, client, [=] { client->write(server->readAll()); });
@@ -85,6 +89,7 @@ private:
 
     quint16 m_target = 0;
     QByteArray m_dropAt;
+    QByteArray m_alwaysDropAt;
     QByteArray m_delayedRequest;
     std::chrono::milliseconds m_delay{0};
     QByteArray m_sent;

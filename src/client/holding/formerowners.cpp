@@ -3,6 +3,7 @@
 
 #include "base/continuation.h"
 #include "base/ready.h"
+#include "etcd/etcderror.h"
 #include "etcd/leaserenewal.h"
 #include "layout/layouts.h"
 
@@ -142,6 +143,8 @@ QFuture<Result<FormerOwners::Outcome>> FormerOwners::giveBackToPredecessor(Store
     if (m_oldest.modRevision == m_oldest.createRevision || m_versionsRead == maxEntries)
         return ready(Result<Outcome>(Outcome()));
     const auto offer = [owners = *this, ours, &store](const Result<std::optional<Entry>> &found) {
+        if (!found && !isCompacted(found.error()) && !isFutureRevision(found.error()))
+            return ready(Result<Outcome>(found.error()));
         if (!found || !*found || (*found)->lease == 0 || !isOwner(**found))
             return ready(Result<Outcome>(Outcome()));
         FormerOwners earlier = owners;

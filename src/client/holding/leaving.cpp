@@ -100,6 +100,12 @@ Leaving::Leave Leaving::begin(HeldRegistration &held)
     return leave;
 }
 
+QFuture<Result<FormerOwners::Outcome>> Leaving::giveBack(const Leave &leave)
+{
+    return leave.formerOwners.giveBack(m_connection.store(),
+                                       {leave.kept, leave.leases, leave.hasExpired, leave.isQuiet});
+}
+
 Leaving::Ended Leaving::giveBackAndDelete(const QList<Leave> &leaves, bool mayRevoke)
 {
     if (std::ranges::all_of(leaves, &FormerOwners::isEmpty, &Leave::formerOwners))
@@ -107,11 +113,8 @@ Leaving::Ended Leaving::giveBackAndDelete(const QList<Leave> &leaves, bool mayRe
     using Outcome = Result<FormerOwners::Outcome>;
     QList<QFuture<Outcome>> returns;
     for (const Leave &leave : leaves) {
-        returns += whenAll(leave.underWay, this) | then(this, [this, leave] {
-                       return leave.formerOwners.giveBack(
-                           m_connection.store(),
-                           {leave.kept, leave.leases, leave.hasExpired, leave.isQuiet});
-                   });
+        returns +=
+            whenAll(leave.underWay, this) | then(this, [this, leave] { return giveBack(leave); });
     }
     return whenAll(returns, this) | then(this, [=, this](const QList<Outcome> &done) {
                QList<Ended> ends;
@@ -217,9 +220,13 @@ QList<Registration> Leaving::ended(const QList<Leave> &leaves, const Result<void
                      : isDone          ? Cause::Asked
                                        : Cause::Refused);
         if (!leave.leases.isEmpty() && !leave.isGivenBack
-            && (!result || leave.writes == Applied::MaybeAgain))
+            && (!result || leave.writes == Applied::MaybeAgain)) {
+            LateWrites::GiveBack retry;
+            if (!result && !leave.formerOwners.isEmpty())
+                retry = [this, leave] { return giveBack(leave); };
             m_lateWrites.expect(m_connection.store(), registration, leave.kept,
-                                leave.leases.first());
+                                leave.leases.first(), retry);
+        }
         ended.append(registration);
         ids.append(leave.id);
         if (!isDone && m_isShuttingDown)

@@ -10,7 +10,7 @@ namespace EtcdRegistry {
 
 /// Leaves registrations: ends their beats, and deletes their keys unless other clients replaced
 /// them or get them back (see FormerOwners). They are no longer held then, even if a key could not
-/// be deleted: it expires.
+/// be deleted: see LateWrites.
 class Leaving : public QObject
 {
     Q_OBJECT
@@ -32,6 +32,7 @@ private:
     struct Leave;
 
     Leave begin(HeldRegistration &held);
+    QFuture<Result<FormerOwners::Outcome>> giveBack(const Leave &leave);
     Ended giveBackAndDelete(const QList<Leave> &leaves, bool mayRevoke);
     Ended confirm(const Leave &leave, const Entry &unconfirmed);
     Ended revoke(const QList<Leave> &leaves);
