@@ -65,6 +65,7 @@ private Q_SLOTS:
     void givesBackInOtherLayouts();
     void overlappingJoins_data() { addV3WireRows(); }
     void overlappingJoins();
+    void findsTheOwnerBehindARecentCrash();
     void givesBackAfterAFailure_data();
     void givesBackAfterAFailure();
     void withoutReadPermission();
@@ -582,6 +583,32 @@ void TestOthersKeys::overlappingJoins()
         const auto [key, value] = recordOf(service(port));
         QCOMPARE(stored(key).lease, port == Compacted ? 0 : lease);
         QCOMPARE(stored(key).value, port == Compacted ? QByteArray() : otherValue(value));
+    }
+}
+
+/// The crashed join's heartbeat is not overdue yet, so it may be running for all that we know.
+void TestOthersKeys::findsTheOwnerBehindARecentCrash()
+{
+    m_connection = m_etcd.connectionString(u"?api=v3"_s);
+    for (const bool hasOwnerRenewed : {true, false}) {
+        const Service web = service(hasOwnerRenewed ? 81 : 82);
+        const auto [key, value] = recordOf(web);
+        const qint64 lease = RawKeys::grant(m_etcd, 60);
+        QVERIFY(RawKeys::put(m_etcd, key.toUtf8(), otherValue(value), lease));
+        QTRY_VERIFY(timeLeft(lease) < 59);
+        const qint64 crashed = RawKeys::grant(m_etcd, hasOwnerRenewed ? 60 : 21);
+        QVERIFY(RawKeys::put(m_etcd, key.toUtf8(), value, crashed));
+        const Process cli = hold(joinLine(web));
+        QVERIFY(!hasOwnerRenewed || (waitForTicks(lease) && renew({}, lease)));
+        cli->terminate();
+        if (!hasOwnerRenewed) {
+            QTRY_VERIFY(cli->errorSoFar().contains("for its heartbeat"));
+            QVERIFY(renew({}, lease));
+        }
+        QCOMPARE(cli->end().status(), 0);
+        QCOMPARE(stored(key).value, otherValue(value));
+        QCOMPARE(stored(key).lease, lease);
+        QCOMPARE(cli->error.contains("for its heartbeat"), !hasOwnerRenewed);
     }
 }
 

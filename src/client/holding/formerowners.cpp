@@ -125,14 +125,25 @@ QFuture<Result<FormerOwners::Outcome>> FormerOwners::giveBack(Store &store, cons
     const Entry latest = earlier.m_entries.takeLast();
     if (latest.lease == 0)
         return putBack(store, latest, ours, m_since, OwnersBeat::Seen);
+    const auto decide = [=, &store](const Result<OwnersBeat> &beat) {
+        if (!beat)
+            return ready(Result<Outcome>(beat.error()));
+        if (*beat == OwnersBeat::Seen)
+            return putBack(store, latest, ours, earlier.m_since, *beat);
+        if (*beat == OwnersBeat::Missed || earlier.m_needsHeartbeat)
+            return earlier.giveBack(store, ours);
+        // An owner that is known to be running comes before one that may be.
+        FormerOwners running = earlier;
+        running.m_needsHeartbeat = true;
+        return running.giveBack(store, ours)
+               | then(&store, [=, &store](const Result<Outcome> &outcome) {
+                     return !outcome || outcome->isGivenBack
+                                ? ready(outcome)
+                                : putBack(store, latest, ours, earlier.m_since, *beat);
+                 });
+    };
     return beatSince(store, latest.lease, m_since, BootClock::now() + leaseTimeResolution)
-           | then(&store, [=, &store](const Result<OwnersBeat> &beat) {
-                 if (!beat)
-                     return ready(Result<Outcome>(beat.error()));
-                 return *beat == OwnersBeat::Missed
-                            ? earlier.giveBack(store, ours)
-                            : putBack(store, latest, ours, earlier.m_since, *beat);
-             });
+           | then(&store, decide);
 }
 
 /// Our former owner may have been another join, which has ended without giving the key back. etcd's
@@ -162,15 +173,30 @@ QFuture<bool> FormerOwners::confirm(Store &store, const Entry &unconfirmed,
     const auto decide = [=, owners = *this, &store](const Result<OwnersBeat> &beat) {
         if (!beat || *beat == OwnersBeat::Seen)
             return ready(true);
-        if (*beat == OwnersBeat::Missed) {
-            return store.removeOwn(unconfirmed.key, {}, {.id = unconfirmed.lease})
-                   | then(&store, [](const Result<bool> &removed) { return !removed; });
-        }
+        if (*beat == OwnersBeat::Missed)
+            return owners.passOn(store, unconfirmed, waiting);
         waiting();
         return delayOf(500ms, &store)
                | then(&store, [=, &store] { return owners.confirm(store, unconfirmed, waiting); });
     };
     return beatSince(store, unconfirmed.lease, m_since, {}) | then(&store, decide);
+}
+
+/// Gives a crashed owner's entry to the next owner, or else deletes it. Returns whether one stays.
+QFuture<bool> FormerOwners::passOn(Store &store, const Entry &crashed,
+                                   const std::function<void()> &waiting) const
+{
+    const Lease lease{.id = crashed.lease};
+    const auto decide = [=, owners = *this, &store](const Result<Outcome> &outcome) {
+        if (outcome && outcome->unconfirmed)
+            return owners.confirm(store, *outcome->unconfirmed, waiting);
+        if (!outcome || outcome->isGivenBack)
+            return ready(true);
+        return store.removeOwn(crashed.key, {}, lease)
+               | then(&store, [](const Result<bool> &removed) { return !removed; });
+    };
+    return giveBack(store, {.kept = {.value = crashed.value}, .leases = {lease}})
+           | then(&store, decide);
 }
 
 } // namespace EtcdRegistry

@@ -43,17 +43,21 @@ public:
     /// The key is not given back if another client has deleted or written it. Takes up to a second
     /// longer if etcd's rounding hides whether a lease was renewed.
     QFuture<Result<Outcome>> giveBack(Store &store, const Ours &ours) const;
-    /// Waits for the owner's heartbeat, and deletes the entry again if that is overdue. Returns
-    /// whether it stays, which it does after any error. Calls `waiting` about twice a second.
+    /// Waits for the owner's heartbeat. If that is overdue, the key goes to an earlier owner or is
+    /// deleted. Returns whether it stays, which it does after any error. Calls `waiting` about
+    /// twice a second.
     QFuture<bool> confirm(Store &store, const Entry &unconfirmed,
                           const std::function<void()> &waiting) const;
 
 private:
     QFuture<Result<Outcome>> giveBackToPredecessor(Store &store, const Ours &ours) const;
+    QFuture<bool> passOn(Store &store, const Entry &crashed,
+                         const std::function<void()> &waiting) const;
 
     QList<Entry> m_entries; ///< the latest last; one for each lease
     Entry m_oldest;         ///< the oldest version of the key that is known
     int m_versionsRead = 0;
+    bool m_needsHeartbeat = false; ///< an owner whose heartbeat is not due yet does not count
     BootClock::time_point m_since = BootClock::now();
     BootClock::time_point m_sinceIfOverwritten = m_since;
 };
