@@ -1400,6 +1400,14 @@
         <source>%1 was deleted, because its former owner sent no heartbeat.</source>
         <translation>%1 已被删除，因为其原注册方没有发送心跳。</translation>
     </message>
+    <message>
+        <source>%1 did not return to its former owner. If that is still running, check that it is registered.</source>
+        <translation>%1 未归还给其原注册方。如果原注册方仍在运行，请检查它是否已注册。</translation>
+    </message>
+    <message>
+        <source>Its former owner may not have the key back. Run this command again before the key expires, and stop it.</source>
+        <translation>该键可能尚未归还给其原注册方。请在该键过期前再次运行本命令，然后停止它。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Cli::RunCommand</name>

@@ -65,9 +65,11 @@ private Q_SLOTS:
     void givesBackInOtherLayouts();
     void overlappingJoins_data() { addV3WireRows(); }
     void overlappingJoins();
+    void joinsThatTookTurns();
     void findsTheOwnerBehindARecentCrash();
     void givesBackAfterAFailure_data();
     void givesBackAfterAFailure();
+    void stopWithoutEtcdNamesTheRemedy();
     void withoutReadPermission();
 
 private:
@@ -582,7 +584,43 @@ void TestOthersKeys::overlappingJoins()
         QCOMPARE(stop(cli), 0);
         const auto [key, value] = recordOf(service(port));
         QCOMPARE(stored(key).lease, port == Compacted ? 0 : lease);
+        QCOMPARE(cli->error.contains("did not return to its former owner"), port == Compacted);
         QCOMPARE(stored(key).value, port == Compacted ? QByteArray() : otherValue(value));
+    }
+}
+
+/// Each join has taken the key from the other, so both are former owners that renew their leases.
+void TestOthersKeys::joinsThatTookTurns()
+{
+    enum Port : quint8 { BothStop = 81, FirstIsKilled, SecondIsKilled, BothAreKilled };
+    m_connection = m_etcd.connectionString(u"?api=v3&ttl=600&heartbeat=500ms"_s);
+    const qint64 lease = RawKeys::grant(m_etcd, 600);
+    const auto keyOf = [this](int port) { return recordOf(service(port)).key.toUtf8(); };
+    const QByteArray owners = otherValue(recordOf(service()).value);
+    std::map<int, std::array<Process, 2>> joins;
+    for (const int port : {BothStop, FirstIsKilled, SecondIsKilled, BothAreKilled}) {
+        QVERIFY(RawKeys::put(m_etcd, keyOf(port), owners, lease));
+        joins[port] = {hold(joinLine(service(port))), hold(joinLine(service(port)))};
+    }
+    const auto versionOf = [&](int port) {
+        const QJsonArray found = RawKeys::range(m_etcd, keyOf(port)).value(u"kvs").toArray();
+        return found.at(0)[u"version"].toString().toInt();
+    };
+    QTRY_VERIFY(versionOf(BothAreKilled) > 8);
+    for (const Process &cli : joins[BothAreKilled])
+        cli->kill();
+    joins[BothAreKilled][0] = hold(joinLine(service(BothAreKilled)));
+    QVERIFY(waitForTicks(lease) && renew({}, lease));
+
+    joins[FirstIsKilled][0]->kill();
+    joins[SecondIsKilled][1]->kill();
+    for (const auto &[port, both] : joins) {
+        for (const Process &cli : both)
+            cli->terminate();
+        for (const Process &cli : both)
+            cli->end();
+        const Stored now = stored(QString::fromUtf8(keyOf(port)));
+        QVERIFY2(now.lease == lease && now.value == owners, QByteArray::number(port));
     }
 }
 
@@ -651,6 +689,19 @@ void TestOthersKeys::givesBackAfterAFailure()
     QTRY_VERIFY(stored(key).value != value);
     QCOMPARE(stored(key).value, otherValue(value));
     QCOMPARE(stored(key).lease, lease);
+}
+
+void TestOthersKeys::stopWithoutEtcdNamesTheRemedy()
+{
+    auto relay = std::make_unique<RecordingRelay>();
+    relay->setTarget(m_etcd.endpoints().constFirst().port());
+    m_connection = relay->url().authority() + "?api=v3&refresh=false"_L1;
+    const auto [key, value] = recordOf(service());
+    QVERIFY(RawKeys::put(m_etcd, key.toUtf8(), otherValue(value), RawKeys::grant(m_etcd, 600)));
+    const Process cli = hold(joinLine(service()));
+    relay.reset();
+    QCOMPARE(stop(cli), 3);
+    QVERIFY2(cli->error.contains("Run this command again"), cli->error);
 }
 
 void TestOthersKeys::withoutReadPermission()

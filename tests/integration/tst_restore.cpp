@@ -374,6 +374,9 @@ void TestRestore::marksLeases()
     QCOMPARE(markOf(newLeaseId({WriteMode::Restore, 31s})).interval, 31s);
     QCOMPARE(markOf(newLeaseId({WriteMode::Restore, 33s})).interval, 0s);
     QCOMPARE(markOf(newLeaseId({})).mode, WriteMode::Join);
+    constexpr qint64 joinOfFormat3 = 0x123458b286789abd;
+    QVERIFY(isJoinLease(joinOfFormat3) && !isJoinLease(joinOfFormat3 + 1));
+    QVERIFY(isJoinLease(newLeaseId({})) && isJoinLease(newLeaseId({.predecessor = 0xabc})));
     QCOMPARE(markOf(RawKeys::grant(*m_etcd, 60)).mode, WriteMode::Join);
 }
 

@@ -149,6 +149,10 @@ void RegistrationReporter::tell(const Registration &registration)
     case State::Left:
         if (told.givenBack && registration.cause != Registration::Cause::GivenBack)
             complain(tr("%1 was deleted, because its former owner sent no heartbeat.").arg(name));
+        if (wasLeaving && told.owesKey && !told.givenBack)
+            complain(tr("%1 did not return to its former owner. If that is still running, check "
+                        "that it is registered.")
+                         .arg(name));
         if (wasLeaving)
             return;
         complain(tr("%1 will not be re-registered. %2").arg(name, cause));
@@ -200,7 +204,8 @@ void RegistrationReporter::tellAlive(const Registration &registration, Told &tol
     if (registration.takenLease != 0 && !std::exchange(told.takenLease, true)) {
         const Service &service = registration.service;
         sentences += takenLeaseText(name(), registration.takenLease);
-        if (mustGiveBack(service, connectionFor(service, m_registry.connection())))
+        told.owesKey = mustGiveBack(service, connectionFor(service, m_registry.connection()));
+        if (told.owesKey)
             sentences += tr("If it renews that lease while this command runs, it gets the key "
                             "back afterwards.");
     }
@@ -230,6 +235,9 @@ void RegistrationReporter::tellNotLeft(const Registration &registration) const
                  .arg(std::chrono::ceil<std::chrono::seconds>(registration.service.ttl).count())
                  .arg(registration.lastError ? registration.lastError->message()
                                              : tr("The cluster is not responding.")));
+    if (const Told told = m_told.value(registration.id); told.owesKey && !told.givenBack)
+        complain(tr("Its former owner may not have the key back. Run this command again before the "
+                    "key expires, and stop it."));
 }
 
 qsizetype RegistrationReporter::unwritten() const

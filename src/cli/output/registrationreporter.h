@@ -49,6 +49,7 @@ private:
         bool contested = false;
         bool takenLease = false;
         bool waits = false;
+        bool owesKey = false; ///< it has promised to give the key back
         bool givenBack = false;
     };
 

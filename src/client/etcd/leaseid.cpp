@@ -18,15 +18,27 @@ constexpr qint64 simulationTag = 0xb5;
 constexpr int tagShift = intervalShift - 8;
 // An unmarked lease inherits these bits from its predecessor. etcd's own IDs count in them.
 constexpr qint64 lineageMask = (1LL << 28) - 1;
+// Since format 3, the 16 bits above those are a checksum of the others.
+constexpr int checksumShift = 28;
+constexpr qint64 checksumMask = 0xffffLL << checksumShift;
+
+static qint64 withChecksum(qint64 lease)
+{
+    const qint64 rest = lease & ~checksumMask;
+    const quint64 fibonacciHash = (quint64(rest) * 0x9e3779b97f4a7c15U) >> 48;
+    return rest | qint64(fibonacciHash << checksumShift);
+}
 
 qint64 newLeaseId(const LeaseMark &mark)
 {
     qint64 random = QRandomGenerator::system()->generate64() >> 1 | 1;
     if (random >> signatureShift == leaseSignature)
         random >>= 1;
-    if (mark.mode == WriteMode::Join)
-        return mark.predecessor == 0 ? random
-                                     : (random & ~lineageMask) | (mark.predecessor & lineageMask);
+    if (mark.mode == WriteMode::Join) {
+        const qint64 lineage = (mark.predecessor == 0 ? random : mark.predecessor) & lineageMask;
+        const qint64 lease = withChecksum((random & ~lineageMask) | lineage);
+        return lease == mark.predecessor ? newLeaseId(mark) : lease;
+    }
     // Counted, because a million random numbers of this size would collide.
     static std::atomic<qint64> serial = random & serialMask;
     const qint64 interval = mark.interval.count() <= intervalMask ? mark.interval.count() : 0;
@@ -46,6 +58,11 @@ LeaseMark markOf(qint64 lease)
             .interval = std::chrono::seconds(lease >> intervalShift & intervalMask),
             .isSimulated =
                 mode == WriteMode::Restore && (lease & serialMask) >> tagShift == simulationTag};
+}
+
+bool isJoinLease(qint64 lease)
+{
+    return lease != 0 && lease == withChecksum(lease);
 }
 
 bool isSuccessor(qint64 lease, qint64 former)

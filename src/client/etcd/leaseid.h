@@ -19,6 +19,9 @@ struct LeaseMark
 
 qint64 newLeaseId(const LeaseMark &mark); ///< positive
 LeaseMark markOf(qint64 lease);
+/// Whether a join of ours chose this ID, on any machine, since 2.0.0. Also true for one in 65,536
+/// other IDs.
+bool isJoinLease(qint64 lease);
 /// Whether a running client of ours moved its keys from `former` to `lease`, which is no restart.
 bool isSuccessor(qint64 lease, qint64 former);
 

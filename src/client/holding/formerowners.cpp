@@ -35,7 +35,9 @@ void FormerOwners::add(const Entry &displaced)
     if (isEmpty())
         m_oldest = displaced;
     m_entries.removeIf([&](const Entry &each) { return each.lease == displaced.lease; });
-    m_entries = m_entries.last(std::min(m_entries.size(), maxEntries - 1)) << displaced;
+    if (m_entries.size() == maxEntries)
+        m_entries.removeAt(1); // the first may be the only one that is no join
+    m_entries += displaced;
 }
 
 static QFuture<void> delayOf(std::chrono::milliseconds time, QObject *context)
@@ -94,10 +96,14 @@ static QFuture<Result<FormerOwners::Outcome>> putBack(Store &store, const Entry 
         const bool isV2 = former.lease == 0;
         const Lease lease{former.lease,
                           std::max(former.timeLeft.value_or(0ms), ours.leases.constFirst().ttl)};
-        const bool isDue = isV2 ? now && ours.kept.isOurs(now->value)
-                                      && isRenewedInV2(*now, ours, start, lease.ttl)
-                           : now ? std::ranges::count(ours.leases, now->lease, &Lease::id) > 0
-                                 : ours.hasExpired;
+        // The other join may have crashed. If not, it takes the key again.
+        const bool ousts = now && isJoinLease(now->lease) && !isJoinLease(former.lease)
+                           && beat == OwnersBeat::Seen;
+        const bool isDue =
+            isV2
+                ? now && ours.kept.isOurs(now->value) && isRenewedInV2(*now, ours, start, lease.ttl)
+            : now ? ousts || std::ranges::count(ours.leases, now->lease, &Lease::id) > 0
+                  : ours.hasExpired;
         if (!isDue)
             return ready(Outcome(FormerOwners::Outcome()));
         const Kept entry{.value = former.value,
@@ -128,43 +134,56 @@ QFuture<Result<FormerOwners::Outcome>> FormerOwners::giveBack(Store &store, cons
     const auto decide = [=, &store](const Result<OwnersBeat> &beat) {
         if (!beat)
             return ready(Result<Outcome>(beat.error()));
-        if (*beat == OwnersBeat::Seen)
+        if (*beat == OwnersBeat::Seen && !isJoinLease(latest.lease))
             return putBack(store, latest, ours, earlier.m_since, *beat);
-        if (*beat == OwnersBeat::Missed || earlier.m_needsHeartbeat)
-            return earlier.giveBack(store, ours);
-        // An owner that is known to be running comes before one that may be.
-        FormerOwners running = earlier;
-        running.m_needsHeartbeat = true;
-        return running.giveBack(store, ours)
-               | then(&store, [=, &store](const Result<Outcome> &outcome) {
-                     return !outcome || outcome->isGivenBack
-                                ? ready(outcome)
-                                : putBack(store, latest, ours, earlier.m_since, *beat);
-                 });
+        FormerOwners rest = earlier;
+        const Claim claim{.entry = latest, .isRenewed = *beat == OwnersBeat::Seen};
+        if (*beat != OwnersBeat::Missed && (!rest.m_best || claim.isBetterThan(*rest.m_best)))
+            rest.m_best = claim;
+        return rest.giveBack(store, ours);
     };
     return beatSince(store, latest.lease, m_since, BootClock::now() + leaseTimeResolution)
            | then(&store, decide);
 }
 
+/// A join of ours comes last, because it registers again by itself.
+bool FormerOwners::Claim::isBetterThan(const Claim &other) const
+{
+    return std::pair(!isJoinLease(entry.lease), isRenewed)
+           > std::pair(!isJoinLease(other.entry.lease), other.isRenewed);
+}
+
+QFuture<Result<FormerOwners::Outcome>> FormerOwners::giveBackToBest(Store &store,
+                                                                    const Ours &ours) const
+{
+    if (!m_best)
+        return ready(Result<Outcome>(Outcome()));
+    return putBack(store, m_best->entry, ours, m_since,
+                   m_best->isRenewed ? OwnersBeat::Seen : OwnersBeat::DueSoon);
+}
+
 /// Our former owner may have been another join, which has ended without giving the key back. etcd's
-/// history then names the owner before it.
+/// history then names the owner before it. Joins that took turns leave many versions, so the search
+/// ends with the first one.
 QFuture<Result<FormerOwners::Outcome>> FormerOwners::giveBackToPredecessor(Store &store,
                                                                            const Ours &ours) const
 {
-    if (m_oldest.modRevision == m_oldest.createRevision || m_versionsRead == maxEntries)
-        return ready(Result<Outcome>(Outcome()));
+    if (m_oldest.modRevision == m_oldest.createRevision || m_versionsRead > maxEntries)
+        return giveBackToBest(store, ours);
     const auto offer = [owners = *this, ours, &store](const Result<std::optional<Entry>> &found) {
         if (!found && !isCompacted(found.error()) && !isFutureRevision(found.error()))
             return ready(Result<Outcome>(found.error()));
         if (!found || !*found || (*found)->lease == 0 || !isOwner(**found))
-            return ready(Result<Outcome>(Outcome()));
+            return owners.giveBackToBest(store, ours);
         FormerOwners earlier = owners;
         earlier.m_oldest = **found;
         earlier.m_entries = {**found};
         ++earlier.m_versionsRead;
         return earlier.giveBack(store, ours);
     };
-    return store.find(m_oldest.key, m_oldest.modRevision - 1) | then(&store, offer);
+    const qint64 revision =
+        m_versionsRead == maxEntries ? m_oldest.createRevision : m_oldest.modRevision - 1;
+    return store.find(m_oldest.key, revision) | then(&store, offer);
 }
 
 QFuture<bool> FormerOwners::confirm(Store &store, const Entry &unconfirmed,

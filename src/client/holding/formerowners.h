@@ -12,7 +12,8 @@ namespace EtcdRegistry {
 bool mustGiveBack(const Service &service, const ConnectionString &connection);
 
 /// The entries that a registration has taken its key from. When it leaves, the latest owner that
-/// is still running gets its entry back. A crashed predecessor does not keep it. A value.
+/// is still running gets its entry back, but another program comes before a join of ours. A crashed
+/// predecessor does not keep it. A value.
 class FormerOwners
 {
 public:
@@ -40,7 +41,7 @@ public:
     /// so earlier renewals no longer count, unless add() then shows that it was an overwrite.
     void noteKeyGone() { m_sinceIfOverwritten = std::exchange(m_since, BootClock::now()); }
 
-    /// The key is not given back if another client has deleted or written it. Takes up to a second
+    /// The key is not given back if another program has deleted or written it. Takes up to a second
     /// longer if etcd's rounding hides whether a lease was renewed.
     QFuture<Result<Outcome>> giveBack(Store &store, const Ours &ours) const;
     /// Waits for the owner's heartbeat. If that is overdue, the key goes to an earlier owner or is
@@ -50,6 +51,16 @@ public:
                           const std::function<void()> &waiting) const;
 
 private:
+    /// An owner that gets the key unless an earlier one has a better claim.
+    struct Claim
+    {
+        Entry entry;
+        bool isRenewed = false; ///< otherwise its heartbeat is due soon
+
+        bool isBetterThan(const Claim &other) const;
+    };
+
+    QFuture<Result<Outcome>> giveBackToBest(Store &store, const Ours &ours) const;
     QFuture<Result<Outcome>> giveBackToPredecessor(Store &store, const Ours &ours) const;
     QFuture<bool> passOn(Store &store, const Entry &crashed,
                          const std::function<void()> &waiting) const;
@@ -57,7 +68,7 @@ private:
     QList<Entry> m_entries; ///< the latest last; one for each lease
     Entry m_oldest;         ///< the oldest version of the key that is known
     int m_versionsRead = 0;
-    bool m_needsHeartbeat = false; ///< an owner whose heartbeat is not due yet does not count
+    std::optional<Claim> m_best;
     BootClock::time_point m_since = BootClock::now();
     BootClock::time_point m_sinceIfOverwritten = m_since;
 };
