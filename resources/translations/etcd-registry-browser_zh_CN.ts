@@ -1401,8 +1401,8 @@
         <translation>%1 已被删除，因为其原注册方没有发送心跳。</translation>
     </message>
     <message>
-        <source>%1 did not return to its former owner. If that is still running, check that it is registered.</source>
-        <translation>%1 未归还给其原注册方。如果原注册方仍在运行，请检查它是否已注册。</translation>
+        <source>This command did not give %1 back. If its former owner is still running, check that it is registered.</source>
+        <translation>本命令未归还 %1。如果其原注册方仍在运行，请检查它是否已注册。</translation>
     </message>
     <message>
         <source>Its former owner may not have the key back. Run this command again before the key expires, and stop it.</source>

@@ -584,7 +584,7 @@ void TestOthersKeys::overlappingJoins()
         QCOMPARE(stop(cli), 0);
         const auto [key, value] = recordOf(service(port));
         QCOMPARE(stored(key).lease, port == Compacted ? 0 : lease);
-        QCOMPARE(cli->error.contains("did not return to its former owner"), port == Compacted);
+        QCOMPARE(cli->error.contains("This command did not give"), port == Compacted);
         QCOMPARE(stored(key).value, port == Compacted ? QByteArray() : otherValue(value));
     }
 }

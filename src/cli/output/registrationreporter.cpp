@@ -150,8 +150,8 @@ void RegistrationReporter::tell(const Registration &registration)
         if (told.givenBack && registration.cause != Registration::Cause::GivenBack)
             complain(tr("%1 was deleted, because its former owner sent no heartbeat.").arg(name));
         if (wasLeaving && told.owesKey && !told.givenBack)
-            complain(tr("%1 did not return to its former owner. If that is still running, check "
-                        "that it is registered.")
+            complain(tr("This command did not give %1 back. If its former owner is still running, "
+                        "check that it is registered.")
                          .arg(name));
         if (wasLeaving)
             return;
