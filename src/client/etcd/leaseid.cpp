@@ -18,7 +18,7 @@ constexpr qint64 simulationTag = 0xb5;
 constexpr int tagShift = intervalShift - 8;
 // An unmarked lease inherits these bits from its predecessor. etcd's own IDs count in them.
 constexpr qint64 lineageMask = (1LL << 28) - 1;
-// Since format 3, the 16 bits above those are a checksum of the others.
+// In a join's lease, the 16 bits above those are a checksum of the others (format 3).
 constexpr int checksumShift = 28;
 constexpr qint64 checksumMask = 0xffffLL << checksumShift;
 

@@ -96,7 +96,7 @@ static QFuture<Result<FormerOwners::Outcome>> putBack(Store &store, const Entry 
         const bool isV2 = former.lease == 0;
         const Lease lease{former.lease,
                           std::max(former.timeLeft.value_or(0ms), ours.leases.constFirst().ttl)};
-        // The other join may have crashed. If not, it takes the key again.
+        // The other join may have crashed. If not, it reacts as to any overwritten key.
         const bool ousts = now && isJoinLease(now->lease) && !isJoinLease(former.lease)
                            && beat == OwnersBeat::Seen;
         const bool isDue =
@@ -168,7 +168,7 @@ QFuture<Result<FormerOwners::Outcome>> FormerOwners::giveBackToBest(Store &store
 QFuture<Result<FormerOwners::Outcome>> FormerOwners::giveBackToPredecessor(Store &store,
                                                                            const Ours &ours) const
 {
-    if (m_oldest.modRevision == m_oldest.createRevision || m_versionsRead > maxEntries)
+    if (m_oldest.modRevision == m_oldest.createRevision)
         return giveBackToBest(store, ours);
     const auto offer = [owners = *this, ours, &store](const Result<std::optional<Entry>> &found) {
         if (!found && !isCompacted(found.error()) && !isFutureRevision(found.error()))

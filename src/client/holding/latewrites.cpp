@@ -41,7 +41,7 @@ QFuture<void> LateWrites::undo()
     std::erase_if(m_keys, [&unchecked](const auto &each) {
         const Key &key = each.second;
         const bool isOver = key.until < Instance::Clock::now();
-        if (isOver && !key.isChecked && !unchecked.contains(key.lease))
+        if (isOver && !key.isChecked)
             unchecked += key.lease;
         return isOver;
     });
