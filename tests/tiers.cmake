@@ -81,6 +81,8 @@ set(long_tst_mainwindow FIRST saysThatNobodyAnswers livesALife:v3 filtersAndCoun
 set(long_tst_otherskeys FIRST "everyWriter:gateway join crashed" "everyWriter:v2 join renewing"
     "everyWriter:v2 apply permanent" backupKeepsAMovedRecord joinWaitsAtADatabase singleWrites
     becomesPermanent takeOverReplaces everyWayOfLeavingGivesBack:gateway withoutReadPermission)
+set(long_tst_namesakes MOVED neverStandIn
+    KEPT "neverStandIn:native v2 namespace" "neverStandIn:kratos v3 root")
 set(long_tst_overview FIRST showsWhatRanOnADeadHost)
 set(long_tst_ownership FIRST joinAndMoveLeaveItAlone yieldsToTheCommand)
 set(long_tst_ownregistrations FIRST actsOnTheRegistrationThatWasClicked offersThePreviousOnes
@@ -111,7 +113,7 @@ set(guard_tests
     tst_windowguards tst_confirmations tst_drains tst_rotation tst_verdict tst_healthinvariants
     tst_deadservices_long tst_scopes_long tst_selection_long tst_ownregistrations_long
     tst_legibility tst_ownership_long tst_excuses_long tst_rollback_long
-    tst_otherskeys_long)
+    tst_otherskeys_long tst_namesakes_long)
 
 # These compute and have no deadlines. They run at a low priority, so as not to delay heartbeats.
 set(computing_tests tst_historynoise tst_incidents tst_sharedhistory tst_sharedstories

@@ -20,6 +20,7 @@ etcd_registry_library(model
         base/mergesorted.h
         base/naturalorder.cpp base/naturalorder.h
         base/savefile.cpp base/savefile.h
+        base/shellword.cpp base/shellword.h
         base/shortener.cpp base/shortener.h
         base/thismachine.cpp base/thismachine.h
         base/timeparser.cpp base/timeparser.h
@@ -164,6 +165,7 @@ etcd_registry_library(model
         rows/instancecolumn.cpp rows/instancecolumn.h
         rows/instancefilter.cpp rows/instancefilter.h
         rows/instancestate.cpp rows/instancestate.h
+        rows/namecontext.cpp rows/namecontext.h
         rows/namefit.cpp rows/namefit.h
         rows/past.cpp rows/past.h
         rows/permanentkeys.h
@@ -176,6 +178,7 @@ etcd_registry_library(model
         rows/serviceid.cpp rows/serviceid.h
         rows/servicestate.cpp rows/servicestate.h
         rows/servicestats.cpp rows/servicestats.h
+        rows/similarnames.cpp rows/similarnames.h
         rows/summary.cpp rows/summary.h
         rows/verdict.cpp rows/verdict.h
         rows/weburls.cpp rows/weburls.h

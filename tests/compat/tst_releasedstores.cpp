@@ -457,7 +457,8 @@ void TestReleasedStores::opensTheOtherFiles()
     const QByteArray exported = run(empty, u"export --layout all"_s);
     for (const QByteArrayList all = bytesInFile(exportFile).trimmed().split('\n');
          const QByteArray &line : all)
-        QVERIFY2(exported.contains(line) != line.contains("inferred"), line); // a read-only layout
+        QVERIFY2(exported.contains(line.chopped(1)) != line.contains("inferred"),
+                 line); // read-only
     QCOMPARE(journalExportLoss(release), QString());
 
     Profiles profiles(released.install("connections.json", u"connections.json"_s));
@@ -771,7 +772,7 @@ void TestReleasedStores::importsExportsAndScenarios()
              0);
     const QByteArray exported = run(etcd, u"export --layout all"_s);
     for (const QByteArrayList all = lines.trimmed().split('\n'); const QByteArray &line : all)
-        QVERIFY2(exported.contains(line) != line.contains("traefik"), line); // a read-only layout
+        QVERIFY2(exported.contains(line.chopped(1)) != line.contains("traefik"), line); // read-only
     for (const char *name : {"scenario-saved.json", "recording.json"}) {
         const QByteArray text = bytesInFile(sample(name));
         const auto parsed = Scenario::parse(text);

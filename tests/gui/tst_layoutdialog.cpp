@@ -279,6 +279,17 @@ private Q_SLOTS:
         QCOMPARE(titles.label(flat), u"discovery."_s);
     }
 
+    void namesAStoreThatItCannotRead()
+    {
+        EtcdCluster etcd;
+        QVERIFY(etcd.start() && etcd.enableAuth(Api::V3, u"ops"_s, u"secret"_s));
+        const TestWindow window;
+        QVERIFY(window.open(etcd.connectionString()));
+        QTRY_VERIFY(displays(window, u"Services could not be read"_s));
+        QVERIFY(displays(window, u"The v3 store was not read"_s));
+        QVERIFY(!displays(window, u"registry is empty"_s));
+    }
+
     void reportsUnknownKeysAndFaultyFiles()
     {
         EtcdCluster etcd;

@@ -168,7 +168,7 @@ void checkTutorial(const Session &session)
                 QString::fromUtf8(printed).remove(time).simplified().contains(line.simplified()),
                 QByteArray(line.toUtf8() + '\n' + printed));
     }
-    QCOMPARE(commands, QStringList({u"status"_s, u"doctor --layout all"_s}));
+    QCOMPARE(commands, QStringList({u"status"_s, u"doctor"_s}));
 }
 
 /// In the window or one of its dialogs; null: none is shown.

@@ -13,7 +13,8 @@ etcd_registry_tests(integration
     PRECOMPILED tests
     LIBRARIES EtcdRegistry::Doctor EtcdRegistry::Model
     DEPENDS documentation etcd-registry exitingservice localetcdholder
-    SOURCES commandfixture.h doccommands.cpp doccommands.h docpage.cpp docpage.h editsfixture.h
+    SOURCES commandfixture.h commandshell.h doccommands.cpp doccommands.h docpage.cpp docpage.h
+        editsfixture.h
         holdingfixture.h keysfixture.h
     LONG_SOURCES docpage.cpp
     CLASSES
@@ -79,6 +80,8 @@ etcd_registry_tests(integration
         wait
         gate
         names
+        namesakes
+        coverage
         expectations
         docs
         cliedit

@@ -610,13 +610,14 @@ void TestCli::saysWhereANameIs()
         return isSaid;
     };
     const QByteArray lamp = "lamp is registered in other namespaces: above/below, there, there/eu";
-    QVERIFY(says(u"v3"_s, u"here"_s, {u"list"_s, u"lamp"_s}, lamp + '.'));
+    QVERIFY(says(u"v3"_s, u"here"_s, {u"list"_s, u"lamp"_s},
+                 "lamp is not registered here. Did you mean native/above/below/lamp or "
+                 "native/there/lamp or native/there/eu/lamp?"));
     QVERIFY(says(u"v2"_s, u"here"_s, {u"list"_s, u"lamp"_s}, lamp + " (v3 store: api=v3)."));
 
     const QByteArray there = "there is a namespace. Write it after the hosts, as in HOST/there";
-    const QStringList leave{u"leave"_s, u"there"_s, u"--yes"_s};
-    QVERIFY(says(u"v3"_s, {}, leave, there + ", and use the service name bulb or lamp."));
-    QVERIFY(says(u"v3"_s, {}, leave, "there is registered in other namespaces: other."));
+    QVERIFY(says(u"v3"_s, {}, {u"leave"_s, u"there"_s, u"--yes"_s},
+                 "Did you mean native/other/there?"));
     QVERIFY(m_etcd.get(Api::V3, u"services/there/lamp/1"_s));
     QVERIFY(says(u"v3"_s, {}, {u"leave"_s, u"above"_s, u"--yes"_s},
                  "above is a namespace. Write it after the hosts, as in HOST/above, and use the "

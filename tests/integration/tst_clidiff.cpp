@@ -79,7 +79,7 @@ void TestCliDiff::comparesAnExportWithItsCluster()
     QCOMPARE(run(u"diff REFERENCE - --json"_s, m_export), 0);
     QCOMPARE(m_output, "[]\n");
 
-    QCOMPARE(run(u"-e REFERENCE export"_s), 0);
+    QCOMPARE(run(u"-e REFERENCE export --layout native"_s), 0);
     const QByteArray native = m_output;
     QCOMPARE(run(u"diff - REFERENCE"_s, native), 1);
     QVERIFY2(m_output.contains("only in B") && m_error.contains("--layout all"), said());

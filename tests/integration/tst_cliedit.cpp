@@ -186,7 +186,7 @@ void TestCliEdit::drainsAndRestores_data()
     row("go-micro", "m", "/micro/registry/m/a",
         R"({"name":"m","nodes":[{"id":"a","address":"127.0.0.1:9"}]})");
     row("goframe", "g", "/service/default/default/g/latest/127.0.0.1:9", R"({"protocol":"grpc"})");
-    row("etcd-naming", "n", "naming/n/127.0.0.1:9", R"({"Op":0,"Addr":"127.0.0.1:9"})");
+    row("etcd-naming", "n", "n/127.0.0.1:9", R"({"Op":0,"Addr":"127.0.0.1:9"})");
 }
 
 void TestCliEdit::drainsAndRestores()

@@ -456,7 +456,7 @@ private Q_SLOTS:
         QVERIFY2(run(save + "--port-from none"_L1) == 0, m_text);
         QCOMPARE(listed(), u"x-cart a1.test,x-pay_eu a2.test"_s);
         const QByteArray file = Json::compact(bytesInFile(layoutPath()));
-        QVERIFY2(file.contains(R"("noise":["/beat"])") && file.contains(R"("version":6)"), file);
+        QVERIFY2(file.contains(R"("noise":["/beat"])") && file.contains(R"("version":7)"), file);
 
         QVERIFY2(run(save + "--host-from nett"_L1) == 2 && m_text.contains("net.8"), m_text);
         QCOMPARE(run(save + "--port-from net.8"_L1), 2);
@@ -483,7 +483,7 @@ private Q_SLOTS:
     {
         QVERIFY(put("/myco/cart/n1", R"({"ip":"127.7.0.1","port":80})"));
         QCOMPARE(run(u"detect --print --writable"_s), 0);
-        QVERIFY2(Json::compact(m_output).contains(R"("version":6)"), m_output);
+        QVERIFY2(Json::compact(m_output).contains(R"("version":7)"), m_output);
     }
 
     void terminalsShowPrefixesAndNaturalOrder()

@@ -121,18 +121,17 @@ private Q_SLOTS:
         row("lookup db", "Did you mean native/staging/db?");
         row("export cache", "Did you mean native/staging/cache or native/test/eu/cache?");
         row("list greeter", "Did you mean etcd-naming/prod/greeter or etcd-naming/test/greeter?");
-        row("lookup db -e $E/prod", "To select native/staging/db, remove the namespace");
+        row("lookup db -e $E/prod", "db is not registered here. Did you mean native/staging/db?");
+        row("leave db -e $E/prod --yes", "To select native/staging/db, remove the namespace");
         row("lookup kratos/web", "Nothing found for kratos/web on");
         row("lookup stok", "Did you mean 'inferred (/acme/svc)/stock'?");
         row("status Pay", "Did you mean kratos/pay?");
         row("lookup pay --layout native", "Use that name with --layout kratos.");
         row("tty list staging", "staging is a namespace.");
         row("list", "--layout inferred --root /acme/svc");
-        row("wait db --for 0", "Using native/staging/db, which is in another namespace.");
-        row("wait db --renewed --only --for 0", "Using native/staging/db");
-        row("edit db --field a=b --dry-run", "Using native/staging/db");
-        row("drain greeter --url 127.0.0.1:17 --dry-run", "Using etcd-naming/test/greeter");
-        row("expect inferred/stock --min 3", "If you mean inferred (/acme/svc)/stock, write");
+        row("wait db --for 0", "Did you mean native/staging/db?");
+        row("drain greeter --url 127.0.0.1:17 --dry-run", "or etcd-naming/test/greeter?");
+        row("expect inferred/stock --min 3", "Did you mean 'inferred (/acme/svc)/stock'?");
         row("--help", "[LAYOUT/][NAMESPACE/]NAME");
     }
 

@@ -172,65 +172,6 @@ static QString markdownTable(const QList<OptionInfo> &options)
     return markdownTable(u"Option"_s, rows);
 }
 
-static QString registriesText(const CommandScope &scope)
-{
-    using enum CommandScope::Registries;
-    switch (scope.registries) {
-    case Own:
-        return u"Native"_s;
-    case AllOnTerminal:
-    case OthersOnTerminal:
-        return u"All on a terminal, else native"_s;
-    case AllOnTerminalOrIfEmpty:
-        return u"All on a terminal or if the native one is empty, else native"_s;
-    case Detected:
-        return u"All"_s;
-    }
-    Q_UNREACHABLE();
-}
-
-static QString fallbackText(const CommandScope &scope)
-{
-    using enum CommandScope::Fallback;
-    switch (scope.fallback) {
-    case None:
-        return scope.registries == CommandScope::Registries::Detected ? u"Any namespace"_s
-                                                                      : u"Nowhere"_s;
-    case SameNamespace:
-        return u"The same namespace of other registries"_s;
-    case AnyNamespaceOnTerminal:
-        return u"Anywhere on a terminal, else as `lookup`"_s;
-    case AnyNamespaceIfAttended:
-        return u"Anywhere, if you confirm on a terminal"_s;
-    case InAdvance:
-        return u"Any namespace of those registries"_s;
-    case Awaited:
-        return u"Any namespace"_s;
-    }
-    Q_UNREACHABLE();
-}
-
-/// Commands that look in the same places share a row.
-static QString scopeTable()
-{
-    QStringList places;
-    QHash<QString, QStringList> commands;
-    for (const CommandInfo &command : commandTable()) {
-        const bool takesName = command.arguments.contains("NAME"_L1);
-        if (!takesName && command.scope.registries == CommandScope::Registries::Own)
-            continue;
-        const QString place = registriesText(command.scope) + " | "_L1
-                              + (takesName ? fallbackText(command.scope) : u"No NAME"_s);
-        if (!places.contains(place))
-            places += place;
-        commands[place] += u"`%1`"_s.arg(command.name);
-    }
-    QString text = u"| Command | Registries | Where else NAME is searched |\n|---|---|---|\n"_s;
-    for (const QString &place : std::as_const(places))
-        text += u"| %1 | %2 |\n"_s.arg(commands.value(place).join(u", "), place);
-    return text;
-}
-
 static QString reference()
 {
     QString text = u"\n## Global options\n"_s + markdownTable(optionsOf(nullptr));
@@ -269,8 +210,7 @@ static QString reference()
     }
     text += u"\n## Environment\n"_s + markdownTable(u"Variable"_s, environmentTable());
     text += u"\n## Exit status\n"_s + markdownTable(u"Status"_s, exitStatusTable());
-    text += u"\n## Where each command looks\n\nIf you name neither a layout nor a namespace:\n\n"_s;
-    return text + scopeTable() + u'\n';
+    return text + u'\n';
 }
 
 void TestCommandTable::referenceIsCurrent()

@@ -193,9 +193,9 @@ private Q_SLOTS:
 
     void refusesANewerLayoutFile()
     {
-        QVERIFY(LayoutDescription::parse(R"({"version":6,"name":"a","key":"{service}"})"));
+        QVERIFY(LayoutDescription::parse(R"({"version":7,"name":"a","key":"{service}"})"));
         const auto newer =
-            LayoutDescription::parse(R"({"version":7,"name":"a","key":"{service}"})");
+            LayoutDescription::parse(R"({"version":8,"name":"a","key":"{service}"})");
         QVERIFY(!newer && newer.error().detail.contains(u"newer release"));
     }
 };

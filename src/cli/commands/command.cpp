@@ -6,9 +6,9 @@
 #include "base/ready.h"
 #include "cli/commands/namesearch.h"
 #include "cli/commands/scope.h"
-#include "cli/options/selection.h"
 #include "cli/output/output.h"
 #include "cli/output/registrationreporter.h"
+#include "cli/output/servicestatus.h"
 #include "cluster/elsewhere.h"
 #include "cluster/servicescan.h"
 #include "cluster/v2shutdown.h"
@@ -53,12 +53,10 @@ Command::Command(Options options)
         if (!std::exchange(m_isPartial, true))
             complain(partialViewNote());
     });
-    connect(&m_registry, &Registry::noLeader, this, [this](const Error &error) {
-        if (!std::exchange(m_toldLeaderless, true))
-            complain(
-                error.message() + u' '
-                + tr(
-                    "This data may be out of date, and no key expires until a leader is elected."));
+    connect(&m_registry, &Registry::noLeader, this, [](const Error &error) {
+        complainOnce(
+            error.message() + u' '
+            + tr("This data may be out of date, and no key expires until a leader is elected."));
     });
 }
 
@@ -80,8 +78,7 @@ QFuture<void> Command::reportSkipped()
             std::make_unique<RegistrySearch>(m_registry, RegistrySearch::Mode::Counted);
     return m_registrySearch->result(m_options.scope.maxSearchTime)
            | then(this, [this](const FoundRegistries &found) {
-                 if (!found.others.isEmpty())
-                     complain(skippedText(found.others));
+                 complainOnce(skippedText(found.others));
                  if (m_options.scope.isBackup && found.hasFailed)
                      complain(tr("Other registries could not be detected."));
                  else if (m_options.scope.isBackup && !found.others.isEmpty())
@@ -89,37 +86,68 @@ QFuture<void> Command::reportSkipped()
              });
 }
 
-QFuture<QStringList> Command::hintsForNothingFound()
+QFuture<NearMisses> Command::searchNearMisses()
 {
     Connection &own = RegistryAccess::connectionTo(m_registry, {});
     const Layout &layout = layoutOf(own.text());
     const QFuture<QString> slash =
         leadingSlashHint(RegistryAccess::connectionTo(m_registry, layout.id(Api::V3)), own.text(),
                          m_options.name(), this);
-    const auto withSlash = [this, slash](const QStringList &hints) {
-        return slash | then(this, [hints](const QString &hint) {
-                   QStringList all = hints + QStringList{hint};
-                   all.removeAll(QString());
-                   return all;
+    const auto withSlash = [this, slash](NearMisses misses) {
+        return slash | then(this, [misses](const QString &hint) mutable {
+                   misses.hints += hint;
+                   return misses;
                });
     };
-    if (!m_options.name().isEmpty()) {
-        return nameSearch().nearMisses()
-               | then(this, [withSlash](const NameSearch::NearMisses &misses) {
-                     return withSlash(misses.hints);
-                 });
-    }
+    if (!m_options.name().isEmpty())
+        return nameSearch().nearMisses() | then(this, withSlash);
     m_registrySearch = std::make_unique<RegistrySearch>(m_registry, RegistrySearch::Mode::Counted);
     return m_registrySearch->result(m_options.connection.deadline)
-           | then(this, [this, withSlash,
-                         ownId = layout.id(own.cluster().api)](FoundRegistries found) {
-                 found.all.removeIf([ownId](const FoundRegistry &each) {
-                     return each.id() == ownId || each.layout == "native"_L1 || each.instances == 0;
+           | then(this, [this, withSlash, &own, &layout](FoundRegistries found) {
+                 found.all.removeIf([&](const FoundRegistry &each) {
+                     return each.id() == layout.id(own.cluster().api) || isNative(each.id())
+                            || each.instances == 0;
                  });
                  const bool isWhole = m_options.connection.nameSpace.isEmpty();
-                 return withSlash(
-                     {skippedText(found.all), isWhole ? found.unrecognisedText : QString()});
+                 return withSlash({.hints = {skippedText(found.all),
+                                             isWhole ? found.unrecognisedText : QString()},
+                                   .refusal = found.refusal});
              });
+}
+
+QFuture<NearMisses> Command::nearMisses(const Session *session)
+{
+    if (session && session->registries().isAutomatic()) {
+        NearMisses misses{.refusal = session->registries().refusal()};
+        const QList<ServiceId> running = runningServices(*session);
+        QList<Instance> samples;
+        std::ranges::transform(running, std::back_inserter(samples), sampleInstanceOf);
+        if (const QString name = m_options.name(); !name.isEmpty()) {
+            misses.services = resembling(name, running, m_options.context);
+            misses.hints = namespaceHints(samples, m_options.connection.nameSpace, name);
+        }
+        return ready(misses);
+    }
+    const auto promise = std::make_shared<QPromise<NearMisses>>();
+    promise->start();
+    const auto conclude = [promise](const NearMisses &misses) {
+        promise->addResult(misses); // ignored once it has finished
+        promise->finish();
+    };
+    searchNearMisses() | then(this, conclude);
+    QTimer::singleShot(maxHintTime, this, [conclude] { conclude({}); });
+    return promise->future();
+}
+
+ExitStatus Command::reportMiss(const QString &headline, const NearMisses &misses) const
+{
+    const QString unread = misses.refusal ? unreadStoreText(*misses.refusal) : QString();
+    const bool isRefused = isWrongPassword(misses.refusal, m_options);
+    QStringList lines{isRefused ? QString() : namesakeText(misses.services, m_options)};
+    if (!isRefused && lines[0].isEmpty() && !headline.isEmpty())
+        lines << headline << misses.hints << suggestion(misses.services, m_options);
+    std::ranges::for_each(lines << unread, complainOnce);
+    return isRefused ? Failed : NothingFound;
 }
 
 void Command::finishWith(const QByteArray &output)
@@ -143,25 +171,18 @@ void Command::finishEmpty(const QList<Instance> &others)
         complain(urlsText(others));
         return finish(NothingFound);
     }
-    const auto report = [=, this,
-                         isReported = std::make_shared<bool>()](const QStringList &elsewhere) {
-        if (std::exchange(*isReported, true))
-            return;
+    nearMisses() | then(this, [=, this](const NearMisses &misses) {
         const ConnectionString &text = m_options.connection;
         // A path may lead to any registry, so it has no single key prefix.
-        if (!tellBroken(others))
-            complain(m_options.hasPath()
-                         ? tr("Nothing found for %1 on %2. Check the name, or run status to see "
-                              "whether it has gone.")
-                               .arg(name, text.toString())
-                         : tr("Nothing found under %1 on %2. Check the name and namespace.")
-                               .arg(layoutOf(text).prefix(text.nameSpace, name), text.toString()));
-        for (const QString &sentence : elsewhere)
-            complain(sentence);
-        finishBeside(keysOf(others), NothingFound);
-    };
-    hintsForNothingFound() | then(this, report);
-    QTimer::singleShot(maxHintTime, this, [report] { report({}); });
+        const QString headline =
+            m_options.hasPath()
+                ? tr("Nothing found for %1 on %2. Check the name, or run status to see whether it "
+                     "has gone.")
+                      .arg(name, text.toString())
+                : tr("Nothing found under %1 on %2. Check the name and namespace.")
+                      .arg(layoutOf(text).prefix(text.nameSpace, name), text.toString());
+        finishBeside(keysOf(others), reportMiss(tellBroken(others) ? QString() : headline, misses));
+    });
 }
 
 void Command::noteOwnExits(const OwnExits &exits, Registry &client)

@@ -2,11 +2,16 @@
 #pragma once
 
 #include "cli/options/commandline.h"
+#include "cli/options/selection.h"
 #include "model/rows/past.h"
 #include "registry.h"
 
 #include <functional>
 #include <memory>
+
+namespace EtcdRegistry {
+class Session;
+}
 
 namespace EtcdRegistry::Cli {
 
@@ -41,6 +46,12 @@ protected:
     void finishWith(const QByteArray &output);
     /// Tells that nothing was found, and where else to look; or why these do not count.
     void finishEmpty(const QList<Instance> &others);
+    /// For when nothing was found. Searches for a few seconds at most, and not at all if `session`
+    /// covers the whole cluster.
+    QFuture<NearMisses> nearMisses(const Session *session = nullptr);
+    /// Prints the refusal of the password, or else the namesakes, or else `headline` with the hints
+    /// unless it is empty. Returns the exit status.
+    ExitStatus reportMiss(const QString &headline, const NearMisses &misses) const;
     /// Tells if the other store has more than these, unless it takes long, and finishes.
     void finishBeside(const QSet<QString> &shownKeys, ExitStatus status);
     /// Names on stderr the registries that are left out although the user chose no layout.
@@ -73,12 +84,11 @@ protected:
     std::unique_ptr<RegistrySearch> m_registrySearch; ///< null: reportSkipped() starts it
 
 private:
-    QFuture<QStringList> hintsForNothingFound();
+    QFuture<NearMisses> searchNearMisses();
     QFuture<void> warnIfNotNative();
 
     std::unique_ptr<NameSearch> m_nameSearch;
     bool m_isPartial = false; ///< see Snapshot::isPartial
-    bool m_toldLeaderless = false;
     bool m_isEnding = false;
 };
 

@@ -13,6 +13,7 @@
 #include "doctor/healthfindings.h"
 #include "doctor/registrychecks.h"
 #include "layout/layouts.h"
+#include "model/facts/detectionnotes.h"
 #include "model/rows/permanentkeys.h"
 #include "model/rows/registrytitles.h"
 #include "model/session/settings.h"
@@ -113,8 +114,10 @@ void DoctorCommand::surveyed()
             connections.emplace_back(m_session.model().connectionOf(registry)).nameSpace =
                 m_options.connection.nameSpace;
         examine(connections.isEmpty() ? QList{m_options.connection} : connections);
-        const QStringList errors = m_session.errors(),
-                          gaps = errors + m_session.registries().gaps();
+        QStringList errors = m_session.errors();
+        const QStringList gaps = errors + m_session.registries().gaps();
+        if (const auto refusal = m_session.registries().refusal(); noteRefusal(refusal))
+            errors += unreadStoreText(*refusal);
         for (const QString &gap : gaps)
             m_report.findings.append({Finding::Check::Registries,
                                       errors.contains(gap) ? Severity::Error : Severity::Unknown,
@@ -184,6 +187,22 @@ void DoctorCommand::reportUnrecognised(Detection::Found found)
                                   {}});
 }
 
+/// Returns whether it is that of a wrong password. v2 has its own users.
+bool DoctorCommand::noteRefusal(const std::optional<Error> &refusal)
+{
+    m_hasWrongPassword = isWrongPassword(refusal, m_options) && m_options.connection.api != Api::V2;
+    return m_hasWrongPassword;
+}
+
+void DoctorCommand::reportFailedSearch(const Error &error)
+{
+    m_report.findings.append({Finding::Check::Registries,
+                              noteRefusal(error) ? Severity::Error : Severity::Unknown,
+                              tr("The search for other registries failed. %1").arg(error.message()),
+                              m_options.connection.toString(),
+                              {}});
+}
+
 void DoctorCommand::findUnexamined()
 {
     ++m_openParts;
@@ -196,15 +215,12 @@ void DoctorCommand::findUnexamined()
                 reportUnexamined(each);
         }
         reportUnrecognised(found);
+        if (found.refusal)
+            reportFailedSearch(*found.refusal);
         partDone();
     });
     connect(detection, &Detection::failed, this, [this](const Error &error) {
-        m_report.findings.append(
-            {Finding::Check::Registries,
-             Severity::Unknown,
-             tr("The search for other registries failed. %1").arg(error.message()),
-             m_options.connection.toString(),
-             {}});
+        reportFailedSearch(error);
         partDone();
     });
     detection->start();
@@ -305,10 +321,8 @@ void DoctorCommand::partDone()
         for (const Finding &gap : std::as_const(gaps))
             complain(gap.what + u' ' + gap.advice);
     }
-    finish(!print(output)       ? Failed
-           : isHealthy          ? Done
-           : m_report.isReached ? SomethingFound
-                                : Failed);
+    const bool isRead = m_report.isReached && !(m_hasWrongPassword && m_session.rows().isEmpty());
+    finish(!print(output) ? Failed : isHealthy ? Done : isRead ? SomethingFound : Failed);
 }
 
 QByteArray DoctorCommand::wellText(bool isSeen, const Findings &gaps)

@@ -21,6 +21,8 @@ private:
     void examine(const QList<ConnectionString> &registries);
     void reportUnexamined(const FoundRegistry &registry);
     void reportUnrecognised(Detection::Found found);
+    bool noteRefusal(const std::optional<Error> &refusal);
+    void reportFailedSearch(const Error &error);
     void findUnexamined();
     void reportLeases();
     void reportServices();
@@ -31,6 +33,7 @@ private:
     QByteArray lines(const Findings &findings) const;
 
     Doctor::Report m_report;
+    bool m_hasWrongPassword = false;
     int m_openParts = 2; ///< the doctors and the leases; the search for registries may be added
 };
 

@@ -96,17 +96,12 @@ bool EditCommand::selectByName()
 {
     QList<Instance> named = instancesOf(selectedRows());
     named.removeIf([this](const Instance &each) { return !isNamedExactly(each, m_options); });
-    m_request.instances = preferOwnNamespace(withUrl(named, m_options), m_options);
+    m_request.instances = withUrl(named, m_options);
     if (m_request.instances.isEmpty()) {
         finishWithoutMatch(!named.isEmpty());
         return false;
     }
-    if (refuse(ambiguity(servicesOf(m_request.instances), m_options)))
-        return false;
-    if (const QString note = namesakeNote(servicesOf(m_request.instances), m_options);
-        !note.isEmpty())
-        complain(note);
-    return true;
+    return !refuse(ambiguity(servicesOf(m_request.instances), m_options));
 }
 
 bool EditCommand::checkAccess()

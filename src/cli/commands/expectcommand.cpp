@@ -3,14 +3,16 @@
 
 #include "base/continuation.h"
 #include "base/plaintext.h"
+#include "base/ready.h"
 #include "cli/commands/historycommands.h"
 #include "cli/options/selection.h"
 #include "cli/output/output.h"
 #include "cli/output/resulttable.h"
+#include "layout/layouts.h"
+#include "model/base/shellword.h"
 #include "model/health/expectedservices.h"
 #include "model/health/review.h"
 #include "model/history/history.h"
-#include "model/join/copyas.h"
 #include "model/rows/permanentkeys.h"
 #include "model/rows/registrytitles.h"
 #include "model/rows/servicestate.h"
@@ -95,14 +97,32 @@ QList<ServiceId> ExpectCommand::namedServices() const
     if (named.isEmpty() && m_options.hasPath()
         && resolveName(knownServices(), m_options) != NameFit::None)
         return {};
-    const ServiceId own{m_session.registries().own(), m_options.connection.nameSpace,
-                        m_options.name()};
-    if (possible.isEmpty() || m_options.coverage == Options::Coverage::Widened
-        || (!m_session.registries().isAutomatic() && possible.contains(own)))
-        possible = {own};
+    const ServiceId own = m_options.context.meaning(m_options.name(), m_session.registries().own());
     if (named.size() > 1 && !m_session.registries().isAutomatic() && named.contains(own))
         return {own};
-    return named.isEmpty() ? possible : named;
+    return named.isEmpty() ? absentPlaces(own) : named;
+}
+
+/// What NAME would mean in the layouts of its namesakes, or else in those that are in use.
+QList<ServiceId> ExpectCommand::absentPlaces(const ServiceId &own) const
+{
+    const RegistryList &registries = m_session.registries();
+    QList<ServiceId> known = knownServices();
+    const auto isOther = [this](const ServiceId &id) {
+        return !fitsName(m_options.name(), id, m_options.context);
+    };
+    if (!std::ranges::all_of(known, isOther))
+        known.removeIf(isOther);
+    else if (known.isEmpty() || !registries.isAutomatic() || m_options.coversOthers())
+        return {own};
+    QList<ServiceId> places;
+    for (const ServiceId &id : std::as_const(known)) {
+        const ServiceId place = m_options.context.meaning(own.name, id.registry);
+        if (!places.contains(place)
+            && (!isInferred(place.registry) || registries.isShown(place.registry)))
+            places += place;
+    }
+    return places;
 }
 
 void ExpectCommand::surveyed()
@@ -124,26 +144,24 @@ void ExpectCommand::surveyed()
     if (hasPattern())
         return answerPattern();
     const QList<ServiceId> services = namedServices();
-    if (services.isEmpty() && m_request.expectation) // resolveAmong() has printed the full name
-        return finish(WrongUsage);
-    if (services.isEmpty() && m_request.undoes) {
-        complain(tr("No service named %1 has been dismissed.").arg(m_options.name()));
-        return finish(NothingFound);
-    }
+    if (services.isEmpty() && m_request.expectation)
+        return finishUnanswered(tr("No service named %1 has been seen."), WrongUsage);
+    if (services.isEmpty() && m_request.undoes)
+        return finishUnanswered(tr("No service named %1 has been dismissed."), NothingFound);
     if (services.isEmpty()) {
-        complain(tr("No service named %1 has a loss or an outage to dismiss. Run status to see the "
-                    "services.")
-                     .arg(m_options.name()));
+        QString text =
+            tr("No service named %1 has a loss or an outage to dismiss. Run status to see the "
+               "services.");
         if (!rowsWithoutTtl().isEmpty())
-            complain(tr("To accept its keys without a TTL, add --permanent."));
-        return finish(NothingFound);
+            text += u' ' + tr("To accept its keys without a TTL, add --permanent.");
+        return finishUnanswered(text, NothingFound);
     }
     if (m_request.expectation && !reportUnknownName(services))
         return finish(WrongUsage);
     const QString name = RegistryTitles(m_session.services()).service(services.first());
     if (services.size() > 1) {
         complain(tr("%1 could mean %2. Use one of these names.")
-                     .arg(m_options.name(), fullNames(services)));
+                     .arg(m_options.name(), fullNames(services, m_options)));
         return finish(WrongUsage);
     }
     if (const ServiceCounts *service = findService(m_session.services(), services.first());
@@ -159,6 +177,18 @@ void ExpectCommand::surveyed()
         return save({{services.first(), dismissedText(services.first(), name)}});
     }
     setExpectation(services.first(), name);
+}
+
+/// `headline` has %1 for NAME.
+void ExpectCommand::finishUnanswered(const QString &headline, ExitStatus status)
+{
+    if (selectedRows().isEmpty()) {
+        reportNothingFound(headline.arg(m_options.name()))
+            | then(this, [this, status](ExitStatus miss) { finish(std::max(miss, status)); });
+        return;
+    }
+    complain(headline.arg(m_options.name()));
+    finish(status);
 }
 
 void ExpectCommand::setExpectation(const ServiceId &service, const QString &name)
@@ -194,11 +224,10 @@ bool ExpectCommand::reportUnknownName(const QList<ServiceId> &places)
     if (std::ranges::any_of(places, [&known](const ServiceId &id) { return known.contains(id); }))
         return true;
     complain(tr("No service named %1 has been seen.").arg(plainLine(m_options.name())));
-    for (const QStringList hints = suggestions(resembling(known, m_options), m_options);
-         const QString &hint : hints)
-        complain(hint);
+    complainOnce(suggestion(resembling(m_options.name(), known, m_options.context), m_options));
     if (places.size() > 1)
-        complain(tr("For a new service, write its full name, such as %1.").arg(fullNames(places)));
+        complain(tr("For a new service, write its full name, such as %1.")
+                     .arg(fullNames(places, m_options)));
     return places.size() == 1;
 }
 
@@ -312,15 +341,14 @@ void ExpectCommand::acceptPermanent()
         instances += row.instance->id();
         ++counts[ServiceId::of(*row.instance)];
     }
-    if (instances.isEmpty()) {
-        complain(tr("No service named %1 has a key without a TTL left to accept. Run doctor to see "
-                    "such keys.")
-                     .arg(plainLine(m_options.name())));
-        return finish(NothingFound);
-    }
+    if (instances.isEmpty())
+        return finishUnanswered(
+            tr("No service named %1 has a key without a TTL left to accept. Run doctor to see "
+               "such keys."),
+            NothingFound);
     if (counts.size() > 1 && !hasPattern()) {
         complain(tr("%1 could mean %2. Use one of these names.")
-                     .arg(m_options.name(), fullNames(counts.keys())));
+                     .arg(m_options.name(), fullNames(counts.keys(), m_options)));
         return finish(WrongUsage);
     }
     const RegistryTitles titles(m_session.services());
@@ -383,12 +411,9 @@ void ExpectCommand::printFile()
             complain(
                 tr("Check the entry of %1, which is not healthy now.").arg(servicePath(each.id())));
     }
-    const bool isEmpty = services.isEmpty() && dormant.isEmpty();
-    if (isEmpty)
-        reportNothingFound();
-    finish(!print(ExpectationsFile::describe(services, dormant)) ? Failed
-           : isEmpty                                             ? NothingFound
-                                                                 : Done);
+    const bool isPrinted = print(ExpectationsFile::describe(services, dormant));
+    (services.isEmpty() && dormant.isEmpty() ? reportNothingFound() : ready(Done))
+        | then(this, [this, isPrinted](ExitStatus status) { finish(isPrinted ? status : Failed); });
 }
 
 void ExpectCommand::save(const QMap<ServiceId, QString> &confirmations)

@@ -27,6 +27,8 @@ public:
 private:
     void surveyed() override;
     QList<ServiceId> namedServices() const;
+    QList<ServiceId> absentPlaces(const ServiceId &own) const;
+    void finishUnanswered(const QString &headline, ExitStatus status);
     bool reportUnknownName(const QList<ServiceId> &places);
     void printFile();
     void setBaseline();

@@ -86,7 +86,7 @@ bool FilteredDrainCommand::keepDrained()
         return true;
     complain(tr("The host of some drained instances of %1 is not stored on this machine. "
                 "Undrain them where they were drained.")
-                 .arg(fullNames(servicesOf(unplaced))));
+                 .arg(fullNames(servicesOf(unplaced), m_options)));
     return !m_request.instances.isEmpty();
 }
 
@@ -194,7 +194,7 @@ void FilteredDrainCommand::conclude(const EditPlan &plan, ExitStatus statusIfCom
     if (!m_lastInstances.isEmpty())
         complain(tr("Running clients keep calling the last instances of %1. Start another instance "
                     "elsewhere first.")
-                     .arg(fullNames(servicesOf(m_lastInstances))));
+                     .arg(fullNames(servicesOf(m_lastInstances), m_options)));
     if (staysDrained)
         complain(tr("Not all instances are back in traffic. Fix the cause and run the command "
                     "again."));

@@ -2,6 +2,7 @@
 #include "cli/commands/historycommands.h"
 
 #include "base/plaintext.h"
+#include "base/ready.h"
 #include "cli/options/selection.h"
 #include "cli/output/historyoutput.h"
 #include "cli/output/output.h"
@@ -60,6 +61,7 @@ void readPast(Session &session, ServiceFile::Access services)
 CommandFactory HistoryCommand::parse(CommandLine &line)
 {
     line.readMoment(u"since"_s);
+    line.options.scope.showsNamesakes = true;
     return factoryOf<HistoryCommand>(line.isSet(u"full"_s));
 }
 
@@ -134,9 +136,13 @@ bool HistoryCommand::reportStored()
     HistorySpan span;
     const auto file = openHistory(paths.first(), Database::Mode::ReadOnly, {});
     const auto read = [&] {
-        span = HistoryReader(
-                   **file, storedSources(**file, connection, m_session.registries().isAutomatic()))
-                   .span(stored);
+        const auto sources =
+            storedSources(**file, connection, m_session.registries().isAutomatic());
+        QList<RegistryId> registries;
+        std::ranges::transform(sources, std::back_inserter(registries), &HistorySource::registry);
+        m_options.context.learn({}, registries);
+        stored.isWanted = query().isWanted;
+        span = HistoryReader(**file, sources).span(stored);
     };
     if (!file || !(*file)->read(read))
         return false;
@@ -167,7 +173,9 @@ void HistoryCommand::readSpan()
         if (!span)
             complain(span.error().message());
         const ExitStatus status = span ? report(*span) : Failed;
-        finish(reportGaps() ? status : Failed);
+        (status == NothingFound && selectedRows().isEmpty() ? reportNothingFound(QString())
+                                                            : ready(status))
+            | then(this, [this](ExitStatus result) { finish(reportGaps() ? result : Failed); });
     });
 }
 
@@ -275,7 +283,7 @@ void ListAtCommand::surveyed()
               if (!state) {
                   complain(state.error().message());
                   finish(Failed);
-              } else if (resolveAmong(servicesOf(state->instances))) {
+              } else if (const auto all = servicesOf(state->instances); resolveAmong(all, all)) {
                   reportSkipped() | then(this, [this, state] { report(*state); });
               }
           });
@@ -284,6 +292,9 @@ void ListAtCommand::surveyed()
 void ListAtCommand::report(PastState state)
 {
     QList<Instance> &instances = state.instances;
+    QList<ServiceId> others =
+        resembling(m_options.name(), servicesOf(instances), m_options.context);
+    others.removeIf([this](const ServiceId &id) { return isSelected(id, m_options); });
     instances.removeIf([this](const Instance &each) {
         return !isSelected(each, m_options) || !matchesFilter(each, m_options);
     });
@@ -304,6 +315,7 @@ void ListAtCommand::report(PastState state)
                         "rev:N."));
     } else if (instances.isEmpty()) {
         complain(tr("No matching instance was registered at %1.").arg(m_options.moment.toString()));
+        complainOnce(suggestion(others, m_options));
         if (!m_options.coversOthers())
             complain(tr("Add --layout all to include other frameworks."));
     }

@@ -21,9 +21,10 @@ class Importer
 {
     Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::Transfer)
 public:
-    Importer(const Service &preset, const ConnectionString &connection)
+    Importer(const Service &preset, const ConnectionString &connection, QSet<Api> stores)
         : m_preset(preset)
         , m_connection(connection)
+        , m_stores(std::move(stores))
     {}
 
     Result<ImportedServices> convert(const ImportRecords &file)
@@ -41,7 +42,7 @@ public:
             warnings += tr("The file is incomplete: etcdctl was run with --limit.");
         for (const auto &[note, seen] : m_notes.asKeyValueRange())
             warnings += sentenceOf(note).arg(seen.count).arg(seen.firstLine);
-        return ImportedServices{m_services, warnings};
+        return ImportedServices{m_services, warnings, m_used};
     }
 
 private:
@@ -149,6 +150,10 @@ private:
             service.layout = from.layout;
             service.root = from.root;
         }
+        if (record.api && m_stores.contains(*record.api) && service.layout == from.layout) {
+            service.api = record.api;
+            m_used += *record.api;
+        }
         const ConnectionString to = connectionFor(service, m_connection);
         const Layout &source = layoutOf(from), &target = layoutOf(to);
         service.ttl = record.ttl.value_or(to.ttl);
@@ -203,6 +208,8 @@ private:
 
     const Service &m_preset;
     const ConnectionString &m_connection;
+    const QSet<Api> m_stores;
+    QSet<Api> m_used;
     QList<Service> m_services;
     QMap<Note, Occurrences> m_notes;
 };
@@ -210,12 +217,13 @@ private:
 } // namespace
 
 Result<ImportedServices> importedServices(const QByteArray &text, const Service &preset,
-                                          const ConnectionString &connection)
+                                          const ConnectionString &connection,
+                                          const QSet<Api> &stores)
 {
     const Result<ImportRecords> file = parseImport(text);
     if (!file)
         return file.error();
-    return Importer(preset, connection).convert(*file);
+    return Importer(preset, connection, stores).convert(*file);
 }
 
 } // namespace EtcdRegistry::Cli

@@ -77,7 +77,9 @@ CommandFactory ListCommand::parse(CommandLine &line)
     line.readFilter();
     line.readMoment(u"at"_s);
     Options &options = line.options;
-    if (options.output == Options::Output::Default && isTerminal(stdout) && !options.verbose)
+    options.scope.showsNamesakes = true;
+    options.isListedForPeople = options.output == Options::Output::Default && isTerminal(stdout);
+    if (options.isListedForPeople && !options.verbose)
         options.output = Options::Output::Table; // for people; scripts get names
     return options.moment.isNull() ? factoryOf<ListCommand>() : factoryOf<ListAtCommand>();
 }
@@ -215,7 +217,8 @@ QFuture<Result<Snapshot>> ListCommand::withDrains(const Result<Snapshot> &snapsh
                    layout.prefix(m_registry.connection().nameSpace, m_options.name());
                overlay.drained.removeIf([&](const DrainedInstance &each) {
                    const Instance &drained = *each.original;
-                   m_hasDrainsOfName |= fitsName(ServiceId::of(drained), m_options);
+                   m_hasDrainsOfName |=
+                       fitsName(m_options.name(), ServiceId::of(drained), m_options.context);
                    return drained.registry != own || !drained.key.startsWith(prefix)
                           || !(m_options.name().isEmpty() || hasName(drained, m_options.name()));
                });
@@ -258,9 +261,6 @@ void LookupCommand::selected(const Snapshot &snapshot)
         return tellEmpty(all);
     if (m_search)
         m_search->reportGaps();
-    if (const QString note = namesakeNote(servicesOf(candidates), m_options);
-        m_options.coversAll() && !note.isEmpty())
-        complain(note);
     do { // a search is too costly to repeat
         const Instance &chosen =
             candidates.at(QRandomGenerator::global()->bounded(candidates.size()));
@@ -337,7 +337,7 @@ bool LeaveCommand::isNamed(const Instance &instance) const
     if (!isNamedExactly(instance, m_options)) // a listing also has names with the same slug
         return false;
     if (m_isOwnListing || m_options.name().isEmpty())
-        return isInOwnNamespace(instance, m_options);
+        return m_options.context.hasNameSpace(ServiceId::of(instance));
     // A service's own name may contain slashes, and is still a bare name.
     return !m_options.isUnattended || instance.service != m_options.name();
 }
@@ -371,7 +371,7 @@ void LeaveCommand::selected(const Snapshot &snapshot)
     reportSkipped() | then(this, [this, instances] {
         if (m_options.dryRun) {
             complain(tr("This would deregister instances of %1. Nothing was deleted.")
-                         .arg(fullNames(servicesOf(instances))));
+                         .arg(fullNames(servicesOf(instances), m_options)));
             finishWith(text(instances, m_options, Options::Output::Default));
         } else if (m_options.yes || confirm(instances)) {
             leave(instances);
@@ -384,7 +384,7 @@ void LeaveCommand::selected(const Snapshot &snapshot)
 bool LeaveCommand::confirm(const QList<Instance> &instances) const
 {
     for (auto each = instances.cbegin(); each != instances.cend(); ++each) {
-        complain(u"  %1  %2"_s.arg(fullNames({ServiceId::of(*each)}), each->url));
+        complain(u"  %1  %2"_s.arg(fullNames({ServiceId::of(*each)}, m_options), each->url));
         if (each + 1 == instances.cend() || (each + 1)->registry != each->registry)
             complain(deleteConsequence(each->registry));
     }

@@ -26,10 +26,10 @@ bool writesOnly(const CommandLine &line)
     return line.isSet(u"write-only"_s) || line.isSet(u"no-ttl"_s);
 }
 
-CommandFactory factoryFor(const CommandLine &line, const Registrations &registrations)
+CommandFactory factoryFor(bool writesOnly, const Registrations &registrations)
 {
-    return writesOnly(line) ? factoryOf<WriteCommand>(registrations)
-                            : factoryOf<JoinCommand>(registrations);
+    return writesOnly ? factoryOf<WriteCommand>(registrations)
+                      : factoryOf<JoinCommand>(registrations);
 }
 
 WhenThere whenThereOf(CommandLine &line)
@@ -188,7 +188,7 @@ CommandFactory parseJoin(CommandLine &line)
     if (!service)
         return {};
     const Registrations registrations{instancesOf(line, *service, count), true};
-    return run.program.isEmpty() ? factoryFor(line, registrations)
+    return run.program.isEmpty() ? factoryFor(writesOnly(line), registrations)
                                  : factoryOf<RunCommand>(*service, run);
 }
 
@@ -208,7 +208,9 @@ CommandFactory parseImport(CommandLine &line)
         line.fail(text.error().detail);
         return {};
     }
-    const Result<ImportedServices> imported = importedServices(*text, preset, connection);
+    const bool namesApi = connection.api && !line.options.hasDefaultApi;
+    const Result<ImportedServices> imported = importedServices(
+        *text, preset, connection, namesApi ? QSet<Api>() : QSet{Api::V2, Api::V3});
     if (!imported) {
         line.fail(file + u": "_s + imported.error().message());
         return {};
@@ -216,9 +218,16 @@ CommandFactory parseImport(CommandLine &line)
     line.options.warnings += imported->warnings;
     if (imported->services.isEmpty())
         line.fail(Command::tr("%1 contains no instances.").arg(file));
-    if (line.options.dryRun)
-        return factoryOf<ImportPlanCommand>(imported->services, writesOnly(line));
-    return factoryFor(line, {imported->services});
+    line.options.stores = imported->stores;
+    return [=, isOnce = writesOnly(line)](const Options &options) -> std::unique_ptr<Command> {
+        const Result<ImportedServices> served =
+            options.stores == imported->stores
+                ? imported
+                : importedServices(*text, preset, options.connection, options.stores);
+        const QList<Service> &services = (served ? served : imported)->services;
+        return options.dryRun ? std::make_unique<ImportPlanCommand>(options, services, isOnce)
+                              : factoryFor(isOnce, {services})(options);
+    };
 }
 
 } // namespace EtcdRegistry::Cli

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include "cli/commands/namesearch.h"
 
-#include "cli/options/selection.h"
 #include "cluster/keyscope.h"
 #include "layout/decodedpages.h"
 #include "layout/layouts.h"
 #include "layout/titledlayout.h"
-#include "model/join/copyas.h"
+#include "model/base/shellword.h"
 
 #include <algorithm>
 
@@ -18,8 +17,12 @@ NameSearch::NameSearch(Registry &client, Options options)
     : m_client(client)
     , m_options(std::move(options))
     , m_search(client, RegistrySearch::Mode::NamesOnly)
-    , m_registries(m_search.result(m_options.connection.deadline))
 {
+    m_registries = m_search.result(m_options.connection.deadline)
+                   | then(this, [this](const FoundRegistries &found) {
+                         m_options.context.learn({}, withOwn(found.all));
+                         return found;
+                     });
     m_options.widen();
 }
 
@@ -44,13 +47,13 @@ QList<ServiceId> NameSearch::readingsIn(RegistryId registry) const
     QList<ServiceId> readings;
     const auto consider = [&](const QString &nameSpace, const QString &name) {
         const ServiceId id{registry, nameSpace, name};
-        if (!name.isEmpty() && !readings.contains(id) && (own.isEmpty() || isBelow(nameSpace, own))
+        const NameFit fit = nameFit(typed, id, m_options.context);
+        if (!name.isEmpty() && !readings.contains(id)
             && checkLayout({.nameSpace = nameSpace, .layout = registry.layout()})
-            && nameFit(typed, id, own) >= NameFit::AnyLayout)
+            && (fit >= NameFit::AnyLayout || fit == NameFit::Namesake))
             readings += id;
     };
-    const QString usual = about && own.isEmpty() ? about->usualParts.value(u"namespace"_s) : own;
-    consider(usual, typed);
+    consider(m_options.context.meaning(typed, registry).nameSpace, typed);
     const QStringList parts = QString(typed).replace(" / "_L1, "/"_L1).split(u'/');
     // Only the registry's title, with its root, can stand before the namespace.
     const qsizetype maxTitleParts =
@@ -115,21 +118,20 @@ QFuture<Result<QList<Instance>>> NameSearch::instances()
         QList<ServiceId> readings;
         for (const auto registries = withOwn(found.all); const RegistryId registry : registries)
             readings += readingsIn(registry);
+        readings.removeIf([this](const ServiceId &id) { return !isSelected(id, m_options); });
         return list(readings);
     };
     const auto select = [this](const Result<QList<Instance>> &listed) -> Result<QList<Instance>> {
         if (!listed)
             return listed;
         QList<Instance> selected = *listed;
-        selected.removeIf([this](const Instance &each) {
-            return !isSelected(each, m_options) || isNamesakeElsewhere(each, m_options);
-        });
+        selected.removeIf([this](const Instance &each) { return !isSelected(each, m_options); });
         return selected;
     };
     return m_registries | then(this, read) | then(this, select);
 }
 
-QFuture<NameSearch::NearMisses> NameSearch::nearMisses()
+QFuture<NearMisses> NameSearch::nearMisses()
 {
     if (!m_nearMisses) {
         m_nearMisses =
@@ -157,7 +159,7 @@ QFuture<ServiceScan> NameSearch::servicesOfRegistry(RegistryId registry,
            });
 }
 
-QFuture<NameSearch::NearMisses> NameSearch::scan(const FoundRegistries &found)
+QFuture<NearMisses> NameSearch::scan(const FoundRegistries &found)
 {
     QList<RegistryId> registries = withOwn(found.all);
     const RegistryId own = registries.constFirst();
@@ -172,7 +174,8 @@ QFuture<NameSearch::NearMisses> NameSearch::scan(const FoundRegistries &found)
     return whenAll(scans, this) | then(this, [=, this](const QList<ServiceScan> &all) {
                const QString &nameSpace = m_options.connection.nameSpace;
                NearMisses misses{.hints =
-                                     namespaceHints(all[0].services, nameSpace, m_options.name())};
+                                     namespaceHints(all[0].services, nameSpace, m_options.name()),
+                                 .refusal = found.refusal};
                if (misses.hints.isEmpty() && registries.contains(twin)) {
                    misses.hints = namespaceHints(all[registries.indexOf(twin)].services, nameSpace,
                                                  m_options.name(), twin.api());
@@ -189,15 +192,24 @@ QFuture<NameSearch::NearMisses> NameSearch::scan(const FoundRegistries &found)
                    scanned += servicesOf(all[i].services);
                    candidates += readingsIn(registry);
                }
-               return confirm(candidates + resembling(scanned, m_options), found, misses,
-                              isComplete);
+               return confirm(candidates + resembling(m_options.name(), scanned, m_options.context),
+                              found, misses, isComplete);
            });
 }
 
+bool NameSearch::isReachedByPath(const ServiceId &id) const
+{
+    const Api api = id.registry.api();
+    const ConnectionString led =
+        connectionAlong(m_options.context.paths({id}).constFirst(), m_options);
+    return led.api.value_or(api) == api
+           && (!m_options.namesLayout || layoutOf(led).id(api) == id.registry);
+}
+
 /// A key alone may belong to another program, so only services that can be listed are suggested.
-QFuture<NameSearch::NearMisses> NameSearch::confirm(const QList<ServiceId> &candidates,
-                                                    const FoundRegistries &found, NearMisses misses,
-                                                    bool isComplete)
+QFuture<NearMisses> NameSearch::confirm(const QList<ServiceId> &candidates,
+                                        const FoundRegistries &found, NearMisses misses,
+                                        bool isComplete)
 {
     QList<QFuture<Result<QList<Instance>>>> listings;
     for (const ServiceId &id : candidates)
@@ -205,27 +217,19 @@ QFuture<NameSearch::NearMisses> NameSearch::confirm(const QList<ServiceId> &cand
     const auto describe = [=, this](const QList<Result<QList<Instance>>> &all) mutable {
         for (const Result<QList<Instance>> &each : all)
             misses.services += servicesOf(each ? *each : QList<Instance>());
-        misses.services = resembling(misses.services, m_options);
-        const RegistryId own = withOwn({}).constFirst();
-        QList<ServiceId> byPath;
-        for (const ServiceId &id : std::as_const(misses.services)) {
+        misses.services = resembling(m_options.name(), misses.services, m_options.context);
+        const bool hasAny = !misses.services.isEmpty();
+        misses.services.removeIf([&](const ServiceId &id) {
             const auto registry = std::ranges::find(found.all, id.registry, &FoundRegistry::id);
-            const bool isCovered =
-                !m_options.namesLayout
-                && m_options.connection.api.value_or(id.registry.api()) == id.registry.api();
-            if (isCovered || id.registry == own || registry == found.all.end()) {
-                byPath += id;
-            } else {
-                misses.hints +=
-                    tr("%1 is in a registry that was not selected. Use that name with %2.")
-                        .arg(fullNames({id}), layoutOptions(*registry));
-            }
-        }
-        misses.services = byPath;
-        misses.hints += suggestions(byPath, m_options);
-        if (misses.hints.isEmpty() && !isComplete) {
+            if (registry == found.all.end() || isReachedByPath(id))
+                return false;
+            misses.hints += tr("%1 is in a registry that was not selected. Use that name with %2.")
+                                .arg(fullNames({id}, m_options), layoutOptions(*registry));
+            return true;
+        });
+        if (!hasAny && misses.hints.isEmpty() && !isComplete) {
             misses.hints += tr("Other namespaces were searched only in part. To search them all, "
-                               "run: etcd-registry list --layout all --output table %1")
+                               "run: etcd-registry status %1")
                                 .arg(shellWord(m_options.name()));
         }
         if (m_options.connection.nameSpace.isEmpty() && !found.unrecognisedText.isEmpty())

@@ -2,9 +2,8 @@
 #pragma once
 
 #include "cli/commands/registrysearch.h"
-#include "cli/options/options.h"
+#include "cli/options/selection.h"
 #include "cluster/servicescan.h"
-#include "model/rows/serviceid.h"
 
 namespace EtcdRegistry::Cli {
 
@@ -18,15 +17,10 @@ public:
     NameSearch(Registry &client, Options options);
 
     QFuture<FoundRegistries> registries() const { return m_registries; }
-    /// The instances that NAME selects as a path, or as a bare name in the connection's namespace.
+    const NameContext &context() const { return m_options.context; } ///< after registries()
+    /// The instances that NAME selects.
     /// Sorted. Fails if a registry could not be found or read, and so may have more.
     QFuture<Result<QList<Instance>>> instances();
-
-    struct NearMisses
-    {
-        QList<ServiceId> services; ///< that exist, and have NAME or a similar name
-        QStringList hints;         ///< sentences with what to type instead
-    };
     QFuture<NearMisses> nearMisses(); ///< searches only once
 
 private:
@@ -35,6 +29,7 @@ private:
     QFuture<Result<QList<Instance>>> list(const QList<ServiceId> &services);
     QFuture<ServiceScan> servicesOfRegistry(RegistryId registry, const FoundRegistries &found);
     QFuture<NearMisses> scan(const FoundRegistries &found);
+    bool isReachedByPath(const ServiceId &id) const; ///< with the same options
     QFuture<NearMisses> confirm(const QList<ServiceId> &candidates, const FoundRegistries &found,
                                 NearMisses misses, bool isComplete);
 

@@ -5,7 +5,7 @@
 #include "cluster/elsewhere.h"
 #include "layout/layouts.h"
 #include "layout/nativelayout.h"
-#include "model/join/copyas.h"
+#include "model/base/shellword.h"
 #include "model/rows/registrytitles.h"
 #include "process/terminal.h"
 
@@ -16,16 +16,6 @@
 using namespace Qt::StringLiterals;
 
 namespace EtcdRegistry::Cli {
-
-static bool isNativeRegistry(const FoundRegistry &registry)
-{
-    return registry.layout == "native"_L1;
-}
-
-bool FoundRegistries::isNativeEmpty() const
-{
-    return !hasFailed && std::ranges::none_of(all, isNativeRegistry);
-}
 
 QFuture<std::optional<bool>> hasKeysOf(const QString &name, ConnectionString text, QObject *context)
 {
@@ -83,6 +73,8 @@ QFuture<void> RegistrySearch::search(Api ownApi)
                if (m_v3 && m_mode == Mode::NamesOnly)
                    m_found.keys = m_v3->takeOverview().keys.values();
                m_found.unrecognisedText = found.unrecognisedText();
+               if (m_connection.text().api != Api::V2)
+                   m_found.refusal = Detection::refusalIn(v3);
                m_found.hasFailed = !v3 && found.registries.isEmpty();
                m_found.isRestricted =
                    m_found.hasFailed ? !v3.error().retryable() : found.isPartial || found.hasMore;
@@ -104,7 +96,7 @@ QFuture<void> RegistrySearch::add(QList<FoundRegistry> found)
 {
     const ConnectionString &own = m_connection.text();
     found.removeIf([&own](const FoundRegistry &each) {
-        return isNativeRegistry(each) || own.api.value_or(each.api) != each.api;
+        return isNative(each.id()) || own.api.value_or(each.api) != each.api;
     });
     QList<QFuture<void>> checks;
     for (const FoundRegistry &each : std::as_const(found)) {

@@ -17,9 +17,8 @@ struct FoundRegistries
     QList<Entry> keys;        ///< NamesOnly: those that were read in v3, without values
     QString unrecognisedText; ///< see Detection::Found
     bool hasFailed = true;
-    bool isRestricted = false; ///< some keys could not be searched, although etcd responds
-
-    bool isNativeEmpty() const; ///< false also if the search failed
+    bool isRestricted = false;    ///< some keys could not be searched, although etcd responds
+    std::optional<Error> refusal; ///< see Detection::Found
 };
 
 /// One search for the registries of a cluster, over the client's connection. Main thread; the

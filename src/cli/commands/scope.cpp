@@ -65,7 +65,7 @@ static QFuture<bool> isOnlyInV2(const ConnectionString &connection, QObject *con
 /// A namespace selects the native registry, unless only others have something there.
 static QFuture<Options> withNamespaceScope(const Options &options, QObject *context)
 {
-    const bool isAwaited = options.scope.fallback == CommandScope::Fallback::Awaited;
+    const bool isAwaited = options.scope.name == CommandScope::Name::Awaited;
     const auto widen = [isAwaited, options](const FoundRegistries &found) {
         Options widened = options;
         if (!found.others.isEmpty() || (isAwaited && !found.isRestricted))
@@ -88,7 +88,7 @@ static QFuture<Options> withResolvedPath(Options options, QObject *context)
     auto *search = new ServiceSearch(options, context);
     QObject::connect(search, &Command::finished, context, &QCoreApplication::exit);
     return search->run() | then(context, [search, options](const Result<void> &) mutable {
-               options.fit = search->fit();
+               options.fit = search->options().fit;
                search->deleteLater();
                return options;
            });
@@ -107,40 +107,19 @@ static QFuture<Options> withOthersIfAny(Options options, QObject *context)
              });
 }
 
-static QFuture<Options> withAllIfNativeIsEmpty(Options options, QObject *context)
-{
-    return findRegistries(options.connection, 3s, context)
-           | then(context, [options](const FoundRegistries &found) mutable {
-                 if (found.isNativeEmpty())
-                     options.coverage = Options::Coverage::All;
-                 return options;
-             });
-}
-
 static QFuture<Options> withCoverage(Options options, QObject *context)
 {
     using enum CommandScope::Registries;
+    options.context = {options.connection.nameSpace, namedRegistry(options.connection)};
     const bool hasNamespace = !options.connection.nameSpace.isEmpty();
     const bool isOpen = !options.namesLayout && !hasNamespace;
-    const bool isResolvedFirst = options.scope.fallback == CommandScope::Fallback::InAdvance;
+    const bool isResolvedFirst = options.scope.name == CommandScope::Name::InAdvance;
     if (!options.moment.isNull() && options.hasPath() && !options.detectsRegistries())
         options.widen();
-    switch (isOpen ? options.scope.registries : Own) {
-    case OthersOnTerminal:
-        return options.isScript ? ready(options) : withOthersIfAny(options, context);
-    case AllOnTerminalOrIfEmpty:
-        if (options.isScript && !options.detectsRegistries())
-            return withAllIfNativeIsEmpty(options, context);
+    if (isOpen && options.scope.registries == OthersOnTerminal && options.isListedForPeople)
+        return withOthersIfAny(options, context);
+    if (isOpen && options.scope.registries == All)
         options.coverage = Options::Coverage::All;
-        return ready(options);
-    case AllOnTerminal:
-        if (!options.isScript)
-            options.coverage = Options::Coverage::All;
-        break;
-    case Own:
-    case Detected:
-        break;
-    }
     if (isResolvedFirst && options.hasPath())
         return withResolvedPath(options, context);
     const bool maySelectOthers =
@@ -242,29 +221,40 @@ static QFuture<Options> withInferredRoot(Options options, QObject *context)
            | then(context, choose);
 }
 
-QFuture<Options> withScope(const Options &options, QObject *context)
+static QFuture<Options> withServedStores(const Options &options, QObject *context)
 {
+    const auto served = std::make_shared<Options>(options);
+    QList<QFuture<void>> checks;
+    for (const Api api : options.stores) {
+        ConnectionString text = connectionFor(RegistryId(api, u"native"_s), options.connection);
+        text.deadline = std::min<std::chrono::milliseconds>(text.deadline, 2s);
+        checks += (new Registry(text, context))->open()
+                  | then(context, [served, api](const Result<Cluster> &opened) {
+                        if (!opened && opened.error().code == Error::Code::NotServed)
+                            served->stores.remove(api);
+                    });
+    }
+    return whenAll(checks, context) | then(context, [served] { return *served; });
+}
+
+QFuture<Options> withScope(Options options, QObject *context)
+{
+    if (!options.stores.isEmpty())
+        return withServedStores(options, context);
+    if (options.scope.name != CommandScope::Name::Never && options.hasPath())
+        options.connection = connectionAlong(options.name(), options);
     return withInferredRoot(options, context)
            | then(context, [context](const Options &next) { return withStore(next, context); })
            | then(context, [context](const Options &next) { return withCoverage(next, context); });
 }
 
-SearchRange searchRangeOf(const Options &options)
+bool searchesOthers(const Options &options)
 {
-    using enum CommandScope::Fallback;
-    const CommandScope::Fallback fallback = options.scope.fallback;
-    if (options.namesLayout)
-        return options.hasPath() ? SearchRange::Named : SearchRange::Nowhere;
-    if (fallback == AnyNamespaceIfAttended && !options.isUnattended)
-        return SearchRange::Anywhere;
-    if (fallback == AnyNamespaceIfAttended)
-        return options.hasPath() ? SearchRange::Named : SearchRange::Nowhere;
-    if (options.name().isEmpty()) {
-        const bool hasNamespace = !options.connection.nameSpace.isEmpty();
-        return hasNamespace && isTerminal(stdout) ? SearchRange::Anywhere : SearchRange::Nowhere;
-    }
-    return fallback == AnyNamespaceOnTerminal && !options.isScript ? SearchRange::Anywhere
-                                                                   : SearchRange::Named;
+    if (options.namesLayout || options.isUnattended)
+        return options.hasPath();
+    return !options.name().isEmpty() || options.scope.changesInstances
+           || (!options.connection.nameSpace.isEmpty()
+               && (options.scope.isBackup || isTerminal(stdout)));
 }
 
 bool skipsRegistries(const Options &options)

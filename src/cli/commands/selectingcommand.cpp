@@ -7,6 +7,7 @@
 #include "cli/commands/storeddrains.h"
 #include "cli/output/output.h"
 #include "layout/layouts.h"
+#include "model/base/shellword.h"
 #include "process/terminal.h"
 #include "registryaccess.h"
 
@@ -18,21 +19,35 @@ void SelectingCommand::start()
 {
     if (m_options.coversAll() && m_options.scope.needsStoreChoice) {
         m_registry.open() | then(this, [this](const Result<Cluster> &opened) {
-            opened ? survey(Snapshot()) : fail(opened.error());
+            opened ? survey(Snapshot()) : failListing(opened.error());
         });
         return;
     }
-    if (m_options.coversAll())
+    const bool hasName = !m_options.name().isEmpty();
+    const RegistryId registry = namedRegistry(m_options.connection);
+    if (m_options.coversAll() ? !hasName || m_options.namesLayout || !m_options.scope.isBackup
+                              : hasName && !m_options.context.isNarrowedByPrefix(registry))
         return survey(Snapshot());
-    listOwn() | then(this, [this](const Result<Snapshot> &own) {
+    listOwn() | then(this, [this, hasName](const Result<Snapshot> &own) {
         const bool isMiss =
             own ? !hasMatch(*own) : own.error().code == Error::Code::PermissionDenied;
-        const SearchRange range = isMiss ? searchRangeOf(m_options) : SearchRange::Nowhere;
-        if (range == SearchRange::Nowhere)
-            return own ? selected(*own) : fail(own.error());
+        if (!(own && m_options.coversAll()) && !(isMiss && searchesOthers(m_options)))
+            return own ? selected(*own) : failListing(own.error());
         // Only a survey knows which keys a restricted user may read.
-        range == SearchRange::Named &&own && !own->isPartial ? searchByName(own) : survey(own);
+        hasName &&own && !own->isPartial ? searchByName(own) : survey(own);
     });
+}
+
+/// It is no use to choose a store with a wrong password.
+void SelectingCommand::failListing(const Error &error)
+{
+    if (!RegistryAccess::connectionTo(m_registry, {}).storeChoice().isMissing())
+        return fail(error);
+    m_registry.beside(connectionFor(RegistryId(Api::V3, u"native"_s), m_options.connection))
+            .list(u"_"_s)
+        | then(this, [this, error](const Result<Snapshot> &inV3) {
+              fail(!inV3 && isWrongPassword(inV3.error(), m_options) ? inV3.error() : error);
+          });
 }
 
 bool SelectingCommand::needsSurvey(bool hasKeys) const
@@ -44,8 +59,14 @@ void SelectingCommand::searchByName(const Result<Snapshot> &own)
 {
     m_options.widen();
     nameSearch().instances() | then(this, [this, own](const Result<QList<Instance>> &found) {
+        m_options.context = nameSearch().context();
+        const auto needsAll = [this](const FoundRegistry &each) {
+            return !m_options.namesLayout && m_options.context.needsServices(each.id());
+        };
         // A survey reports what it cannot read, and finds the states for a table.
-        if (!found || needsSurvey(!found->isEmpty()))
+        if (!found || needsSurvey(!found->isEmpty())
+            || (found->isEmpty()
+                && std::ranges::any_of(nameSearch().registries().result().all, needsAll)))
             return survey(own);
         if (found->isEmpty())
             return missed(own);
@@ -53,11 +74,7 @@ void SelectingCommand::searchByName(const Result<Snapshot> &own)
         Snapshot snapshot{.instances = *found, .hasLeader = own->hasLeader};
         snapshot.instances.removeIf(
             [this](const Instance &each) { return !isSelected(each, m_options); });
-        QList<RegistryId> registries;
-        for (const FoundRegistries all = nameSearch().registries().result();
-             const FoundRegistry &each : all.all)
-            registries += each.id();
-        if (!select(snapshot, registries))
+        if (!select(snapshot))
             selected(*own);
     });
 }
@@ -65,12 +82,13 @@ void SelectingCommand::searchByName(const Result<Snapshot> &own)
 /// A path that omits a namespace or a root selects nothing, but it can be ambiguous.
 void SelectingCommand::missed(const Result<Snapshot> &own)
 {
-    nameSearch().nearMisses() | then(this, [this, own](const NameSearch::NearMisses &misses) {
+    nameSearch().nearMisses() | then(this, [this, own](const NearMisses &misses) {
         Options weakest = m_options;
         weakest.fit = resolveName(misses.services, m_options);
         QList<ServiceId> meant = misses.services;
         meant.removeIf([&](const ServiceId &id) { return !isSelected(id, weakest); });
-        const bool isPartialPath = weakest.fit > NameFit::None && weakest.fit < NameFit::AnyLayout;
+        const bool isPartialPath =
+            weakest.fit > NameFit::Namesake && weakest.fit < NameFit::AnyLayout;
         if (!isPartialPath || !m_options.url.isEmpty() || !refuse(ambiguity(meant, m_options)))
             selected(*own);
     });
@@ -91,26 +109,23 @@ void SelectingCommand::survey(const Result<Snapshot> &own)
 
 void SelectingCommand::surveyed(const Result<Snapshot> &own)
 {
-    m_options.fit = m_search->fit();
-    const bool takesNamesakes =
-        m_options.coversAll() || searchRangeOf(m_options) == SearchRange::Anywhere;
+    m_options = m_search->options();
     Snapshot found{.hasLeader = !m_search->session().status().error};
     for (const Rows rows = m_search->selectedRows(); const Row &row : rows) {
         Instance instance = *row.instance;
         if (instance.ttl
             && row.ttlAtLeast.count() > 0) // as listed, instead of the live view's guess
             instance.ttl = row.ttlAtLeast;
-        if (takesNamesakes || !isNamesakeElsewhere(instance, m_options))
-            found.instances += instance;
+        found.instances += instance;
     }
-    if (select(found, m_search->session().registries().shown()))
+    if (select(found))
         return;
     std::exchange(m_search, nullptr)->deleteLater();
     own ? selected(*own) : fail(own.error());
 }
 
 /// Goes on with what a search has found. Returns false if none of that counts.
-bool SelectingCommand::select(Snapshot found, const QList<RegistryId> &registries)
+bool SelectingCommand::select(Snapshot found)
 {
     m_isOwnListing = false;
     found.instances.removeIf([this](const Instance &each) { return !accepts(each); });
@@ -118,18 +133,11 @@ bool SelectingCommand::select(Snapshot found, const QList<RegistryId> &registrie
         selected(found);
         return true;
     }
-    if (!m_options.name().isEmpty())
-        found.instances = preferOwnNamespace(found.instances, m_options);
     m_isOwnListing = found.instances.isEmpty();
     const QList<ServiceId> services = servicesOf(found.instances);
     if (m_isOwnListing || refuse(ambiguity(services, m_options)))
         return !m_isOwnListing;
-    if (searchRangeOf(m_options) != SearchRange::Anywhere
-        && isBelowOtherRoot(services.constFirst(), registries, m_options)) {
-        m_isOwnListing = true;
-        return false;
-    }
-    if (const QString names = fullNames(services); names != m_options.name())
+    if (const QString names = fullNames(services, m_options); names != shellWord(m_options.name()))
         complain(tr("Using %1.").arg(names));
     selected(found);
     return true;
@@ -165,15 +173,21 @@ void SelectingCommand::finishWithoutMatch(const QList<Instance> &others)
 {
     if (!m_search)
         return finishEmpty(others);
-    if (!tellBroken(others))
-        m_search->reportNothingFound();
-    finish(m_search->reportGaps() ? NothingFound : Failed);
+    m_search->reportNothingFound(tellBroken(others) ? std::optional(QString()) : std::nullopt)
+        | then(this, [this](ExitStatus status) {
+              const bool isRead = m_search->reportGaps();
+              finish(isRead || m_search->session().registries().refusal() ? status : Failed);
+          });
 }
 
 void SelectingCommand::finishListing(const QSet<QString> &shownKeys, ExitStatus status)
 {
-    if (m_search)
-        return finish(m_search->reportGaps() ? status : Failed);
+    if (m_search) {
+        const Detection::Found &found = m_search->session().registries().found();
+        const bool lacksKeys = found.hasMore || isWrongPassword(found.refusal, m_options);
+        return finish(m_search->reportGaps() && !(lacksKeys && m_options.scope.isBackup) ? status
+                                                                                         : Failed);
+    }
     reportSkipped() | then(this, [this, shownKeys, status] {
         m_isOwnListing &&mentionsOtherStore() ? finishBeside(shownKeys, status) : finish(status);
     });

@@ -6,8 +6,8 @@
 namespace EtcdRegistry::Cli {
 
 /// Base class of the commands that act once on the instances of NAME. It lists the connection's own
-/// registry, which takes one request. It searches the cluster only if that finds nothing, as far
-/// as searchRangeOf() allows, or for --layout all.
+/// registry, which takes one request. It searches the cluster only if that finds nothing and
+/// searchesOthers(), or if it covers all registries.
 class SelectingCommand : public Command
 {
     Q_OBJECT
@@ -42,7 +42,8 @@ private:
     void missed(const Result<Snapshot> &own);
     void survey(const Result<Snapshot> &own);
     void surveyed(const Result<Snapshot> &own);
-    bool select(Snapshot found, const QList<RegistryId> &registries);
+    bool select(Snapshot found);
+    void failListing(const Error &error);
 };
 
 } // namespace EtcdRegistry::Cli

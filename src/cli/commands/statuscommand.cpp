@@ -3,6 +3,7 @@
 
 #include "base/json.h"
 #include "base/plaintext.h"
+#include "base/ready.h"
 #include "base/sentence.h"
 #include "cli/commands/historycommands.h"
 #include "cli/options/selection.h"
@@ -24,6 +25,7 @@ namespace EtcdRegistry::Cli {
 CommandFactory StatusCommand::parse(CommandLine &line)
 {
     line.readExpectations();
+    line.options.scope.showsNamesakes = true;
     return factoryOf<StatusCommand>(line.isSet(u"record"_s));
 }
 
@@ -181,16 +183,17 @@ void StatusCommand::report()
             isWhole = false;
         }
     }
-    if (all.empty())
-        reportNothingFound();
+    const auto headline = all.empty() ? std::nullopt : std::optional(QString());
     const auto isIgnored = [this](const ServiceStatus &each) {
         return isAdvisory(each.service.id(), m_session, m_options);
     };
     if (std::erase_if(all, isIgnored) > 0)
         complain(advisoryNote());
-    finishStored(isWhole && !all.empty() && all.front().state <= ServiceState::Healthy
-                     ? Done
-                     : SomethingFound);
+    if (isWhole && !all.empty() && all.front().state <= ServiceState::Healthy)
+        return finishStored(Done);
+    const bool isFound = resolveName(runningServices(m_session), m_options) >= m_options.fit;
+    (isFound ? ready(SomethingFound) : reportNothingFound(headline))
+        | then(this, [this](ExitStatus status) { finishStored(status); });
 }
 
 } // namespace EtcdRegistry::Cli

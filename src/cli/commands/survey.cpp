@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "cli/commands/survey.h"
 
+#include "base/continuation.h"
+#include "base/ready.h"
 #include "cli/output/output.h"
-#include "cluster/servicescan.h"
+#include "cli/output/servicestatus.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
 #include "layout/servicenames.h"
@@ -73,7 +75,7 @@ void SurveyCommand::awaitListing()
     } else if (m_session.isComplete() && isHistoryReady
                && (status.freshness == Session::Freshness::Live || status.error)) {
         m_isListed = true;
-        if (m_options.name().isEmpty() || resolveAmong(knownServices()))
+        if (m_options.name().isEmpty() || resolveAmong(knownServices(), runningServices(m_session)))
             surveyed();
     }
 }
@@ -87,10 +89,12 @@ QList<ServiceId> SurveyCommand::knownServices() const
     return known;
 }
 
-bool SurveyCommand::resolveAmong(QList<ServiceId> services)
+bool SurveyCommand::resolveAmong(QList<ServiceId> services, const QList<ServiceId> &running)
 {
+    m_options.includesNamesakes = false;
+    m_options.context.learn(services, m_session.registries().shown());
     const NameFit fit = resolveName(services, m_options);
-    if (fit == NameFit::None)
+    if (fit <= NameFit::Namesake)
         return true;
     m_options.fit = fit;
     services.removeIf([this](const ServiceId &id) { return !isSelected(id, m_options); });
@@ -98,10 +102,10 @@ bool SurveyCommand::resolveAmong(QList<ServiceId> services)
     if (fit < NameFit::Widened && m_options.url.isEmpty() && refuse(ambiguity(services, m_options)))
         return false;
     // Otherwise a full name would come to mean another service once its own is gone.
-    if (fit < NameFit::AnyLayout) {
-        complain(tr("If you mean %1, write that full name.").arg(fullNames(services)));
-        m_options.fit = NameFit::AnyLayout;
-    }
+    m_options.fit = std::max(fit, NameFit::AnyLayout);
+    m_options.includesNamesakes = m_options.scope.showsNamesakes
+                                  && (m_options.coversAll() || m_options.detectsRegistries())
+                                  && resolveName(running, m_options) >= m_options.fit;
     return true;
 }
 
@@ -163,53 +167,45 @@ bool SurveyCommand::reportGaps() const
         errors.append(tr("The results may be out of date. %1").arg(error->message()));
     const QStringList lines =
         errors + m_session.registries().gaps() + m_session.registries().limits();
-    for (const QString &line : lines)
-        complain(line);
+    std::ranges::for_each(lines, complainOnce);
     if (const QString text = m_session.registries().found().unrecognisedText();
         !text.isEmpty() && m_session.registries().isAutomatic()
         && (m_options.name().isEmpty() || selectedRows().isEmpty()))
-        complain(text);
+        complainOnce(text);
     return errors.isEmpty();
 }
 
 void SurveyCommand::finishWithoutMatch(bool hasService)
 {
-    if (hasService && !m_options.url.isEmpty())
+    const bool isWrongUrl = hasService && !m_options.url.isEmpty();
+    if (isWrongUrl)
         complain(tr("No instance of %1 has the URL %2.").arg(m_options.name(), m_options.url));
-    else
-        reportNothingFound();
-    const bool isPrinted = m_options.output != Options::Output::Json || print(jsonArray({}));
-    finish(reportGaps() && isPrinted ? NothingFound : Failed);
+    (isWrongUrl ? ready(NothingFound) : reportNothingFound())
+        | then(this, [this](ExitStatus status) {
+              const bool isPrinted =
+                  m_options.output != Options::Output::Json || print(jsonArray({}));
+              finish(reportGaps() && isPrinted ? status : Failed);
+          });
 }
 
-void SurveyCommand::reportNothingFound() const
+QFuture<ExitStatus> SurveyCommand::reportNothingFound(std::optional<QString> headline)
 {
-    const QString where = m_options.connection.toString();
-    if (m_session.status().error)
-        return complain(
+    const QString where = m_options.connection.toString(), name = m_options.name();
+    if (m_session.status().error) {
+        complainOnce(headline.value_or(
             tr("No matching service could be read from %1. Its current state is unknown.")
-                .arg(where));
-    if (m_options.name().isEmpty() && !m_session.registries().found().unrecognisedText().isEmpty())
-        return complain(tr("No service was recognised on %1.").arg(where));
-    complain(m_options.name().isEmpty()
-                 ? tr("No service is registered on %1.").arg(where)
-                 : tr("No service named %1 is registered on %2.").arg(m_options.name(), where));
-    if (m_options.name().isEmpty())
-        return;
-    QList<Instance> running;
-    QList<ServiceId> others;
-    for (const ServiceCounts &each : m_session.services()) {
-        if (each.counts.total() == 0 || isSelected(each.id(), m_options))
-            continue;
-        running +=
-            {.nameSpace = each.nameSpace, .service = each.service, .registry = each.registry};
-        others += each.id();
+                .arg(where)));
+        return ready(NothingFound);
     }
-    QStringList hints = namespaceHints(running, m_options.connection.nameSpace, m_options.name());
-    if (resolveName(others, m_options) == NameFit::None) // else resolveAmong() has named them
-        hints += suggestions(resembling(others, m_options), m_options);
-    for (const QString &hint : std::as_const(hints))
-        complain(hint);
+    const QString usual = !name.isEmpty()
+                              ? tr("No service named %1 is registered on %2.").arg(name, where)
+                          : m_session.registries().found().unrecognisedText().isEmpty()
+                              ? tr("No service is registered on %1.").arg(where)
+                              : tr("No service was recognised on %1.").arg(where);
+    return nearMisses(&m_session)
+           | then(this, [this, text = headline.value_or(usual)](const NearMisses &misses) {
+                 return reportMiss(text, misses);
+             });
 }
 
 ServiceSearch::ServiceSearch(const Options &options, QObject *parent)

@@ -2,7 +2,6 @@
 #pragma once
 
 #include "cli/commands/command.h"
-#include "cli/options/selection.h"
 #include "model/session/session.h"
 
 #include <QDeadlineTimer>
@@ -27,14 +26,15 @@ protected:
 
     virtual QList<ServiceId> knownServices() const; ///< among which NAME is resolved
     /// Decides what NAME selects. Returns false if it is ambiguous, which ends the command.
-    bool resolveAmong(QList<ServiceId> services);
+    bool resolveAmong(QList<ServiceId> services, const QList<ServiceId> &running);
     Rows selectedRows() const;
     /// Calls `next` when the leases of these rows are checked, by default of all selected rows; or
     /// when checking makes no progress within the connection's deadline, or has taken a minute.
     void checkLeases(std::function<void()> next, RowTest needsCheck = {});
     /// Reports on stderr what is missing or out of date. Returns false if that is due to an error.
     bool reportGaps() const;
-    void reportNothingFound() const;
+    /// See reportMiss(). `headline` replaces the usual one.
+    QFuture<ExitStatus> reportNothingFound(std::optional<QString> headline = {});
     void finishWithoutMatch(bool hasService); ///< for NAME, or else for --url
 
     Session m_session;
@@ -60,7 +60,7 @@ public:
 
     /// Call it once. If NAME is refused, finished() is emitted and the future never finishes.
     QFuture<Result<void>> run();
-    NameFit fit() const { return m_options.fit; }
+    const Options &options() const { return m_options; } ///< with NAME resolved
     Session &session() { return m_session; }
     using SurveyCommand::checkLeases, SurveyCommand::reportGaps, SurveyCommand::reportNothingFound,
         SurveyCommand::selectedRows;

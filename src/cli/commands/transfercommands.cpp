@@ -54,7 +54,7 @@ QByteArray exportLines(const Snapshot &snapshot, const ConnectionString &connect
         if (instance.hasTtl)
             instance.ttl = ttlOf(instance, connection);
     }
-    return toLines(instances, connection);
+    return toLines(instances, connection, instances.value(0).api);
 }
 
 CommandFactory ExportCommand::parse(CommandLine &line)
@@ -72,12 +72,15 @@ void ExportCommand::selected(const Snapshot &listed)
         QByteArray lines;
         for (const auto &[registry, part] : parts)
             lines += exportLines(part, registryOf(registry).connection());
-        if (!print(lines) || snapshot.isPartial) // a script must not take it for a complete backup
+        // A script must not take it for a complete and current backup.
+        if (!print(lines) || snapshot.isPartial)
             finish(Failed);
-        else if (parts.empty())
+        else if (parts.empty() && (snapshot.hasLeader || m_search))
             finishWithoutMatch({});
         else
-            finishListing(keysOf(snapshot.instances), lines.isEmpty() ? NothingFound : Done);
+            finishListing(keysOf(snapshot.instances), !snapshot.hasLeader ? Failed
+                                                      : lines.isEmpty()   ? NothingFound
+                                                                          : Done);
     });
 }
 

@@ -9,10 +9,9 @@
 #include "cli/output/resulttable.h"
 #include "cli/output/servicestatus.h"
 #include "layout/semantics.h"
-#include "layout/titledlayout.h"
 #include "live/livecluster.h"
+#include "model/facts/detectionnotes.h"
 #include "model/health/review.h"
-#include "model/rows/registrytitles.h"
 #include "model/rows/rowoverlay.h"
 
 using namespace Qt::StringLiterals;
@@ -96,6 +95,8 @@ void WaitCommand::update()
     }
     if (m_session.isComplete())
         count();
+    if (m_session.isComplete() && !error && !m_wasSeen && !m_misses && !m_isSearching)
+        explainAbsence();
     if (error && m_isLastLook)
         timeOut();
     else if (hasResult())
@@ -107,33 +108,31 @@ void WaitCommand::update()
 
 void WaitCommand::select()
 {
-    const QString &own = m_options.connection.nameSpace;
-    m_services.clear();
-    for (const ServiceCounts &service : m_session.services()) {
-        if (service.counts.total() > 0)
-            m_services += service.id();
-    }
+    m_services = runningServices(m_session);
+    m_options.context.learn(m_services, m_session.registries().shown());
     m_bestFit = std::max(m_bestFit, resolveName(m_services, m_options));
     // A name that omits its namespace or root can keep the gate closed, but never open it.
     if (m_bestFit >= (m_condition.isGone ? NameFit::AnyRoot : NameFit::AnyLayout))
         m_options.fit = m_bestFit;
     m_services.removeIf([this](const ServiceId &id) { return !isSelected(id, m_options); });
-    for (const ServiceId &id : std::as_const(m_services)) {
-        if (id.nameSpace == own)
-            m_inOwnNamespace += id.registry;
-    }
-    m_services.removeIf([&](const ServiceId &id) {
-        return id.nameSpace != own && m_inOwnNamespace.contains(id.registry);
-    });
     m_rows.clear();
     for (const ServiceId &id : std::as_const(m_services))
         std::ranges::copy(rowsOfService(m_session.rows(), id), std::back_inserter(m_rows));
     m_wasSeen |= !m_rows.isEmpty();
-    if (const QString note = namesakeNote(m_services, m_options);
-        !note.isEmpty() && std::exchange(m_namesakeNote, note) != note) {
-        showProgress({});
-        complain(note);
-    }
+}
+
+void WaitCommand::explainAbsence()
+{
+    m_isSearching = true;
+    nearMisses(&m_session) | then(this, [this](const NearMisses &misses) {
+        m_misses = misses;
+        m_isSearching = false;
+        if (!m_wasSeen && isWrongPassword(misses.refusal, m_options))
+            return abandon(Failed, unreadStoreText(*misses.refusal));
+        if (!m_wasSeen && !m_condition.isGone)
+            complainOnce(namesakeText(misses.services, m_options));
+        update();
+    });
 }
 
 void WaitCommand::count()
@@ -170,6 +169,13 @@ void WaitCommand::count()
         else
             candidates += row;
     }
+    // No client sees both stores.
+    QSet<size_t> inV2, inV3;
+    for (const Row &row : std::as_const(candidates))
+        (row.instance->api == Api::V2 ? inV2 : inV3) += addressHash(*row.instance);
+    const Api counted = inV2.size() > inV3.size() ? Api::V2 : Api::V3;
+    m_isInBothStores =
+        candidates.removeIf([counted](const Row &row) { return row.instance->api != counted; }) > 0;
     if (condition.needsRenewal) // a heartbeat from early in a long rollout says little
         m_renewals.update(condition.isExclusive && !m_others.isEmpty() ? Rows() : candidates,
                           condition.minimum);
@@ -188,7 +194,7 @@ void WaitCommand::count()
 bool WaitCommand::isCurrent() const
 {
     return m_session.isComplete() && m_session.registries().isCurrent()
-           && m_session.errors().isEmpty();
+           && m_session.errors().isEmpty() && (m_wasSeen || !m_isSearching);
 }
 
 bool WaitCommand::isMet() const
@@ -227,44 +233,20 @@ QString WaitCommand::goneDoubt() const
         const QString doubt = m_options.filter.doubt(m_rows);
         return doubt.isEmpty() ? doubt : (m_options.filter.hints(m_rows) << doubt).join(u' ');
     }
-    const QString name = m_options.name(), scope = m_options.connection.nameSpace;
+    const QString name = m_options.name();
+    if (const QString namesakes = namesakeText(m_misses.value_or(NearMisses()).services, m_options);
+        !namesakes.isEmpty())
+        return namesakes;
     if (m_options.namesLayout && !m_options.coversAll()
         && namesOtherLayout(name, m_options.connection.layout))
         return tr("%1 is not in the layout %2. Remove the layout from the name or the connection.")
             .arg(name, m_options.connection.layout);
-    static const QRegularExpression padding(uR"(^[\s/'"]+|[\s/'"]+$)"_s),
-        separator(uR"([\s/.:_])"_s);
-    const auto folded = [](const QString &text) {
-        return text.toLower().replace(separator, u"-"_s);
-    };
-    const QString typed = name.toLower().remove(padding);
-    // Wildcards and lists are not supported, so what they would select is still running.
-    static const QRegularExpression listSeparator(uR"([\s,;|]+)"_s);
-    QList<QRegularExpression> patterns;
-    for (const QStringList parts =
-             (typed.contains(u'/') ? typed.split(u',') : typed.split(listSeparator)) << typed;
-         const QString &part : parts)
-        patterns += QRegularExpression::fromWildcard(folded(part));
-    const auto resembles = [&](const QString &text) {
-        return std::ranges::any_of(patterns, [&](const QRegularExpression &each) {
-            return each.isValid() && folded(text).contains(each);
-        });
-    };
-    QList<ServiceId> similar;
-    for (const ServiceCounts &each : m_session.services()) {
-        const ServiceId lower{each.registry, each.nameSpace.toLower(), each.service.toLower()};
-        const QString path = servicePath({{}, lower.nameSpace, lower.name});
-        const bool isInScope =
-            m_options.hasPath() || scope.isEmpty() || isBelow(lower.nameSpace, scope.toLower());
-        if (each.counts.total() > 0 && isInScope
-            && (nameFit(typed, lower) > NameFit::AnyRoot || resembles(lower.name) || resembles(path)
-                || resembles(each.registry.layout() + each.registry.root() + u'/' + path)))
-            similar += each.id();
-    }
+    const QList<ServiceId> similar =
+        mistakenFor(name, runningServices(m_session), m_options.connection.nameSpace);
     return similar.isEmpty()
                ? QString()
                : tr("%1 selects no service, but resembles %2. Check the name and namespace.")
-                     .arg(name, fullNames(similar));
+                     .arg(name, fullNames(similar, m_options));
 }
 
 bool WaitCommand::hasResult()
@@ -330,25 +312,21 @@ void WaitCommand::report(ExitStatus status)
             notes += u"  %1: %2  %3  %4"_s.arg(
                 m_options.filter.matches(row) ? tr("matching") : tr("not matching"),
                 addressText(*row.instance), stateWord(row.state), versionOf(*row.instance));
+        if (m_isInBothStores)
+            notes += tr("v2 and v3 are counted separately, because no client sees both.");
         notes += m_session.registries().gaps() + m_session.registries().limits();
     } else if (!m_wasSeen) {
         notes += tr("No instance of %1 was seen. Check the name if you expected one.")
                      .arg(m_options.name());
     }
-    if (!m_wasSeen) {
-        QList<ServiceId> others;
-        for (const ServiceCounts &each : m_session.services()) {
-            if (each.counts.total() > 0 && !isSelected(each.id(), m_options))
-                others += each.id();
-        }
-        notes += suggestions(resembling(others, m_options), m_options);
-    }
+    if (!m_wasSeen && m_misses && namesakeText(m_misses->services, m_options).isEmpty())
+        notes += suggestion(m_misses->services, m_options);
     if (m_bestFit < NameFit::AnyLayout && !m_services.isEmpty())
-        notes += tr("Using %1.").arg(fullNames(m_services));
+        notes += tr("Using %1.").arg(fullNames(m_services, m_options));
     if (m_matching == 0)
         notes += m_options.filter.hints(m_rows);
     for (const QString &note : std::as_const(notes))
-        complain(note);
+        complainOnce(note);
     finish(printResult(isMet, summary()) ? status : Failed);
 }
 

@@ -30,6 +30,7 @@ public:
 private:
     void update();
     void select();
+    void explainAbsence();
     void count();
     bool isCurrent() const;
     bool isMet() const;
@@ -48,17 +49,17 @@ private:
     Session m_session;
     RenewalCheck m_renewals{m_session.registry()};
     NameFit m_bestFit =
-        NameFit::None; ///< so far: a service that leaves is not replaced by a namesake
-    QSet<RegistryId>
-        m_inOwnNamespace;        ///< where the service was seen there: other namespaces don't count
-    QList<ServiceId> m_services; ///< that NAME fits
-    QString m_namesakeNote;      ///< as last printed
-    Rows m_rows;                 ///< theirs
-    Rows m_others;               ///< those that the filter rejects
-    qsizetype m_matching = 0;    ///< processes in traffic; with --gone, instances
+        NameFit::None; ///< so far: a service that leaves is not replaced by another layout's
+    QList<ServiceId> m_services;        ///< that NAME fits
+    std::optional<NearMisses> m_misses; ///< searched if NAME is absent at first
+    Rows m_rows;                        ///< theirs
+    Rows m_others;                      ///< those that the filter rejects
+    qsizetype m_matching = 0;           ///< processes in traffic; with --gone, instances
     qsizetype m_unproven = 0;    ///< matching instances in traffic that are not known to be alive
     bool m_hasUnchecked = false; ///< the result may depend on a lease that is not checked yet
     bool m_wasSeen = false;
+    bool m_isSearching = false; ///< for m_misses
+    bool m_isInBothStores = false;
     bool m_hasMatched = false;
     bool m_isLastLook = false; ///< the time is up, and the next complete view decides
     QElapsedTimer m_elapsed;

@@ -61,6 +61,8 @@ CommandFactory WatchCommand::parse(CommandLine &line)
     }
     if (files.removeDuplicates() > 0)
         line.fail(CommandLine::tr("--expect, --metrics and --targets need different files."));
+    line.options.includesNamesakes =
+        request.until.isEmpty() && line.options.output != Options::Output::Names;
     line.options.scope.isMonitor = request.records || !request.files.isEmpty();
     return factoryOf<WatchCommand>(request);
 }
@@ -91,7 +93,8 @@ WatchCommand::WatchCommand(const Options &options, Request request)
     connect(&m_live, &LiveCluster::deadlinesRead, this,
             [this](RegistryId registry, auto at) { m_looked.insert(registry, at); });
     connect(&m_registries, &RegistryList::changed, this, [this] {
-        m_hasListedAll |= m_begun && m_registries.isComplete();
+        if (m_begun && m_registries.isComplete() && !std::exchange(m_hasListedAll, true))
+            explainAbsence();
         tellStatus(m_registries.status());
         reportGaps();
     });
@@ -234,6 +237,11 @@ void WatchCommand::begin(RegistryId registry, const QList<PackedLiveInstance> &i
                      .arg(prefix.isEmpty() ? registry.layout() : prefix,
                           m_options.connection.toString()));
     }
+    QSet<ServiceId> services;
+    for (const PackedLiveInstance &live :
+         m_options.context.needsServices(registry) ? instances : QList<PackedLiveInstance>())
+        services += ServiceId::of(*live.instance);
+    m_options.context.learn(services.values(), m_registries.shown());
     for (const PackedLiveInstance &live : instances) {
         if (!isWanted(*live.instance))
             continue;
@@ -245,6 +253,25 @@ void WatchCommand::begin(RegistryId registry, const QList<PackedLiveInstance> &i
     m_uncheckedNotice.setRemainingTime(uncheckedPatience);
     lookAtLeases();
     m_lateTimer.start(lateInterval);
+}
+
+void WatchCommand::explainAbsence()
+{
+    if (!m_instances.isEmpty() || (m_options.name().isEmpty() && !m_registries.refusal()))
+        return;
+    nearMisses() | then(this, [this](NearMisses misses) {
+        if (!m_instances.isEmpty() || isEnding())
+            return;
+        const bool isRefused = isWrongPassword(misses.refusal, m_options);
+        if (m_registries.refusal()) // reportGaps() has it
+            misses.refusal.reset();
+        reportMiss(misses.services.isEmpty()
+                       ? QString()
+                       : tr("%1 is not registered yet.").arg(m_options.name()),
+                   misses);
+        if (isRefused)
+            finishStored(Failed);
+    });
 }
 
 void WatchCommand::openEditLog()

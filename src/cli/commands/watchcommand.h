@@ -38,6 +38,7 @@ public:
 private:
     void begin(RegistryId registry, const QList<PackedLiveInstance> &instances);
     void apply(const QList<Change> &changes);
+    void explainAbsence();
     void openEditLog();
     void tellLate();
     void reportIfLate(const InstanceId &id, const PackedLiveInstance &live);

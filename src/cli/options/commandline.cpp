@@ -140,8 +140,6 @@ bool CommandLine::readLayout()
         return fail(known.error().detail);
     options.namesLayout =
         connection.layout != "native"_L1 || connection.isNativeOnly || isSet(u"layout"_s);
-    options.isScript =
-        !isTerminal(stdout) || isSet(u"output"_s) || isSet(u"json"_s) || isSet(u"yes"_s);
     const LayoutDescription *description = descriptionOf(connection);
     options.hasDefaultApi = description && !description->api && !connection.api;
     connection = withLayout(connection);
@@ -159,6 +157,7 @@ bool CommandLine::readAllLayouts()
     if (isSet(u"root"_s))
         return fail(tr("--root can't be used with --layout all, which detects the roots."));
     options.coverage = Options::Coverage::All;
+    options.scope.showsNamesakes |= options.scope.isBackup;
     options.connection.layout = ConnectionString().layout;
     options.connection.root.clear();
     options.warnings += layoutFileErrors();

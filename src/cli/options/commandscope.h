@@ -12,28 +12,25 @@ struct CommandScope
 {
     enum class Registries : std::uint8_t {
         Own,
-        AllOnTerminal,
-        OthersOnTerminal,       ///< all, if the cluster has another one than the native one
-        AllOnTerminalOrIfEmpty, ///< in a script too, if the native one is empty
-        Detected,               ///< as the window does
+        OthersOnTerminal, ///< in a script, the native one alone, as in npm's command
+        All,              ///< as by --layout all
+        Detected,         ///< as the window does
     };
-    /// Where NAME is searched if the connection's own registry and namespace do not have it. A
-    /// path, such as native/staging/db, is followed in any case.
-    enum class Fallback : std::uint8_t {
-        None,
-        SameNamespace,          ///< of other registries
-        AnyNamespaceOnTerminal, ///< in a script, as SameNamespace
-        AnyNamespaceIfAttended, ///< nowhere, unless the user confirms the result
-        InAdvance,              ///< other registries, before the command starts
-        Awaited,                ///< other registries, even those that appear later
+    /// When NAME is resolved. What it means is the same for all commands: see NameContext.
+    enum class Name : std::uint8_t {
+        Never, ///< there is none, or it is literal
+        Once,
+        InAdvance, ///< a path, before the command starts
+        Awaited,   ///< also in registries that appear later
     };
 
     Registries registries = Registries::Own;
-    Fallback fallback = Fallback::None;
+    Name name = Name::Never;
+    bool showsNamesakes = false;   ///< of a running service, if its rows name their places
     bool acceptsAll = false;       ///< --layout all
     bool fallsBackToV2 = false;    ///< if only that store has the layout's registry
     bool changesInstances = false; ///< so NAME must mean one service in one store
-    bool isBackup = false;         ///< so it reports all that it leaves out, even in a script
+    bool isBackup = false;         ///< so it must not silently leave anything out
     bool isMonitor = false;        ///< it records or publishes, and so detects all registries
     bool needsStoreChoice = false; ///< even to read: see StoreChoice
     /// How long the search for skipped registries may delay it.

@@ -48,16 +48,19 @@ struct Options
     bool hasDefaultApi = false;        ///< v3 is only its layout's default
     QString inferredTitle;             ///< --layout as a terminal shows it; withScope() resolves it
     NameFit fit = NameFit::AnyLayout;  ///< the weakest reading of NAME that selects a service
+    NameContext context;               ///< set by withScope(); a command adds what it has seen
+    bool includesNamesakes = false;    ///< they count as selected
     InstanceFilter filter;             ///< --where
     QString url;
-    Moment moment; ///< --at or --since; null: not given
+    QSet<Api> stores; ///< that a file asks for; withScope() keeps those that the cluster serves
+    Moment moment;    ///< --at or --since; null: not given
 
     Output output = Output::Default;
     Secrets secrets = Secrets::Masked;
-    bool forShells = false;     ///< Output::Names: each ends with a NUL, not with a line break
-    bool color = false;         ///< whether standard output is coloured
-    bool isScript = true;       ///< a program reads the output, or gives the answers
-    bool printsFailure = false; ///< see failedWaitOutput()
+    bool forShells = false;         ///< Output::Names: each ends with a NUL, not with a line break
+    bool color = false;             ///< whether standard output is coloured
+    bool isListedForPeople = false; ///< list prints to a terminal, in its default format
+    bool printsFailure = false;     ///< see failedWaitOutput()
     bool verbose = false;
     bool yes = false;
     bool isUnattended = false; ///< it changes instances, and nobody confirms which

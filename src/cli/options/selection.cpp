@@ -2,13 +2,10 @@
 #include "cli/options/selection.h"
 
 #include "base/plaintext.h"
-#include "layout/layoutdescription.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
 #include "layout/servicenames.h"
-#include "layout/succession.h"
 #include "layout/titledlayout.h"
-#include "model/join/copyas.h"
 #include "process/terminal.h"
 
 #include <QCoreApplication>
@@ -32,34 +29,32 @@ ConnectionString scopeOf(const Options &options)
     return connection;
 }
 
+ConnectionString connectionAlong(const QString &path, const Options &options)
+{
+    return options.scope.changesInstances ? options.connection
+                                          : connectionForPath(path, options.connection);
+}
+
 static NameFit selectionFit(const Instance &instance, const Options &options)
 {
     const QString &scope = options.connection.nameSpace;
-    if (options.coversOthers() && !scope.isEmpty() && !isBelow(instance.nameSpace, scope))
+    if (!scope.isEmpty() && !isBelow(instance.nameSpace, scope))
         return NameFit::None;
     const QString name = options.name();
     if (name.isEmpty())
         return NameFit::Literal;
-    const NameFit fit = hasExactName(instance, name) || hasName(instance, name)
-                            ? NameFit::Literal
-                            : nameFit(name, ServiceId::of(instance), scope);
+    NameFit fit = nameFit(name, instance, options.context);
+    if (fit == NameFit::Namesake && options.includesNamesakes)
+        fit = NameFit::Literal;
     const bool isFallback = (options.coverage == Options::Coverage::Widened && !scope.isEmpty()
                              && !isNative(instance.registry))
                             || (fit == NameFit::Literal && isInferred(instance.registry));
     return isFallback ? std::min(fit, NameFit::Widened) : fit;
 }
 
-static Instance sampleOf(const ServiceId &service)
-{
-    return {.nameSpace = service.nameSpace,
-            .service = service.name,
-            .key = layoutOf(service.registry).prefix(service.nameSpace, service.name),
-            .registry = service.registry};
-}
-
 static NameFit selectionFit(const ServiceId &service, const Options &options)
 {
-    return selectionFit(sampleOf(service), options);
+    return selectionFit(sampleInstanceOf(service), options);
 }
 
 NameFit resolveName(const QList<ServiceId> &services, const Options &options)
@@ -78,76 +73,41 @@ QString layoutCell(RegistryId registry)
                                                       : registry.layout();
 }
 
-static QStringList pathsOf(const QList<ServiceId> &services)
+QString fullNames(const QList<ServiceId> &services, const Options &options)
 {
-    QList<RegistryId> registries;
-    for (const ServiceId &id : services)
-        registries += id.registry;
-    const RegistryTitles titles(registries);
-    QStringList names;
-    for (const ServiceId &id : services)
-        names += layoutText(titles, id.registry, stderr) + u'/'
-                 + servicePath({{}, id.nameSpace, id.name});
-    names.removeDuplicates();
-    return names;
+    return typeablePaths(services, options.context, u", "_s);
 }
 
-QString fullNames(const QList<ServiceId> &services)
+QString suggestion(const QList<ServiceId> &services, const Options &options)
 {
-    return plainText(pathsOf(services).join(u", "), 1000);
-}
-
-bool isTypoOf(QStringView word, QStringView name)
-{
-    const qsizetype same = std::ranges::mismatch(word, name).in1 - word.begin();
-    const QStringView a = word.sliced(same), b = name.sliced(same);
-    return a.mid(1) == b || a == b.mid(1) || a.mid(1) == b.mid(1)
-           || (a.size() > 1 && b.size() > 1 && a[0] == b[1] && a[1] == b[0]
-               && a.mid(2) == b.mid(2));
-}
-
-bool fitsName(const ServiceId &id, const Options &options)
-{
-    return nameFit(options.name(), id, options.connection.nameSpace) != NameFit::None
-           || (!options.hasPath() && mayBeNamed(sampleOf(id), options.name()));
-}
-
-QList<ServiceId> resembling(QList<ServiceId> services, const Options &options)
-{
-    constexpr qsizetype maxSuggestions = 10;
-    const auto fits = [&options](const ServiceId &id) { return fitsName(id, options); };
-    const QString typed = options.name().section(u'/', -1).toLower();
-    const bool isSpeltRight = std::ranges::any_of(services, fits);
-    services.removeIf([&](const ServiceId &id) {
-        return isSpeltRight ? !fits(id) : typed.size() < 2 || !isTypoOf(typed, id.name.toLower());
-    });
-    std::sort(services.begin(), services.end());
-    const auto end = std::unique(services.begin(), services.end());
-    return services.first(std::min<qsizetype>(end - services.begin(), maxSuggestions));
-}
-
-QStringList suggestions(const QList<ServiceId> &services, const Options &options)
-{
-    QList<ServiceId> inside;
-    QList<ServiceId> outside;
+    const QString paths = typeablePaths(services, options.context, SelectionText::tr(" or "));
+    if (paths.isEmpty())
+        return {};
     const QString &own = options.connection.nameSpace;
-    for (const ServiceId &id : services)
-        (own.isEmpty() || isBelow(id.nameSpace, own) ? inside : outside) += id;
-    const auto typeable = [](const QList<ServiceId> &some) {
-        QStringList paths = pathsOf(some);
-        for (QString &path : paths)
-            path = shellWord(path);
-        return plainText(paths.join(SelectionText::tr(" or ")), 1000);
+    const auto isInside = [&own](const ServiceId &id) {
+        return own.isEmpty() || isBelow(id.nameSpace, own);
     };
-    QStringList sentences;
-    if (!inside.isEmpty())
-        sentences += SelectionText::tr("Did you mean %1?").arg(typeable(inside));
-    if (!outside.isEmpty()) {
-        sentences +=
-            SelectionText::tr("To select %1, remove the namespace from the connection string.")
-                .arg(typeable(outside));
-    }
-    return sentences;
+    return (options.scope.changesInstances && !std::ranges::all_of(services, isInside)
+                ? SelectionText::tr(
+                    "To select %1, remove the namespace from the connection string.")
+                : SelectionText::tr("Did you mean %1?"))
+        .arg(paths);
+}
+
+QString namesakeText(const QList<ServiceId> &services, const Options &options)
+{
+    const auto isNamesake = [&](const ServiceId &id) {
+        return hasName(sampleInstanceOf(id), options.name());
+    };
+    if (std::ranges::none_of(services, isNamesake))
+        return {};
+    return SelectionText::tr("%1 is not registered here. %2")
+        .arg(options.name(), suggestion(services, options));
+}
+
+bool isWrongPassword(const std::optional<Error> &refusal, const Options &options)
+{
+    return refusal && refusal->code == Error::Code::LoginRefused && options.connection.credentials;
 }
 
 QString ambiguity(const QList<ServiceId> &services, const Options &options)
@@ -160,13 +120,14 @@ QString ambiguity(const QList<ServiceId> &services, const Options &options)
     };
     if (options.name().isEmpty() || std::ranges::all_of(services, isFirst))
         return {};
-    if (pathsOf(services).size() == 1) { // they divide it differently into namespace and name
+    if (options.context.paths(services).size()
+        == 1) { // they divide it differently into namespace and name
         return SelectionText::tr("%1 fits services in different namespaces. End the connection "
                                  "string with the namespace, and give the name alone.")
             .arg(options.name());
     }
     return SelectionText::tr("%1 could mean %2. Use one of these names.")
-        .arg(options.name(), fullNames(services));
+        .arg(options.name(), fullNames(services, options));
 }
 
 QList<ServiceId> servicesOf(const QList<Instance> &instances)
@@ -240,76 +201,7 @@ bool isNamedExactly(const Instance &instance, const Options &options)
     const QString name = options.name();
     return name.isEmpty() || hasExactName(instance, name)
            || (name.endsWith(instance.service)
-               && nameFit(name, ServiceId::of(instance), options.connection.nameSpace)
-                      >= options.fit);
-}
-
-bool isInOwnNamespace(const Instance &instance, const Options &options)
-{
-    const QString &own = options.connection.nameSpace;
-    const LayoutDescription *about = descriptionOf(instance.registry);
-    return instance.nameSpace == own
-           || (about && own.isEmpty()
-               && instance.nameSpace == about->usualParts.value(u"namespace"_s));
-}
-
-static bool isBareName(const Instance &instance, const Options &options)
-{
-    // A service's own name may contain slashes, and is still a bare name.
-    return !options.name().isEmpty() && (!options.hasPath() || hasName(instance, options.name()));
-}
-
-bool isNamesakeElsewhere(const Instance &instance, const Options &options)
-{
-    return isBareName(instance, options) && !isInOwnNamespace(instance, options);
-}
-
-static bool hasUnchosenRoot(const ServiceId &service, const Options &options)
-{
-    const RegistryId registry = service.registry;
-    return isBareName(sampleOf(service), options) && !registry.root().isEmpty()
-           && registry != layoutOf(options.connection).id(registry.api());
-}
-
-bool isBelowOtherRoot(const ServiceId &service, const QList<RegistryId> &registries,
-                      const Options &options)
-{
-    const RegistryId own = service.registry;
-    return hasUnchosenRoot(service, options)
-           && std::ranges::any_of(registries, [own](RegistryId other) {
-                  return other.layout() == own.layout() ? other.root() != own.root()
-                                                        : wasSavedFrom(other, own.layout());
-              });
-}
-
-QString namesakeNote(QList<ServiceId> services, const Options &options)
-{
-    const auto isElsewhere = [&options](const ServiceId &id) {
-        return isNamesakeElsewhere(sampleOf(id), options);
-    };
-    services.removeIf(
-        [&](const ServiceId &id) { return !isElsewhere(id) && !hasUnchosenRoot(id, options); });
-    if (services.isEmpty())
-        return {};
-    return (std::ranges::any_of(services, isElsewhere)
-                ? SelectionText::tr("Using %1, which is in another namespace.")
-                : SelectionText::tr("Using %1."))
-        .arg(fullNames(services));
-}
-
-QList<Instance> preferOwnNamespace(QList<Instance> instances, const Options &options)
-{
-    const QString &own = options.connection.nameSpace;
-    QSet<RegistryId> decided;
-    for (const Instance &each : std::as_const(instances)) {
-        if (!own.isEmpty() || each.nameSpace.isEmpty())
-            decided.insert(each.registry);
-    }
-    instances.removeIf([&](const Instance &each) {
-        return each.nameSpace != own && decided.contains(each.registry)
-               && (!options.hasPath() || each.service == options.name());
-    });
-    return instances;
+               && nameFit(name, ServiceId::of(instance), options.context) >= options.fit);
 }
 
 } // namespace EtcdRegistry::Cli

@@ -362,6 +362,13 @@ void complain(const QString &text)
     writeError(clear + plainText(text).toUtf8() + '\n');
 }
 
+void complainOnce(const QString &text)
+{
+    static QStringList printed{QString()};
+    if (!printed.contains(text))
+        complain(printed.emplace_back(text));
+}
+
 QByteArray jsonStrings(const QStringList &texts)
 {
     QByteArrayList quoted;

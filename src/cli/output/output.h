@@ -61,6 +61,7 @@ bool askYesOrNo(const QString &question); ///< the default is no
 
 /// Writes one line to standard error.
 void complain(const QString &text);
+void complainOnce(const QString &text); ///< unless it is empty, or was passed before
 
 QByteArray jsonStrings(const QStringList &texts); ///< an array on one line
 

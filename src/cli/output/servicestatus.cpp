@@ -7,6 +7,7 @@
 #include "layout/layouts.h"
 #include "layout/usability.h"
 #include "model/base/translation.h"
+#include "model/health/review.h"
 #include "model/rows/registrytitles.h"
 
 #include <algorithm>
@@ -97,10 +98,20 @@ std::vector<ServiceStatus> serviceStatuses(const Session &session, const Options
     return all;
 }
 
+QList<ServiceId> runningServices(const Session &session)
+{
+    QList<ServiceId> running;
+    for (const ServiceCounts &each : session.services()) {
+        if (!rowsOfService(session.update()->registered, each.id()).empty())
+            running += each.id();
+    }
+    return running;
+}
+
 bool isAdvisory(const ServiceId &id, const Session &session, const Options &options)
 {
     // A watch takes a bare name in every registry.
-    const bool isNamed = options.scope.fallback == CommandScope::Fallback::InAdvance
+    const bool isNamed = options.scope.name == CommandScope::Name::InAdvance
                              ? options.hasPath()
                              : !options.name().isEmpty();
     if (isNamed || !session.registries().isAdvisory(id.registry))

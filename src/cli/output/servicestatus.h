@@ -27,6 +27,7 @@ struct ServiceStatus
 
 /// The selected services, the worst first, including finished ones.
 std::vector<ServiceStatus> serviceStatuses(const Session &session, const Options &options);
+QList<ServiceId> runningServices(const Session &session); ///< all that have a key now
 /// See RegistryList::isAdvisory(). A service that is named or has a minimum always counts.
 bool isAdvisory(const ServiceId &id, const Session &session, const Options &options);
 QString advisoryNote();

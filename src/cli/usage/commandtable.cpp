@@ -50,39 +50,37 @@ const Table &inCurrentLanguage(Table (*make)())
 namespace Scopes {
 
 using enum CommandScope::Registries;
-using enum CommandScope::Fallback;
+using enum CommandScope::Name;
 constexpr std::chrono::minutes thorough{1};
 
 constexpr CommandScope own{};
 constexpr CommandScope registration{.needsStoreChoice = true};
 constexpr CommandScope cluster{.acceptsAll = true};
 constexpr CommandScope lookup{
-    .fallback = SameNamespace, .acceptsAll = true, .fallsBackToV2 = true, .needsStoreChoice = true};
-constexpr CommandScope listing{.registries = OthersOnTerminal,
-                               .fallback = AnyNamespaceOnTerminal,
-                               .acceptsAll = true,
-                               .fallsBackToV2 = true};
-constexpr CommandScope backup{.fallback = AnyNamespaceOnTerminal,
+    .name = Once, .acceptsAll = true, .fallsBackToV2 = true, .needsStoreChoice = true};
+constexpr CommandScope listing{
+    .registries = OthersOnTerminal, .name = Once, .acceptsAll = true, .fallsBackToV2 = true};
+constexpr CommandScope backup{.registries = All,
+                              .name = Once,
                               .acceptsAll = true,
                               .fallsBackToV2 = true,
                               .isBackup = true,
                               .maxSearchTime = thorough};
-constexpr CommandScope copy{.fallback = AnyNamespaceOnTerminal, .fallsBackToV2 = true};
-constexpr CommandScope removal{
-    .fallback = AnyNamespaceIfAttended, .changesInstances = true, .needsStoreChoice = true};
-constexpr CommandScope events{.registries = AllOnTerminal,
-                              .fallback = InAdvance,
+constexpr CommandScope copy{.name = Once, .fallsBackToV2 = true};
+constexpr CommandScope removal{.name = Once, .changesInstances = true, .needsStoreChoice = true};
+constexpr CommandScope events{.registries = All,
+                              .name = InAdvance,
                               .acceptsAll = true,
                               .fallsBackToV2 = true,
                               .maxSearchTime = thorough};
-constexpr CommandScope diagnosis{
-    .registries = AllOnTerminalOrIfEmpty, .acceptsAll = true, .fallsBackToV2 = true};
-constexpr CommandScope survey{.registries = Detected, .acceptsAll = true, .fallsBackToV2 = true};
-constexpr CommandScope answer{.registries = Detected, .fallsBackToV2 = true};
+constexpr CommandScope diagnosis{.registries = All, .acceptsAll = true, .fallsBackToV2 = true};
+constexpr CommandScope survey{
+    .registries = Detected, .name = Once, .acceptsAll = true, .fallsBackToV2 = true};
+constexpr CommandScope answer{.registries = Detected, .name = Once, .fallsBackToV2 = true};
 constexpr CommandScope change{
-    .registries = Detected, .fallsBackToV2 = true, .changesInstances = true};
+    .registries = Detected, .name = Once, .fallsBackToV2 = true, .changesInstances = true};
 constexpr CommandScope gate{
-    .registries = Detected, .fallback = Awaited, .acceptsAll = true, .fallsBackToV2 = true};
+    .registries = Detected, .name = Awaited, .acceptsAll = true, .fallsBackToV2 = true};
 
 } // namespace Scopes
 
@@ -286,16 +284,18 @@ QList<CommandInfo> CommandTable::commands()
         {.name = u"wait"_s,
          .arguments = u"NAME"_s,
          .summary = tr("wait until a service has the wanted instances"),
-         .text = tr(
-             "Finds the service in any detected registry, even if neither exists yet, and "
-             "continues "
-             "through a failover. Late instances do not count. Without --for, there is no time "
-             "limit; --for 0 checks once.\n"
-             "The exit status is 0 once the condition holds. At the time limit it is 1, or 3 if "
-             "the "
-             "cluster can't be read. It is 2 if NAME fits several services, or if --gone may have "
-             "misread NAME or the filter.\n"
-             "JSON fields, at every exit status: name, met, matching, others and message."),
+         .text =
+             tr("Finds the service in any detected registry, even if neither exists yet, and "
+                "continues "
+                "through a failover. Late instances do not count, and v2 and v3 are counted "
+                "separately. Without --for, there is no time "
+                "limit; --for 0 checks once.\n"
+                "The exit status is 0 once the condition holds. At the time limit it is 1, or 3 if "
+                "the "
+                "cluster can't be read. It is 2 if NAME fits several services, or if --gone has "
+                "seen only namesakes or may have "
+                "misread NAME or the filter.\n"
+                "JSON fields, at every exit status: name, met, matching, others and message."),
          .least = 1,
          .most = 1,
          .options = QStringList{u"min"_s, u"where"_s, u"only"_s, u"renewed"_s, u"gone"_s, u"for"_s}
@@ -349,10 +349,7 @@ QList<CommandInfo> CommandTable::commands()
          .arguments = u"NAME"_s,
          .summary = tr("print a random instance of a service"),
          .text = tr(
-             "A bare NAME is searched only in the connection's namespace: in the native registry, "
-             "then in the others. "
-             "To look in another namespace or below another key prefix, write a path such as "
-             "native/staging/db.\n"
+             "Looks in the native registry, and then in the others.\n"
              "Instances that are out of traffic are skipped. In the native layout, names that "
              "differ only in punctuation share a key prefix; an exact match of NAME is preferred.\n"
              "--output url prints only the URL. With --layout all, the JSON object has the same "
@@ -367,16 +364,19 @@ QList<CommandInfo> CommandTable::commands()
          .arguments = u"[NAME]"_s,
          .summary = tr("print registry events as they happen"),
          .text =
-             tr("Prints one line per event until SIGINT or SIGTERM. The event \"gone\" means that "
+             tr("Covers all detected registries, unless a layout or a namespace is given. "
+                "Prints one line per event until SIGINT or SIGTERM. The event \"gone\" means that "
                 "an "
                 "instance either left or expired; --until accepts it for both.\n"
                 "With --until, the exit status is 0 if the event occurs, and 1 if --for or a "
                 "signal "
                 "ends the watch first. An instance that is already registered satisfies --until "
                 "joined. Text output omits changes that the layout declares as noise.\n"
-                "JSON fields: time, event, namespace, name, url, key and document. A change adds "
-                "before (the previous document), a returning instance adds awayMs (its absence in "
-                "milliseconds), and --layout all adds layout. A change made from this machine adds "
+                "JSON fields: time, event, namespace, name, url, key, document and, unless a "
+                "layout or a namespace is given, layout. A change adds "
+                "before (the previous document), and a returning instance adds awayMs (its absence "
+                "in "
+                "milliseconds). A change made from this machine adds "
                 "action: edited, drained, restored or deregistered.")
              + u'\n'
              + tr("With --expect, a change in a service's state is an event too: down, degraded or "
@@ -444,10 +444,9 @@ QList<CommandInfo> CommandTable::commands()
          .text = tr(
              "Prints one line per finding. No data is changed: write access is tested with writes "
              "that cannot succeed.\n"
-             "In a pipe, examines only the native registry, unless that is empty.\n"
+             "Examines all detected registries, unless a layout or a namespace is given.\n"
              "The exit status is 0 if no problem is found, 1 if there are warnings or errors, and "
-             "3 "
-             "if no node is reachable."),
+             "3 if no node is reachable, or if the password is refused and nothing was found."),
          .options = QStringList{u"expect"_s, u"verbose"_s} + output,
          .handler = DoctorCommand::parse,
          .scope = Scopes::diagnosis},
@@ -455,11 +454,13 @@ QList<CommandInfo> CommandTable::commands()
          .arguments = u"[NAME]"_s,
          .summary = tr("export instances as JSON lines"),
          .text = tr(
-             "Prints one JSON object per instance, with its key, TTL in seconds and document, and "
-             "its layout unless that is native. The v2 API does not report the original TTL, so "
-             "the "
+             "Covers all detected registries, unless a layout or a namespace is given. Prints one "
+             "JSON object per instance, with its API, key, TTL in seconds and document, and its "
+             "layout unless that is native. The v2 API does not report the original TTL, so the "
              "remaining TTL or the connection's is used, whichever is longer. Invalid values, and "
-             "keys that are not UTF-8, are skipped and counted on stderr."),
+             "keys that are not UTF-8, are skipped and counted on stderr.\n"
+             "The exit status is 3 if the export may be incomplete or out of date, as without a "
+             "leader."),
          .most = 1,
          .options = QStringList{u"at"_s},
          .handler = ExportCommand::parse,
@@ -473,7 +474,8 @@ QList<CommandInfo> CommandTable::commands()
              "permanent or on another client's lease, and is not deleted on exit.\n"
              "FILE is the output of export, list --json, watch --json or etcdctl get -w json, and "
              "may be indented.\n"
-             "Each instance keeps its layout, unless --layout converts it to another.\n"
+             "Each instance keeps its layout, unless --layout converts it to another. It also "
+             "keeps its API if the cluster serves that, unless the connection names one.\n"
              "If the connection has a namespace, all instances must be in or under it."),
          .least = 1,
          .most = 1,

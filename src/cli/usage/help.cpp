@@ -122,7 +122,9 @@ QString helpText(const CommandInfo *command)
                          : HelpText::tr("%1 (alias: %2)").arg(each.summary, each.alias),
                      14);
     text += u'\n' + HelpText::tr("Service names:") + u"\n  [LAYOUT/][NAMESPACE/]NAME\n  "_s
-            + wrapped(HelpText::tr("For example orders, kratos/orders or native/staging/orders. "
+            + wrapped(HelpText::tr("A plain name such as orders means the service in the "
+                                   "connection's namespace, below its layout's usual prefix. For "
+                                   "another, write a path such as native/staging/orders. "
                                    "join takes NAME literally."),
                       2, 2)
             + u'\n';

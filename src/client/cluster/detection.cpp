@@ -94,6 +94,14 @@ QString Detection::Found::unrecognisedText() const
     return sentences.join(u' ');
 }
 
+std::optional<Error> Detection::refusalIn(const Result<Found> &inV3)
+{
+    using enum Error::Code;
+    if (inV3 || (inV3.error().code != LoginRequired && inV3.error().code != LoginRefused))
+        return {};
+    return inV3.error();
+}
+
 Detection::Detection(const ConnectionString &connection, QObject *parent)
     : QObject(parent)
     , m_connection(connection)
@@ -110,7 +118,7 @@ void Detection::start()
 {
     m_v3->look() | then(this, [this, v2 = m_v2.look()](const Result<Found> &inV3) {
         v2 | then(this, [this, inV3](const QList<FoundRegistry> &inV2) {
-            Found all = inV3 ? *inV3 : Found();
+            Found all = inV3 ? *inV3 : Found{.refusal = refusalIn(inV3)};
             all.add(inV2);
             all.addUnrecognised(m_v2.unclaimed(), Api::V2);
             deleteLater();

@@ -27,6 +27,7 @@ public:
         bool hasMore = false;                     ///< there is more than was looked at
         /// The prefixes of keys outside all registries, and whether some of these keys expire.
         QMap<QString, bool> unrecognised = {};
+        std::optional<Error> refusal = {}; ///< see refusalIn()
 
         void add(const QList<FoundRegistry> &more);                 ///< keeps the order
         void addUnrecognised(const QList<Entry> &entries, Api api); ///< after all registries
@@ -35,6 +36,9 @@ public:
         /// Sentences about them and about registries without a valid key, with the next step.
         QString unrecognisedText() const;
     };
+
+    /// The error of a search of v3, if that store demanded a login or refused it.
+    static std::optional<Error> refusalIn(const Result<Found> &inV3);
 
     Detection(const ConnectionString &connection, QObject *parent);
     ~Detection() override;

@@ -119,6 +119,8 @@ private:
             Json::forEachElement(value, [&](auto each) { to.formerRoots += Json::text(each); });
         else if (name == "fixedRoot"_L1)
             to.isRootFixed = value == "true";
+        else if (name == "anyPrefix"_L1)
+            to.hasAnyPrefix = boolean(value);
         else if (name == "ifLeft"_L1)
             to.ifLeft = Json::text(value);
         else if (name == "hazard"_L1)

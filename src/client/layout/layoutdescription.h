@@ -98,14 +98,15 @@ struct LayoutDescription
         std::optional<QRegularExpression> recordType; ///< in the name of such a record
     };
 
-    static constexpr int formatVersion = 6; ///< files before 5 state none
+    static constexpr int formatVersion = 7; ///< files before 5 state none
 
-    QString name;             ///< as in `layout=NAME`
-    QString title;            ///< of the framework
-    std::optional<Api> api;   ///< unset: either store, v3 unless the connection says v2
-    QString root;             ///< where its keys usually are; empty: anywhere
-    QStringList formerRoots;  ///< where other versions or common set-ups have them
-    bool isRootFixed = false; ///< the framework can't have them elsewhere
+    QString name;              ///< as in `layout=NAME`
+    QString title;             ///< of the framework
+    std::optional<Api> api;    ///< unset: either store, v3 unless the connection says v2
+    QString root;              ///< where its keys usually are; empty: anywhere
+    QStringList formerRoots;   ///< where other versions or common set-ups have them
+    bool isRootFixed = false;  ///< the framework can't have them elsewhere
+    bool hasAnyPrefix = false; ///< the framework has no default for what precedes a service's name
     KeyPattern key;
     Value value = Value::Json;
     bool mayLackValue = false; ///< an empty value, or null, is as good as an object without fields

@@ -136,7 +136,8 @@ void LiveDetection::report()
     if (!m_inV2 || !m_inV3)
         return;
     const Result<Detection::Found> inV3 = *m_inV3;
-    Detection::Found all = inV3 ? *inV3 : Detection::Found{.isPartial = true};
+    Detection::Found all =
+        inV3 ? *inV3 : Detection::Found{.isPartial = true, .refusal = Detection::refusalIn(inV3)};
     all.add(*m_inV2);
     if (m_v2)
         all.addUnrecognised(m_v2->unclaimed(), Api::V2);

@@ -2,6 +2,7 @@
 #include "gui/browser/noservices.h"
 
 #include "gui/widgets/writeguards.h"
+#include "model/facts/detectionnotes.h"
 #include "model/session/session.h"
 
 #include <QPushButton>
@@ -43,6 +44,8 @@ void NoServices::refresh()
                        tr("The registry was empty at the last update."));
     if (!registries.isComplete())
         return setText(tr("Looking for registries..."), {});
+    if (const std::optional<Error> refusal = registries.refusal())
+        return setText(tr("Services could not be read"), unreadStoreText(*refusal));
     if (hasHidden)
         return setText(tr("No services are shown"),
                        tr("You have hidden a registry of this cluster."));

@@ -3,8 +3,8 @@
 
 #include "base/plaintext.h"
 #include "gui/style/measures.h"
+#include "model/base/shellword.h"
 #include "model/health/expectedservices.h"
-#include "model/join/copyas.h"
 #include "model/rows/servicestate.h"
 #include "ui_monitoringdialog.h"
 

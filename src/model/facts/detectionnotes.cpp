@@ -23,11 +23,18 @@ QStringList detectionNotes(const Detection::Found &found)
         notes += Detection::tr("%1: not recognised").arg(plainLine(prefixes[i]));
     if (prefixes.size() > maxPrefixes)
         notes += Detection::tr("More prefixes are not recognised");
-    if (found.isPartial)
+    if (found.refusal)
+        notes.append(unreadStoreText(*found.refusal));
+    else if (found.isPartial)
         notes.append(Detection::tr("Only keys you have permission to read were searched"));
     if (found.hasMore)
         notes.append(Detection::tr("Not all keys were searched"));
     return notes;
+}
+
+QString unreadStoreText(const Error &refusal)
+{
+    return Detection::tr("The v3 store was not read. %1").arg(refusal.message());
 }
 
 QString partialViewNote()

@@ -72,9 +72,13 @@ bool isSamePlace(const ServiceId &a, const ServiceId &b)
 }
 
 /// The services that an entry's name means as a path. If none is known: where it would be.
-static QList<ServiceId> servicesAtPath(const ExpectedService &entry, QList<ServiceId> known)
+static QList<ServiceId> servicesAtPath(const ExpectedService &entry, QList<ServiceId> known,
+                                       const NameContext &context)
 {
-    const auto fitOf = [&](const ServiceId &id) { return nameFit(entry.name, id, entry.scope); };
+    const auto fitOf = [&](const ServiceId &id) {
+        return nameFit(entry.name, id,
+                       entry.isPlain() ? context : NameContext(entry.scope, id.registry));
+    };
     const NameFit best = bestFit(known, fitOf);
     if (best < NameFit::AnyLayout)
         return placesFor(entry.name, known).mid(0, 1);
@@ -106,6 +110,12 @@ ResolvedExpectations resolveExpectations(const ExpectedServices &entries,
 
     ResolvedExpectations resolved;
     QStringList unchecked;
+    NameContext context; // the entries of a file share their connection
+    if (const auto plain = std::ranges::find_if(entries, &ExpectedService::isPlain);
+        plain != entries.end()) {
+        context = NameContext(plain->scope, plain->own);
+        context.learn(known);
+    }
     for (const ExpectedService &entry : entries) {
         const auto fits = [&](const Candidate &each) {
             return entry.fits(each.id.registry)
@@ -124,12 +134,16 @@ ResolvedExpectations resolveExpectations(const ExpectedServices &entries,
             continue;
         }
         std::vector<Candidate> found;
-        std::ranges::copy_if(byName[entry.name], std::back_inserter(found), fits);
-        std::erase_if(byName[entry.name], fits);
+        const auto isMeant = [&](const Candidate &each) {
+            return entry.isPlain() ? context.contains(each.id) : fits(each);
+        };
+        std::ranges::copy_if(byName[entry.name], std::back_inserter(found), isMeant);
+        std::erase_if(byName[entry.name], isMeant);
         if (found.empty() && entry.name.contains(u'/')) {
             QList<ServiceId> covered = known;
             covered.removeIf([&](const ServiceId &id) { return !fits({id}); });
-            for (const auto ids = servicesAtPath(entry, covered); const ServiceId &id : ids) {
+            for (const auto ids = servicesAtPath(entry, covered, context);
+                 const ServiceId &id : ids) {
                 const ServiceCounts *service = findService(registered, id);
                 if (!entry.expectation.isOptional || covered.contains(id))
                     found.push_back({id, service ? service->inTraffic : 0, service != nullptr});
@@ -146,11 +160,22 @@ ResolvedExpectations resolveExpectations(const ExpectedServices &entries,
             if (entry.home.isNull())
                 unchecked += entry.name;
             else
-                found.push_back({{entry.home, entry.nameSpace.value_or(entry.scope), entry.name}});
+                found.push_back({entry.isPlain()
+                                     ? context.meaning(entry.name, entry.home)
+                                     : ServiceId{entry.home, entry.nameSpace.value_or(entry.scope),
+                                                 entry.name}});
         }
 
+        QList<ServiceId> namesakes;
+        if (entry.isPlain() && std::ranges::none_of(found, &Candidate::isRegistered)) {
+            for (const ServiceCounts &each : registered) {
+                if (each.service == entry.name && !context.contains(each.id()))
+                    namesakes += each.id();
+            }
+        }
         for (const Candidate &each : found) {
             Expectation share = entry.expectation;
+            share.namesakes = typeablePaths(namesakes, context, u", "_s);
             for (const Candidate &other : found) {
                 if (&other != &each && share.minimum > 0 && isSamePlace(each.id, other.id))
                     share.minimum = std::max(share.minimum - other.inTraffic, 1);

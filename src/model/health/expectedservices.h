@@ -20,10 +20,13 @@ struct ExpectedService
     Expectation expectation{};
     QString position{};     ///< "FILE:LINE:COLUMN"
     QString scope{};        ///< the connection's namespace
+    RegistryId own{};       ///< the connection's registry
     RegistryId home{};      ///< where it is shown if nothing fits; null: its absence can't be known
     bool isPattern = false; ///< `name` has wildcards; only for optional services
 
     bool fits(RegistryId registry) const;
+    /// Whether it is only a name, which then means what it means to a command: see NameContext.
+    bool isPlain() const { return !isPattern && layout.isEmpty() && !root && !nameSpace; }
     bool operator==(const ExpectedService &) const = default;
 };
 using ExpectedServices = QList<ExpectedService>;

@@ -7,6 +7,7 @@
 #include "layout/layouts.h"
 #include "live/beattimes.h"
 #include "live/liveinstance.h"
+#include "model/base/shellword.h"
 #include "platform/shell.h"
 
 #include <QCoreApplication>
@@ -23,35 +24,6 @@ struct CopyFormatText
 {
     Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::CopyFormat)
 };
-
-/// The text as one word, in single quotes, where shells expand nothing. Characters that would
-/// control the terminal it is pasted into, or be invisible there, are written as octal numbers.
-QString shellQuoted(const QString &text)
-{
-    QString word = u"'"_s;
-    for (qsizetype i = 0, size = 0; i < text.size(); i += size) {
-        const char32_t c = characterAt(text, i);
-        size = QChar::requiresSurrogates(c) ? 2 : 1;
-        const QStringView character = QStringView(text).sliced(i, size);
-        const bool isSafe = !Platform::isUnsafeInQuotes(c);
-        if (c == U'\'' && isSafe) {
-            word += u"'\\''"_s;
-        } else if (c == U'\\') { // which fish takes for an escape in single quotes, too
-            word += u"'\"\\\\\"'"_s;
-        } else if (c == U'\n') { // which $(printf) would drop
-            word += isSafe ? u"\n"_s : u"'$'\\n''"_s;
-        } else if (isPlain(c) && isSafe) {
-            word += character;
-        } else {
-            word += u"'\"$(printf '"_s;
-            const QByteArray bytes = character.toUtf8();
-            for (const char byte : bytes)
-                word += u'\\' + QString::number(uchar(byte), 8).rightJustified(3, u'0');
-            word += u"')\"'"_s;
-        }
-    }
-    return word + u'\'';
-}
 
 /// Whether the text can be an argument of a command: no NUL, and valid Unicode.
 bool isArgument(const QString &text)
@@ -323,12 +295,6 @@ QList<CopyFormat> copyFormats()
         {u"javascript"_s, CopyFormatText::tr("JavaScript"), &unlessBroken<javaScript>},
         {u"etcd-registry"_s, CopyFormatText::tr("etcd-registry"), &unlessBroken<etcdRegistry>},
     };
-}
-
-QString shellWord(const QString &text)
-{
-    static const QRegularExpression plain(uR"(\A[A-Za-z0-9_./][A-Za-z0-9_./:@-]*\z)"_s);
-    return text.contains(plain) ? text : shellQuoted(text);
 }
 
 } // namespace EtcdRegistry

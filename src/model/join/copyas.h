@@ -35,7 +35,4 @@ QString documentToCopy(const Instance &instance);
 /// All formats. Their functions are pure.
 QList<CopyFormat> copyFormats();
 
-/// The text as one word for a shell, in quotes only if it needs them.
-QString shellWord(const QString &text);
-
 } // namespace EtcdRegistry

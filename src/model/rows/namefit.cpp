@@ -5,6 +5,7 @@
 #include "layout/layouts.h"
 #include "layout/servicenames.h"
 #include "layout/succession.h"
+#include "model/base/shellword.h"
 #include "model/rows/registrytitles.h"
 
 #include <algorithm>
@@ -30,7 +31,7 @@ NameFit registryFit(const QString &typed, RegistryId id)
             return details == compact(u"(%1)"_s.arg(place))
                    || details == compact(u"(%1,%2)"_s.arg(place, api));
         };
-        if (isPlace(root)
+        if (isPlace(root) || (about && root.isEmpty() && isPlace(about->root))
             || (about && about->isInferred
                 && (isPlace(inferredPrefix(id)) || isPlace(inferredKeys(id)))))
             return NameFit::Full;
@@ -51,22 +52,28 @@ NameFit registryFit(const QString &typed, RegistryId id)
 }
 
 /// For the part of a path before the name.
-static NameFit placeFit(const QString &place, const ServiceId &id, const QString &scope)
+static NameFit placeFit(const QString &place, const ServiceId &id, const NameContext &context)
 {
+    const QString &scope = context.nameSpace();
     NameFit fit = registryFit(place, id.registry);
-    if (id.nameSpace != scope)
-        fit = std::min(fit, NameFit::AnyNamespace);
+    if (fit > NameFit::AnyNamespace && !context.hasNameSpace(id))
+        fit = NameFit::AnyNamespace;
     if (place == id.nameSpace || (!scope.isEmpty() && scope + u'/' + place == id.nameSpace))
-        fit = std::max(fit, NameFit::AnyLayout);
+        fit = std::max(fit, context.hasRoot(id.registry) ? NameFit::AnyLayout : NameFit::AnyRoot);
     if (const QString suffix = u'/' + id.nameSpace; place.endsWith(suffix))
         fit = std::max(fit, registryFit(place.chopped(suffix.size()), id.registry));
     return fit;
 }
 
-NameFit nameFit(const QString &typed, const ServiceId &service, const QString &scope)
+static NameFit plainNameFit(const ServiceId &service, const NameContext &context)
+{
+    return context.contains(service) ? NameFit::Literal : NameFit::Namesake;
+}
+
+NameFit nameFit(const QString &typed, const ServiceId &service, const NameContext &context)
 {
     if (typed == service.name)
-        return NameFit::Literal;
+        return plainNameFit(service, context);
     if (!typed.contains(u'/'))
         return NameFit::None;
     QString path = typed;
@@ -79,9 +86,24 @@ NameFit nameFit(const QString &typed, const ServiceId &service, const QString &s
     for (qsizetype at = path.indexOf(u'/', 1); at > 0; at = path.indexOf(u'/', at + 1)) {
         if (const QString name = path.sliced(at + 1);
             hasExactName(sample, name) || hasName(sample, name))
-            fit = std::max(fit, placeFit(path.first(at), service, scope));
+            fit = std::max(fit, placeFit(path.first(at), service, context));
     }
     return fit;
+}
+
+NameFit nameFit(const QString &typed, const Instance &instance, const NameContext &context)
+{
+    return hasExactName(instance, typed) || hasName(instance, typed)
+               ? plainNameFit(ServiceId::of(instance), context)
+               : nameFit(typed, ServiceId::of(instance), context);
+}
+
+Instance sampleInstanceOf(const ServiceId &service)
+{
+    return {.nameSpace = service.nameSpace,
+            .service = service.name,
+            .key = layoutOf(service.registry).prefix(service.nameSpace, service.name),
+            .registry = service.registry};
 }
 
 NameFit bestFit(const QList<ServiceId> &services,
@@ -108,6 +130,36 @@ QList<ServiceId> placesFor(const QString &path, const QList<ServiceId> &known)
             places += id;
     }
     return places;
+}
+
+ConnectionString connectionForPath(const QString &path, ConnectionString connection)
+{
+    static const QRegularExpression form(
+        uR"(\A(?<title>[^/(（]+?) ?([(（](?<root>.*?)(,? ?v[23])?[)）])? ?/ ?(?<rest>.*))"_s);
+    const QRegularExpressionMatch match = form.match(path);
+    const std::optional<QString> layout = layoutNamed(match.captured(u"title"));
+    if (!match.hasMatch() || !layout)
+        return connection;
+    if (const QString rest = match.captured(u"rest").replace(" / "_L1, "/"_L1);
+        rest.contains(u'/') && !rest.startsWith(connection.nameSpace + u'/'))
+        connection.nameSpace.clear();
+    if (*layout == connection.layout && descriptionOf(connection)
+        && !match.captured(u"root").isEmpty())
+        connection.root = match.captured(u"root");
+    return connection;
+}
+
+QString typeablePaths(const QList<ServiceId> &services, const NameContext &context,
+                      const QString &separator)
+{
+    constexpr qsizetype maxPaths = 10;
+    const QStringList paths = context.paths(services);
+    QStringList words;
+    for (const QString &path : paths.first(std::min(paths.size(), maxPaths)))
+        words += shellWord(path);
+    if (paths.size() > maxPaths)
+        words += u"..."_s;
+    return words.join(separator);
 }
 
 std::optional<QString> layoutNamed(const QString &text)

@@ -114,6 +114,7 @@ struct Expectation
     bool isFromFile = false; ///< an expectations file sets it, and overrides the local choice
     /// It is for all services at or below this namespace whose names match, with * for any text.
     bool isPattern = false;
+    QString namesakes{}; ///< their paths, while only they have the name in the file's entry
 
     bool operator==(const Expectation &) const = default;
 };

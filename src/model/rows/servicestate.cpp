@@ -136,6 +136,12 @@ QString answerText(const ServiceCounts &service)
         .arg(plainText(service.answeredOn, 64));
 }
 
+QString namesakesText(const ServiceCounts &service)
+{
+    const QString &paths = service.expectation.namesakes;
+    return paths.isEmpty() ? paths : ServiceStateText::tr("Same name elsewhere: %1").arg(paths);
+}
+
 QStringList noteTexts(const ServiceCounts &service, const QDateTime &now)
 {
     QStringList notes;
@@ -149,6 +155,8 @@ QStringList noteTexts(const ServiceCounts &service, const QDateTime &now)
         notes += lossText(service, departed);
     if (!service.answeredOn.isEmpty())
         notes += answerText(service);
+    if (const QString namesakes = namesakesText(service); !namesakes.isEmpty())
+        notes += namesakes;
     if (service.unobservedRestarts > 0)
         notes +=
             ServiceStateText::tr("Restarted %L1 times unobserved").arg(service.unobservedRestarts);

@@ -181,13 +181,15 @@ void ExpectationsFile::read()
         connection.layout != "all"_L1
         && (connection.layout != "native"_L1 || connection.isNativeOnly || !scope.isEmpty());
     skipped = entries.removeIf([&](const ExpectedService &each) {
-        return (hasOneLayout && !each.fits(layoutOf(connection).id(Api::V3)))
+        return (hasOneLayout && !each.fits(namedRegistry(connection)))
                || (hasOneLayout && each.layout.isEmpty()
                    && namesOtherLayout(each.name, connection.layout))
                || (each.nameSpace && !scope.isEmpty() && !isBelow(*each.nameSpace, scope));
     });
-    for (ExpectedService &each : entries)
+    for (ExpectedService &each : entries) {
         each.scope = scope;
+        each.own = namedRegistry(connection);
+    }
     std::ranges::stable_sort(entries, {}, [](const ExpectedService &each) {
         return std::tuple(each.isPattern, !each.nameSpace, -each.name.count(u'/'), !each.root,
                           each.layout.isEmpty());
@@ -212,12 +214,15 @@ QByteArray ExpectationsFile::describe(QList<ServiceCounts> services,
     // By name and layout, then by root and namespace. A minimum of 0 is an optional service.
     using Pair = std::pair<QString, QString>;
     std::map<Pair, std::map<Pair, int>> minimums;
+    QSet<QString> rooted; // layouts with a root that is not the usual one
     for (const ServiceCounts &each : std::as_const(services)) {
         const bool isTextOnly = each.inTraffic == 0 && each.counts.total() > 0
                                 && releasedStateOf(each) != ServiceState::Down;
         const int minimum = each.isFinished || isTextOnly || each.expectation.isOptional ? 0
                             : each.expectation.minimum > 0 ? each.expectation.minimum
                                                            : std::max(each.inTraffic, 1);
+        if (!each.registry.root().isEmpty())
+            rooted += each.registry.layout();
         for (const QStringList names = namesOf(each.id()); const QString &name : names) {
             if (!name.isEmpty())
                 minimums[{name, each.registry.layout()}][{each.registry.root(), each.nameSpace}] +=
@@ -226,11 +231,10 @@ QByteArray ExpectationsFile::describe(QList<ServiceCounts> services,
     }
     QByteArrayList lines;
     for (const auto &[service, places] : minimums) {
-        const bool hasOneRoot = places.begin()->first.first == places.rbegin()->first.first;
         for (const auto &[place, minimum] : places) {
             Json::Fields fields{{u"name"_s, Json::quoted(service.first)},
                                 {u"layout"_s, Json::quoted(service.second)}};
-            if (!hasOneRoot)
+            if (rooted.contains(service.second))
                 fields.append({u"root"_s, Json::quoted(place.first)});
 
             fields.append({u"namespace"_s, Json::quoted(place.second)});

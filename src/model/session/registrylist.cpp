@@ -95,7 +95,8 @@ RegistryList::RegistryList(const ConnectionString &connection, LiveCluster &live
         m_searchError.reset();
         m_found = found;
         m_notes = detectionNotes(found);
-        m_gaps = detectionNotes({.isPartial = found.isPartial, .hasMore = found.hasMore});
+        m_gaps = detectionNotes(
+            {.isPartial = found.isPartial, .hasMore = found.hasMore, .refusal = found.refusal});
         searched(found.registries);
     });
     connect(&live, &LiveCluster::detectionFailed, this, [this](const Error &error) {
@@ -385,6 +386,12 @@ QList<RegistryId> RegistryList::joinable() const
     return all;
 }
 
+std::optional<Error> RegistryList::refusal() const
+{
+    return m_searchError && m_onlyStore != Api::V2 ? Detection::refusalIn(*m_searchError)
+                                                   : m_found.refusal;
+}
+
 QStringList RegistryList::limits() const
 {
     const bool isPartial = std::any_of(m_statuses.cbegin(), m_statuses.cend(),
@@ -418,7 +425,9 @@ QStringList RegistryList::errors() const
             errors += tr("The file of the layout %1 is faulty, so its services may be missing.")
                           .arg(plainLine(fault.names.constFirst()));
     }
-    if (m_searchError)
+    if (m_searchError && refusal())
+        errors.append(unreadStoreText(*m_searchError));
+    else if (m_searchError)
         errors.append(tr("The search for registries failed, so some may be missing. %1")
                           .arg(m_searchError->message()));
     for (auto each = m_statuses.cbegin(); each != m_statuses.cend(); ++each) {

@@ -205,14 +205,14 @@ private:
 
     void readExport(QByteArrayView json, const Object &object)
     {
-        // After the first five come those of list --layout all, lookup --count and watch.
-        static const QByteArrayList known{"layout", "root",  "key",    "ttl",    "document",
-                                          "name",   "url",   "state",  "times",  "namespace",
-                                          "time",   "event", "before", "awayMs", "permanent"};
+        // After the first six come those of list --layout all, lookup --count and watch.
+        static const QByteArrayList known{
+            "layout", "root",  "api",       "key",  "ttl",   "document", "name",   "url",
+            "state",  "times", "namespace", "time", "event", "before",   "awayMs", "permanent"};
         for (const auto &field : object.fields) {
             if (!known.contains(field.first)) {
                 return fail(json,
-                            tr("unknown field %1; expected layout, root, key, ttl or document")
+                            tr("unknown field %1; expected layout, root, api, key, ttl or document")
                                 .arg(QString::fromUtf8(field.first)));
             }
         }
@@ -230,6 +230,12 @@ private:
             return fail(json, tr("key is not valid Unicode"));
         if (record.document.isEmpty())
             return fail(json, tr("the field document is missing"));
+        if (object.has("api")) {
+            const QString api = object.text("api");
+            if (api != "v2"_L1 && api != "v3"_L1)
+                return fail(json, tr("api must be v2 or v3"));
+            record.api = api == "v2"_L1 ? Api::V2 : Api::V3;
+        }
         if (object.has("ttl") && !record.neverExpires) {
             const auto ttl = parseDuration(object.text("ttl"), {.name = u"ttl"_s, .min = 1s});
             if (!ttl)

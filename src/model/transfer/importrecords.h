@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "base/api.h"
 #include "base/result.h"
 
 #include <QByteArray>
@@ -30,6 +31,7 @@ struct ImportRecord
     std::optional<std::chrono::milliseconds> ttl{};
     QString layout{}; ///< empty: the file does not say
     QString root{};
+    std::optional<Api> api{}; ///< the store that had it; no value: the file does not say
     QString key{};
     QByteArray document{}; ///< compact JSON; in a dump, the value
 
