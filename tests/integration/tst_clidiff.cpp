@@ -34,6 +34,7 @@ private Q_SLOTS:
     void comparesRevisions();
     void writesNothing();
     void comparesWithARecordedMoment();
+    void findsAReplacedInstanceAfterAnImport();
 
 private:
     /// The words REFERENCE and PLAIN stand for the clusters' connection strings.
@@ -124,6 +125,22 @@ void TestCliDiff::comparesTwoClusters()
     qunsetenv("ETCD_REGISTRY_PASSWORD");
     QVERIFY2(status == 0, said());
     QVERIFY2(m_output.startsWith("A: prod\n") && m_output.contains("IDs are included"), m_output);
+}
+
+void TestCliDiff::findsAReplacedInstanceAfterAnImport()
+{
+    EtcdCluster source, copy;
+    QVERIFY(source.start() && copy.start());
+    const QString a = source.connectionString(), b = copy.connectionString();
+    for (const char *words : {"web -p 1", "web -p 2", "cart -p 3"})
+        QCOMPARE(run(u"-e %1 join %2 -h 192.0.2.1 --no-ttl"_s.arg(a, QLatin1StringView(words))), 0);
+    QCOMPARE(run(u"-e %1 export"_s.arg(a)), 0);
+    QVERIFY2(run(u"-e %1 import - --write-only"_s.arg(b), QByteArray(m_output)) == 0, said());
+    QVERIFY2(run(u"diff %1 %2"_s.arg(a, b)) == 0, said());
+    QCOMPARE(run(u"-e %1 leave cart --yes"_s.arg(a)), 0);
+    QCOMPARE(run(u"-e %1 join cart -p 3 -h 192.0.2.2 --no-ttl"_s.arg(a)), 0);
+    QCOMPARE(run(u"diff %1 %2 --output names"_s.arg(a, b)), 1);
+    QCOMPARE(m_output, "cart\n");
 }
 
 void TestCliDiff::comparesTwoNameSpaces()

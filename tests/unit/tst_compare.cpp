@@ -22,6 +22,7 @@ private Q_SLOTS:
     void findsDifferences_data();
     void findsDifferences();
     void includesAddressesInOnePlace();
+    void includesAddressesThatAreMostlyShared();
     void matchesNameSpaces();
     void leavesOutSiblingsThatNoFileHas();
     void neverCallsAnIncompleteSideEqual();
@@ -181,6 +182,20 @@ void TestCompare::includesAddressesInOnePlace()
              QStringList{u"No instance has the ignored field verison. Check its name."_s});
     QCOMPARE(brief(compare(a, cluster(u"b"_s, after), {.includesAddresses = true})),
              brief(comparison));
+}
+
+void TestCompare::includesAddressesThatAreMostlyShared()
+{
+    const auto side = [](const QByteArray &id, int cart, int web = 1) {
+        return cluster(QString::fromLatin1(id),
+                       native(u"web"_s, web) + native(u"cart"_s, cart)
+                           + other("go-zero", "db.rpc/" + id, R"("10.0.0.9:1")"));
+    };
+    QCOMPARE(brief(compare(side("1", 2), side("2", 3))),
+             u"cart: instances [http://10.0.0.2:8002; http://10.0.0.3:8003]"_s);
+    QVERIFY(compare(side("1", 2), side("2", 2)).isEqual());
+    QVERIFY(compare(side("1", 2), side("2", 3, 4)).isEqual());
+    QVERIFY(compare(side("1", 2), side("2", 3), {.includesAddresses = false}).isEqual());
 }
 
 void TestCompare::matchesNameSpaces()

@@ -204,7 +204,7 @@ void CompareWindow::showNothing(const QString &title, const QString &hint)
 void CompareWindow::showComparison(const Comparison &comparison)
 {
     m_comparison = comparison;
-    m_ignoresAddresses->setChecked(!comparison.includesAddresses);
+    m_ignoresAddresses->setChecked(!comparison.comparesAddresses());
     m_summary->setText(headlineText(comparison));
     m_summary->setSign(comparison.isEqual()      ? InstanceState::Alive
                        : comparison.isComplete() ? InstanceState::Late

@@ -52,8 +52,6 @@ public:
 
     Comparison compare(const CompareOptions &options)
     {
-        m_result.includesAddresses =
-            options.includesAddresses.value_or(isSamePlace(m_sides[0], m_sides[1]));
         for (const size_t side : {0U, 1U}) {
             if (!m_sides[1 - side].hasSiblings)
                 dropSiblings(side);
@@ -61,6 +59,10 @@ public:
                 explainFile(side);
             group(side);
         }
+        m_result.includesAddresses =
+            options.includesAddresses.value_or(isSamePlace(m_sides[0], m_sides[1]));
+        m_result.sharesAddresses =
+            !options.includesAddresses && !m_result.includesAddresses && sharesMostAddresses();
         std::vector<const Service *> services;
         for (const auto &[key, service] : m_services)
             services.push_back(&service);
@@ -72,8 +74,7 @@ public:
             [&](qsizetype index) {
                 const Service &service = *services[size_t(index)];
                 results[size_t(index)] =
-                    compareService(service.id, service.instances, m_result.includesAddresses,
-                                   options.ignoredFields);
+                    compareService(service.id, service.instances, m_result, options.ignoredFields);
             },
             count / batches + 1);
         for (ServiceDifference &each : results) {
@@ -162,6 +163,26 @@ private:
             }
             service->instances[side].append(each);
         }
+    }
+
+    /// Among the services that both sides have, as after a copy of one cluster to the other.
+    bool sharesMostAddresses() const
+    {
+        qsizetype shared = 0;
+        PerSide<qsizetype> total{};
+        for (const auto &[key, service] : m_services) {
+            if (service.instances[0].isEmpty() || service.instances[1].isEmpty())
+                continue;
+            PerSide<QSet<QString>> urls;
+            for (const size_t side : {0U, 1U}) {
+                for (const PackedInstancePtr &each : service.instances[side])
+                    urls[side] += each->url();
+                urls[side].remove({});
+                total[side] += urls[side].size();
+            }
+            shared += urls[0].intersect(urls[1]).size();
+        }
+        return 2 * shared > std::max(total[0], total[1]);
     }
 
     bool hasField(const QString &path) const

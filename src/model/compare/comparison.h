@@ -42,7 +42,7 @@ struct ServiceDifference
     PerSide<QMap<QString, int>> versions{}; ///< of the instances that have one
     bool versionsDiffer = false;
     QList<FieldDifference> fields{};       ///< without addresses and IDs; the version first
-    QList<InstanceDifference> instances{}; ///< empty if addresses and IDs are ignored
+    QList<InstanceDifference> instances{}; ///< empty if addresses are ignored
 
     /// Whether it differs only as scaling and restarts make it: in count, addresses and IDs.
     bool isRoutine() const { return count[0] > 0 && count[1] > 0 && fields.isEmpty(); }
@@ -58,7 +58,8 @@ struct ServiceDifference
 
 struct CompareOptions
 {
-    /// No value: only if both sides are the same place, see isSamePlace().
+    /// No value: only if both sides are the same place, see isSamePlace(). See also
+    /// Comparison::sharesAddresses.
     std::optional<bool> includesAddresses{};
     QStringList ignoredFields{}; ///< dotted paths
 };
@@ -69,10 +70,13 @@ struct Comparison
     PerSide<QString> titles{};
     PerSide<QStringList> gaps{}; ///< see CompareSide
     QStringList notes{};
-    bool includesAddresses = false;
+    bool includesAddresses = false; ///< and IDs
+    /// Addresses count without IDs, because the sides share most of them and no option was set.
+    bool sharesAddresses = false;
     QList<ServiceDifference> services{}; ///< those that differ, by layout, namespace and name
     int equalServices = 0;
 
+    bool comparesAddresses() const { return includesAddresses || sharesAddresses; }
     bool isComplete() const { return gaps[0].isEmpty() && gaps[1].isEmpty(); }
     bool isEqual() const { return isComplete() && services.isEmpty(); }
 };

@@ -191,6 +191,9 @@ QString headlineText(const Comparison &comparison)
 
 QString addressRuleText(const Comparison &comparison)
 {
+    if (comparison.sharesAddresses)
+        return ComparisonText::tr(
+            "Addresses are included, because the sides share most of them. IDs are ignored.");
     return comparison.includesAddresses ? ComparisonText::tr("Addresses and IDs are included.")
                                         : ComparisonText::tr("Addresses and IDs are ignored.");
 }
@@ -296,7 +299,7 @@ QByteArray jsonOf(const Comparison &comparison)
         Json::object({{u"a"_s, sideOf(0)},
                       {u"b"_s, sideOf(1)},
                       {u"complete"_s, boolean(comparison.isComplete())},
-                      {u"includesAddresses"_s, boolean(comparison.includesAddresses)},
+                      {u"includesAddresses"_s, boolean(comparison.comparesAddresses())},
                       {u"notes"_s, ComparisonText::array(comparison.notes)},
                       {u"equalServices"_s, QByteArray::number(comparison.equalServices)},
                       {u"services"_s, ComparisonText::array(services)}});

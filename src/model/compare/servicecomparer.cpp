@@ -41,14 +41,16 @@ public:
         }
     }
 
-    ServiceDifference compare(bool includesAddresses)
+    ServiceDifference compare(const Comparison &whole)
     {
         if (m_result.count[0] > 0 && m_result.count[1] > 0) {
             const std::vector<int> varying = compareFields();
-            if (!includesAddresses && m_result.isEqual() && varying.size() > 1)
+            if (!whole.includesAddresses && m_result.isEqual() && varying.size() > 1)
                 compareCombinations(varying);
+            if (whole.sharesAddresses)
+                compareAddresses();
         }
-        if (includesAddresses)
+        if (whole.includesAddresses)
             compareInstances();
         return m_result;
     }
@@ -154,6 +156,8 @@ private:
         return changes;
     }
 
+    static QStringView urlOf(size_t, const Instance &instance) { return instance.url; }
+
     /// Calls `paired` for the unpaired members that have the same label, unless that is empty.
     template <typename Label, typename Paired>
     void pairBy(Label labelOf, Paired paired)
@@ -194,17 +198,27 @@ private:
         };
         pairBy(ownKey, [](InstanceDifference &) {});
         // After a restart, many frameworks register the same address under a new key.
-        pairBy([](size_t, const Instance &instance) { return QStringView(instance.url); },
-               [&ownKey](InstanceDifference &difference) {
-                   const auto keyOf = [&](size_t side) {
-                       return Json::quoted(ownKey(side, *difference.instance[side]).toString());
-                   };
-                   if (keyOf(0) != keyOf(1))
-                       difference.fields.prepend({u"(key)"_s, keyOf(0), keyOf(1)});
-               });
+        pairBy(urlOf, [&ownKey](InstanceDifference &difference) {
+            const auto keyOf = [&](size_t side) {
+                return Json::quoted(ownKey(side, *difference.instance[side]).toString());
+            };
+            if (keyOf(0) != keyOf(1))
+                difference.fields.prepend({u"(key)"_s, keyOf(0), keyOf(1)});
+        });
+        addUnpaired(true);
+    }
+
+    void compareAddresses()
+    {
+        pairBy(urlOf, [](InstanceDifference &difference) { difference.fields.clear(); });
+        addUnpaired(false);
+    }
+
+    void addUnpaired(bool evenWithoutUrl)
+    {
         for (const size_t side : {0U, 1U}) {
             for (const Member &member : m_members[side]) {
-                if (!member.isPaired)
+                if (!member.isPaired && (evenWithoutUrl || !member.instance->url.isEmpty()))
                     m_result.instances.emplace_back().instance[side] = member.instance;
             }
         }
@@ -218,9 +232,9 @@ private:
 } // namespace
 
 ServiceDifference compareService(const ServiceId &id, const PerSide<PackedInstances> &instances,
-                                 bool includesAddresses, const QStringList &ignoredFields)
+                                 const Comparison &whole, const QStringList &ignoredFields)
 {
-    return ServiceComparer(id, instances, ignoredFields).compare(includesAddresses);
+    return ServiceComparer(id, instances, ignoredFields).compare(whole);
 }
 
 } // namespace EtcdRegistry

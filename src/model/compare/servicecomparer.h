@@ -5,8 +5,9 @@
 
 namespace EtcdRegistry {
 
-/// Compares the instances that the two sides have of one service. Pure; any thread.
+/// Compares the instances that the two sides have of one service. `whole` says whether addresses
+/// count. Pure; any thread.
 ServiceDifference compareService(const ServiceId &id, const PerSide<PackedInstances> &instances,
-                                 bool includesAddresses, const QStringList &ignoredFields);
+                                 const Comparison &whole, const QStringList &ignoredFields);
 
 } // namespace EtcdRegistry
