@@ -24,6 +24,7 @@ private Q_SLOTS:
     void dnsNames();
     void findsTheOnlyStore();
     void nestedFields();
+    void goMicroNameWithSlash();
     void seata();
     void dolphinScheduler();
 
@@ -142,6 +143,36 @@ void TestCliLayouts::nestedFields()
     QVERIFY2(join.cli.output.contains(R"("metadata":{"weight":"5"})"), join.cli.output);
     QCOMPARE(join.end(SIGTERM), 0);
     QCOMPARE(join.cli.error, QByteArray());
+}
+
+void TestCliLayouts::goMicroNameWithSlash()
+{
+    const QString prefix = u"/micro/registry/shop-orders/"_s;
+    QVERIFY(m_etcd.put(
+        Api::V3, prefix + "shop-orders-1"_L1,
+        R"({"name":"shop/orders","nodes":[{"id":"shop/orders-1","address":"127.7.0.1:81"}]})",
+        3600));
+    QVERIFY(m_etcd.put(
+        Api::V3, prefix + "shop-orders-2"_L1,
+        R"({"name":"shop-orders","nodes":[{"id":"shop-orders-2","address":"127.7.0.2:82"}]})",
+        3600));
+    for (const QString &layout : {u"go-micro "_s, u"all "_s}) {
+        for (const QString &command : {u"lookup "_s, u"list --json "_s}) {
+            const QByteArray slash = output(layout + command + "shop/orders"_L1);
+            const QByteArray dash = output(layout + command + "shop-orders"_L1);
+            QVERIFY2(slash.contains("127.7.0.1") && !slash.contains("127.7.0.2"), slash);
+            QVERIFY2(dash.contains("127.7.0.2") && !dash.contains("127.7.0.1"), dash);
+        }
+        QCOMPARE(Cli(arguments(layout + "status shop/orders"_L1)).run().status(), 0);
+    }
+    Cli join(arguments(u"go-micro join shop/orders -h 127.7.0.3 -p 83 --write-only"_s));
+    QVERIFY2(join.run().status() == 0, join.error);
+    const QByteArray exported = output(u"go-micro export"_s);
+    QCOMPARE(exported.count(prefix.toUtf8()), 3);
+    QCOMPARE(exported.count(R"({"name":"shop/orders",)"), 2);
+    QCOMPARE(Cli(arguments(u"go-micro leave shop/orders --yes"_s)).run().status(), 0);
+    QVERIFY(!m_etcd.get(Api::V3, prefix + "shop-orders-1"_L1));
+    QVERIFY(m_etcd.get(Api::V3, prefix + "shop-orders-2"_L1));
 }
 
 void TestCliLayouts::seata()

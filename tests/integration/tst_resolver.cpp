@@ -109,6 +109,7 @@ private Q_SLOTS:
         for (const char *layout :
              {"native", "kratos", "go-micro", "go-zero", "kitex", "hertz", "etcd-naming"})
             QTest::newRow(layout) << "?api=v3&layout="_L1 + QLatin1StringView(layout) << u"web"_s;
+        QTest::newRow("go-micro, slash") << u"?layout=go-micro"_s << u"shop/orders"_s;
         QTest::newRow("skydns") << u"?layout=skydns"_s << u"web.example.org"_s;
     }
     void agreesWithLookup()

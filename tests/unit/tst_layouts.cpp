@@ -95,7 +95,7 @@ void TestLayouts::reads_data()
         R"([{"id":"greeter-8c6f","address":"10.0.0.5:41211","metadata":{"protocol":"grpc"}}]})",
         "|greeter", "grpc://10.0.0.5:41211");
     row("go-micro", "/micro/registry/a-b/a-b-1",
-        R"({"name":"a/b","nodes":[{"id":"a/b-1","address":"[::1]:80"}]})", "|a-b", "[::1]:80");
+        R"({"name":"a/b","nodes":[{"id":"a/b-1","address":"[::1]:80"}]})", "|a/b", "[::1]:80");
     row("kitex", "kitex/registry-etcd/echo/10.0.0.5:8888",
         R"({"network":"tcp","address":"10.0.0.5:8888","weight":10,"tags":{"env":"prod"}})", "|echo",
         "tcp://10.0.0.5:8888");

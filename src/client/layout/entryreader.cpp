@@ -229,8 +229,17 @@ QString EntryReader::service() const
 {
     if (m_about.dns)
         return dnsNameOf(m_key, m_about.dns->instanceLabel, text(m_about.dns->strip).toInt());
-    return m_services.isEmpty() ? text({.part = m_about.key.indexOf(u"service")})
-                                : m_services.join(serviceSeparator);
+    if (!m_services.isEmpty())
+        return m_services.join(serviceSeparator);
+    const qsizetype part = m_about.key.indexOf(u"service");
+    // Only the document shows which dashes stand for slashes.
+    for (qsizetype i = 0; part >= 0 && m_about.key.isDashed(part) && i < m_found.size(); ++i) {
+        if (m_about.fields[i].samePart != part)
+            continue;
+        if (QString name = text({.field = i}); saysTheSame(m_parts[part], name))
+            return name;
+    }
+    return text({.part = part});
 }
 
 QStringView EntryReader::nameSpace() const

@@ -39,6 +39,7 @@ Result<KeyPattern> KeyPattern::parse(const QString &whole, Qt::CaseSensitivity s
                                             {u"uuid"_s, Kind::Uuid},
                                             {u"address"_s, Kind::Address},
                                             {u"encoded"_s, Kind::Encoded},
+                                            {u"dashed"_s, Kind::Dashed},
                                             {u"domain"_s, Kind::Domain}};
     static const QRegularExpression part(u"\\{([a-z]+)(\\*?)(?::([a-z]+))?\\}"_s);
     const auto fail = [&](const QString &why) {
@@ -51,8 +52,8 @@ Result<KeyPattern> KeyPattern::parse(const QString &whole, Qt::CaseSensitivity s
     for (auto match = part.match(pattern); match.hasMatch(); match = part.match(pattern, end)) {
         const auto kind = kinds.constFind(match.captured(3));
         if (kind == kinds.cend())
-            return fail(KeyPatternText::tr(
-                "%1: the kind of a part must be number, hex, uuid, address, encoded or domain"));
+            return fail(KeyPatternText::tr("%1: the kind of a part must be number, hex, uuid, "
+                                           "address, encoded, dashed or domain"));
         const QString before = pattern.sliced(end, match.capturedStart() - end);
         if (before.isEmpty() && !result.m_parts.isEmpty()
             && !(result.m_parts.constLast().isMany && match.capturedEnd() == pattern.size()))
@@ -104,6 +105,7 @@ bool KeyPattern::fits(const Part &part, QStringView value)
     }
     case Kind::Any:
     case Kind::Encoded:
+    case Kind::Dashed:
     case Kind::Domain:
         return true;
     }
@@ -185,6 +187,7 @@ QString KeyPattern::make(const Values &values) const
         if (value.isEmpty())
             return key;
         key += part.kind == Kind::Encoded  ? QString::fromLatin1(QUrl::toPercentEncoding(value))
+               : part.kind == Kind::Dashed ? QString(value).replace(u'/', u'-')
                : part.kind == Kind::Domain ? reversed(value, u'.', u'/')
                                            : value;
     }
@@ -206,7 +209,9 @@ int KeyPattern::strictness() const
     };
     int strictness = isWord(m_behind);
     for (const Part &part : m_parts) // any segments may be a domain
-        strictness += isWord(part.before) + (part.kind != Kind::Any && part.kind != Kind::Domain);
+        strictness +=
+            isWord(part.before)
+            + (part.kind != Kind::Any && part.kind != Kind::Dashed && part.kind != Kind::Domain);
     return strictness;
 }
 

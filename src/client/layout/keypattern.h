@@ -20,6 +20,7 @@ namespace EtcdRegistry {
 ///   uuid     a UUID, whose dashes are no separators
 ///   address  ends with a colon and a port
 ///   encoded  percent-encoded
+///   dashed   has a dash for each slash
 ///   domain   the segments of a DNS name, the last label first
 ///
 /// A last part needs no separator after one with a star: it is then the final digits, dots and
@@ -30,7 +31,7 @@ namespace EtcdRegistry {
 class KeyPattern
 {
 public:
-    enum class Kind { Any, Number, Hex, Uuid, Address, Encoded, Domain };
+    enum class Kind { Any, Number, Hex, Uuid, Address, Encoded, Dashed, Domain };
     using Parts = QVarLengthArray<QStringView, 8>; ///< as they stand in the key, see indexOf()
 
     /// The error says what is wrong with the pattern. `sensitivity` applies to its fixed text.
@@ -41,6 +42,7 @@ public:
     qsizetype indexOf(QStringView name) const;         ///< -1: there is no such part
     const QString &suffix() const { return m_behind; } ///< the fixed text after the last part
     QString shape() const;                             ///< the pattern with * for each part
+    bool isDashed(qsizetype part) const { return m_parts[part].kind == Kind::Dashed; }
     /// Splits a key; false if it has another shape.
     bool match(QStringView key, Parts &parts) const;
     /// A part of a key as people write it.
