@@ -146,6 +146,7 @@ etcd_registry_library(client
         layout/snapshot.h
         layout/succession.cpp layout/succession.h
         layout/titledlayout.cpp layout/titledlayout.h
+        layout/trafficrules.cpp layout/trafficrules.h
         layout/usability.cpp layout/usability.h
         layout/valuerules.cpp layout/valuerules.h
         layout/weightedchoice.cpp layout/weightedchoice.h

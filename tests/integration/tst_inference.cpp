@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "cli.h"
 #include "etcdcluster.h"
+#include "files.h"
 #include "isolatedtest.h"
 #include "layout/layouts.h"
+#include "model/base/savefile.h"
 #include "model/session/session.h"
 #include "rawkeys.h"
 #include "testmain.h"
@@ -103,6 +105,73 @@ private Q_SLOTS:
         expected.sort();
         QCOMPARE(listed().join(u','), expected.join(u','));
         QVERIFY2(!m_cli->output.contains("inferred"), m_cli->output);
+    }
+
+    void readsWhetherAnInstanceTakesTraffic()
+    {
+        const QByteArrayList down{R"("status":"DOWN")",
+                                  R"("Status":"Draining")",
+                                  R"("state":"OUT_OF_SERVICE")",
+                                  R"("state":"oFFline")",
+                                  R"("health":"unhealthy")",
+                                  R"("status":"maintenance")",
+                                  R"("healthy":false)",
+                                  R"("Enabled":false)",
+                                  R"("isReady":false)",
+                                  R"("draining":true)",
+                                  R"("metadata":{"a":1,"status":"down"})",
+                                  R"("meta":{"draining":"true"})",
+                                  R"("health":{"status":"DOWN"})",
+                                  R"("status":{"ready":false})"};
+        const QByteArrayList up{R"("zone":"down")",
+                                R"("status":"UP")",
+                                R"("status":"")",
+                                R"("status":null)",
+                                R"("status":0)",
+                                R"("state":"CA")",
+                                R"("status":"downloading")",
+                                R"("healthy":true)",
+                                R"("draining":false)",
+                                R"("active":0)",
+                                R"("tls":{"enabled":false})",
+                                R"("health":{"enabled":false})",
+                                R"("health":"disabled")",
+                                R"("health":{"db":{"status":"DOWN"}})",
+                                R"("tags":["down"])"};
+        int port = 1000;
+        for (const QByteArray &field : down + up) {
+            ++port;
+            QVERIFY(put(u"/myco/svc/%1/%2"_s.arg(up.contains(field) ? u"web" : u"api").arg(port),
+                        R"({"host":"127.7.0.1","port":PORT,FIELD})"_ba
+                            .replace("PORT", QByteArray::number(port))
+                            .replace("FIELD", field)));
+        }
+        const auto check = [&] {
+            QVERIFY2(run(u"lookup api"_s).status() == 1, m_cli->output);
+            QCOMPARE(run(u"wait api --for 0"_s).status(), 1);
+            QCOMPARE(run(u"status api"_s).status(), 1);
+            QCOMPARE(run(u"wait web --for 0 --min %1"_s.arg(up.size())).status(), 0);
+            QCOMPARE(run(u"status web"_s).status(), 0);
+        };
+        check();
+
+        // A sample has only some of these keys, so the saved layout is tried on fewer.
+        for (; port > 1000; --port) {
+            if (port > 1003 && port != 1011 && port <= 1000 + down.size())
+                QVERIFY(m_etcd->remove(Api::V3, u"/myco/svc/api/%1"_s.arg(port)));
+        }
+        const QByteArray file = run(u"detect /myco/ --print"_s).output;
+        QVERIFY2(file.contains(R"("drained")") && file.contains("/metadata/status")
+                     && !file.contains("/labels"),
+                 file);
+        QCOMPARE(run(u"detect /myco/ --save myco --writable"_s).status(), 0);
+        check();
+        QCOMPARE(run(u"join added -h 127.7.0.2 -p 81 --layout myco --write-only"_s).status(), 0);
+        QCOMPARE(run(u"lookup added"_s).status(), 0);
+
+        const QString path = userLayoutFolder() + "/myco.json"_L1;
+        QCOMPARE(saveFile(path, bytesInFile(path).replace(R"("down")", R"("gone")")), QString());
+        QCOMPARE(run(u"wait api --for 0 --min 2"_s).status(), 0);
     }
 
     void isReadOnlyUntilSaved()

@@ -58,6 +58,42 @@ Json::Field portBeside(const QString &path, const Json::Fields &fields)
     return port;
 }
 
+/// The address that the fields advertise to clients, completed from `found`; else `found`.
+FoundAddress advertisedOr(const FoundAddress &found, const Json::Fields &fields)
+{
+    static const QRegularExpression name(
+        uR"(/(?:(?:g?rpc|http|service)[-_]?)?advertised?[-_./]?(?:(?:client|g?rpc|http)[-_]?)?)"
+        uR"((?:(port)|(addr|address|addresse|host|host_?name|ip|ur[li]|endpoint|listener))?s?(?:/0)?$)"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    FoundAddress address;
+    Json::Field port;
+    for (const Json::Field &field : fields) {
+        const QRegularExpressionMatch match = name.match(field.name);
+        if (!match.hasMatch())
+            continue;
+        const FoundAddress each = parsedAddress(Json::text(field.value));
+        // A field that is only called "advertise" may be a switch.
+        const bool isHost =
+            match.hasCaptured(2) || each.text != each.host || each.host.contains(u'.');
+        if (match.hasCaptured(1) && Json::text(field.value).toUShort() > 0)
+            port = field;
+        else if (isHost && address.text.isEmpty() && !each.host.isEmpty()
+                 && each.host != "0.0.0.0"_L1 && each.host != "[::]"_L1)
+            address = {each.text, each.host, each.port, field.name};
+    }
+    if (address.text.isEmpty())
+        return found;
+    if (!address.port.isEmpty() || address.text.contains("://"_L1))
+        return address;
+    if (port.name.isEmpty())
+        port = {found.portField.isEmpty() ? found.hostField : found.portField,
+                found.port.toLatin1()};
+    const FoundAddress whole = withFoundPort(address, Json::text(port.value));
+    const qsizetype scheme = found.text.indexOf("://"_L1);
+    return {found.text.first(scheme < 0 ? 0 : scheme + 3) + whole.text, whole.host, whole.port,
+            address.hostField, whole.port.isEmpty() ? QString() : port.name};
+}
+
 Json::Fields leavesOf(const QByteArray &json, bool wantsAll)
 {
     const qsizetype maxFields = wantsAll ? 2000 : 200;
@@ -206,7 +242,7 @@ FoundAddress findAddress(QStringView key, const QByteArray &value)
             hasIpHost(each) && !each.port.isEmpty())
             found = {each.text, each.host, each.port, fields.at(i).name};
     }
-    return found;
+    return advertisedOr(found, fields);
 }
 
 } // namespace EtcdRegistry

@@ -33,8 +33,8 @@ Json::Fields leafFields(const QByteArray &json);
 /// The same for a user to choose from: with every element of an array, and named by JSON pointers.
 Json::Fields allLeafFields(const QByteArray &json);
 
-/// Looks in the fields with the usual names, in a plain value and in the key. An address with a
-/// port wins.
+/// Looks in the fields with the usual names, in a plain value and in the key. An advertised
+/// address wins, and then one with a port.
 FoundAddress findAddress(QStringView key, const QByteArray &value);
 
 } // namespace EtcdRegistry

@@ -145,15 +145,15 @@ EntryReader::EntryReader(const LayoutDescription &about, QStringView key, const 
     m_isMalformed =
         !Json::forEachField(m_json, [this](QByteArrayView literal, QByteArrayView each) {
             const FieldName name(literal, m_about.sensitivity());
-            bool isDeclared = false;
+            FieldIndexes declared;
             for (qsizetype i = 0; i < m_found.size(); ++i) {
                 if (name.is(m_about.fields[i].path.first())) {
-                    isDeclared = true;
+                    declared += i;
                     m_found[i] = {};
-                    readField(i, 1, each);
                 }
             }
-            m_hasForeignFields |= !isDeclared;
+            readFields(declared, 1, each);
+            m_hasForeignFields |= declared.isEmpty();
             if (m_about.needsScalars && (each.startsWith('[') || each.startsWith('{')))
                 m_nonScalarField = literal;
         });
@@ -161,35 +161,55 @@ EntryReader::EntryReader(const LayoutDescription &about, QStringView key, const 
     m_services.removeDuplicates();
 }
 
-/// Follows the field's path from `depth` on. Every occurrence must have the right type: Go's
-/// decoder fails on a wrong one even if a later one replaces it.
-void EntryReader::readField(qsizetype field, qsizetype depth, QByteArrayView value)
+/// Every occurrence must have the right type: Go's decoder fails on a wrong one even if a later one
+/// replaces it.
+void EntryReader::takeField(qsizetype field, QByteArrayView value)
 {
-    const LayoutDescription::Field &declared = m_about.fields[field];
-    if (depth == declared.path.size()) {
-        m_found[field] = value;
-        if (!isNull(value) && !isOf(declared.type, value))
-            m_mistyped = field;
-        if (field == m_about.servicesField) {
-            const QString name = text({.field = field});
-            if (!name.isEmpty()
-                && (m_about.internalPrefix.isEmpty() || !name.startsWith(m_about.internalPrefix)))
-                m_services += name;
-        }
-        return;
+    m_found[field] = value;
+    if (!isNull(value) && !isOf(m_about.fields[field].type, value))
+        m_mistyped = field;
+    if (field == m_about.servicesField) {
+        const QString name = text({.field = field});
+        if (!name.isEmpty()
+            && (m_about.internalPrefix.isEmpty() || !name.startsWith(m_about.internalPrefix)))
+            m_services += name;
     }
-    const QByteArray &step = declared.path[depth];
+}
+
+/// Follows the fields' paths from `depth` on, all in one pass over the value.
+void EntryReader::readFields(const FieldIndexes &fields, qsizetype depth, QByteArrayView value)
+{
+    FieldIndexes deeper;
+    for (const qsizetype field : fields) {
+        if (depth == m_about.fields[field].path.size())
+            takeField(field, value);
+        else
+            deeper += field;
+    }
+    if (deeper.isEmpty())
+        return;
+    const auto descend = [&](QByteArrayView inner, const auto &isStep) {
+        FieldIndexes matching;
+        for (const qsizetype field : std::as_const(deeper)) {
+            if (isStep(m_about.fields[field].path[depth]))
+                matching += field;
+        }
+        readFields(matching, depth + 1, inner);
+    };
     if (value.startsWith('[')) {
-        int index = step.toInt();
+        int index = 0;
         Json::forEachElement(value, [&](QByteArrayView element) {
-            if (index-- == 0 || step == R"("*")")
-                readField(field, depth + 1, element);
+            descend(element, [index](const QByteArray &step) {
+                return step.startsWith('"') ? step == R"("*")" : step.toInt() == index;
+            });
+            ++index;
         });
     } else if (value.startsWith('{')) {
-        const auto read = Json::forEachField(value, [&](QByteArrayView name, QByteArrayView each) {
-            if (FieldName(name, m_about.sensitivity()).is(step))
-                readField(field, depth + 1, each);
-        });
+        const auto read =
+            Json::forEachField(value, [&](QByteArrayView literal, QByteArrayView each) {
+                const FieldName name(literal, m_about.sensitivity());
+                descend(each, [&name](const QByteArray &step) { return name.is(step); });
+            });
         Q_UNUSED(read) // the value has been parsed already
     }
 }
@@ -397,7 +417,11 @@ QStringList EntryReader::reasons(const QList<LayoutDescription::Rule> &rules,
                                  const EntryReader *before) const
 {
     const auto isMet = [this](const LayoutDescription::Rule::Condition &condition) {
-        return condition.values.contains(text({.field = condition.field})) != condition.isNegated;
+        const bool hasValue =
+            hasField(condition.field)
+                ? condition.values.contains(text({.field = condition.field}), condition.sensitivity)
+                : std::ranges::any_of(condition.values, &QString::isEmpty);
+        return hasValue != condition.isNegated;
     };
     const auto isPresent = [this](const QString &path) {
         return !isNull(Json::valueAt(m_json, path));

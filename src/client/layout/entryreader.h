@@ -51,8 +51,11 @@ public:
     std::optional<Fault> fault() const;
 
 private:
+    using FieldIndexes = QVarLengthArray<qsizetype, 48>;
+
     bool hasField(qsizetype field) const;
-    void readField(qsizetype field, qsizetype depth, QByteArrayView value);
+    void takeField(qsizetype field, QByteArrayView value);
+    void readFields(const FieldIndexes &fields, qsizetype depth, QByteArrayView value);
     QString homeMadeAddress() const;
     void describeAddress(Instance &instance) const;
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "layout/inferredlayout.h"
 
+#include "layout/trafficrules.h"
+
 #include <QMutex>
 
 #include <array>
@@ -69,7 +71,8 @@ const LayoutDescription *inferredLayout(const QString &name)
                             {u"title"_s, R"("Inferred")"},
                             {u"address"_s, R"("auto")"}};
     const Result<LayoutDescription> parsed = LayoutDescription::parse(
-        Json::object(head + layoutFieldsFor(whole.section(u'\n', 0, 0), whole.section(u'\n', 1))));
+        Json::object(head + layoutFieldsFor(whole.section(u'\n', 0, 0), whole.section(u'\n', 1))
+                     + usualTrafficRules()));
     if (!parsed)
         return nullptr;
     LayoutDescription &added = (*made)[name] = *parsed;

@@ -44,8 +44,8 @@ public:
         if (m_version > LayoutDescription::formatVersion)
             fail(version, tr("this file is from a newer release; upgrade the program"));
         // The key comes first, as others name its parts; then the fields, which sources may name.
-        for (const QString &name :
-             {u"anyCaseKey"_s, u"services"_s, u"key"_s, u"fields"_s, u"same"_s, u"ttl"_s}) {
+        for (const QString &name : {u"anyCase"_s, u"anyCaseKey"_s, u"services"_s, u"key"_s,
+                                    u"fields"_s, u"same"_s, u"ttl"_s}) {
             if (fields.contains(name))
                 take(name, fields.take(name));
         }
@@ -199,13 +199,13 @@ private:
         else if (name == "keyFields"_L1)
             readKeyFields(value);
         else if (name == "drained"_L1)
-            forEachItem(value, [&](QByteArrayView each) { to.drained += ruleIn(each); });
+            readTrafficRules(value, to.drained);
         else if (name == "failed"_L1)
-            forEachItem(value, [&](QByteArrayView each) { to.failed += ruleIn(each); });
+            readTrafficRules(value, to.failed);
         else if (name == "busy"_L1)
-            forEachItem(value, [&](QByteArrayView each) { to.busy += ruleIn(each); });
+            readTrafficRules(value, to.busy);
         else if (name == "stopped"_L1)
-            forEachItem(value, [&](QByteArrayView each) { to.stopped += ruleIn(each); });
+            readTrafficRules(value, to.stopped);
         else if (name == "maxLag"_L1)
             forEach(value, [&](auto at, const QString &, auto limit) {
                 to.maxLag.insert(pathIn(at), positiveInteger(limit));
@@ -398,6 +398,14 @@ private:
         else if (rule.conditions.isEmpty() && rule.reason.isEmpty())
             fail(object, tr("a rule without \"if\" or \"unless\" needs a \"reason\""));
         return rule;
+    }
+
+    void readTrafficRules(QByteArrayView list, QList<Rule> &rules)
+    {
+        forEachItem(list, [&](QByteArrayView each) {
+            for (Rule::Condition &condition : rules.emplaceBack(ruleIn(each)).conditions)
+                condition.sensitivity = m_result.sensitivity();
+        });
     }
 
     void readConditions(QByteArrayView object, bool isNegated, LayoutDescription::Rule &rule)

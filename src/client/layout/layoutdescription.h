@@ -67,6 +67,7 @@ struct LayoutDescription
             qsizetype field = -1;
             QStringList values; ///< the field has one of them; a missing field is empty
             bool isNegated = false;
+            Qt::CaseSensitivity sensitivity = Qt::CaseSensitive; ///< of the values
         };
         QList<Condition> conditions; ///< empty only if there is a reason
         QStringList present;         ///< dotted paths of fields that exist in exactly this spelling

@@ -43,7 +43,12 @@ QFuture<Result<KeySample>> readSample(Keyspace &store, QList<KeyItem> items, QOb
         QString typical;
         if (const auto inferred = inferRegistries(sample.entries, api); !inferred.isEmpty()) {
             sample.inferred = registryOf(inferred.first().claim, api);
-            typical = inferred.first().entries.first().key;
+            // New instances copy the sample's document, so it should be in traffic.
+            const QList<Entry> &own = inferred.first().entries;
+            const auto serving = std::ranges::find_if(own, [&](const Entry &each) {
+                return !layoutOf(sample.inferred).decode(each, api, {}).isDrained;
+            });
+            typical = (serving == own.end() ? own.first() : *serving).key;
         }
         std::ranges::stable_sort(sample.entries, {}, [&](const Entry &each) {
             const std::optional<Claim> claim = detectedClaim(each, api);

@@ -6,6 +6,7 @@
 #include "layout/inferredlayout.h"
 #include "layout/layouts.h"
 #include "layout/lockkeys.h"
+#include "layout/trafficrules.h"
 #include "model/base/savefile.h"
 #include "model/keys/writeform.h"
 
@@ -50,7 +51,12 @@ public:
         , m_found(findAddress(rootedKey(draft.sample.key, draft.api), draft.sample.value))
         , m_isAutomatic(draft.host == Source() && draft.port == Source())
     {
-        if (!Json::fields(draft.sample.value)) // the pairs in a text are not fields
+        QByteArrayList documents{draft.sample.value};
+        for (const Entry &each : draft.siblings)
+            documents += each.value;
+        if (Json::fields(draft.sample.value))
+            m_trafficRules = trafficRulesFor(documents);
+        else // the pairs in a text are not fields
             m_found.hostField = m_found.portField = QString();
         if (m_isAutomatic)
             pinFoundAddress();
@@ -84,7 +90,8 @@ public:
             fields.append({u"permanent"_s, "true"});
         if (!draft.noise.isEmpty())
             fields.append({u"noise"_s, noise()});
-        fields += layoutFieldsFor(patternOf(form.roles), m_roles.nameField) + form.fields;
+        fields += layoutFieldsFor(patternOf(form.roles), m_roles.nameField) + m_trafficRules
+                  + form.fields;
         return Json::indented(Json::object(fields)) + '\n';
     }
 
@@ -203,6 +210,7 @@ private:
     KeyRoles m_roles;
     FoundAddress m_found;
     const bool m_isAutomatic;
+    Json::Fields m_trafficRules;
     QString m_host;         ///< a source as in a layout file; may be empty
     QString m_port;         ///< likewise
     bool m_isWhole = false; ///< m_host has a port or a scheme

@@ -110,6 +110,9 @@ private:
             }
             return text;
         }
+        // A listen address may lend its port to an advertised host.
+        if (!path.isEmpty() && path == m_portField && text.endsWith(u':' + m_sample.port))
+            return text.chopped(m_sample.port.size()) + "{port}"_L1;
         if (!m_usualHost.isEmpty() && text.contains(m_usualHost))
             return text.replace(m_usualHost, u"{host}"_s);
         // A short ID, such as 1, may equal a weight by chance.
