@@ -469,6 +469,76 @@ private Q_SLOTS:
             QVERIFY2(i > 0 || run(u"detect %1/ --save myco"_s.arg(root)) == 0, m_text);
         }
     }
+
+    void aFieldRenamesNoService()
+    {
+        constexpr int count = 30;
+        for (int i = 0; i < count; ++i)
+            QVERIFY(put(
+                u"/corp/team-%1x/n1"_s.arg(i),
+                uR"({"serviceName":"Product %1","addr":"127.7.0.%1:80"})"_s.arg(i + 1).toUtf8()));
+        QCOMPARE(states().count("team-"_L1), count);
+        QCOMPARE(run(u"lookup team-7x"_s), 0);
+        QCOMPARE(run(u"wait team-7x --gone --for 0"_s), 1);
+    }
+
+    void aFieldTellsApartWhatASegmentMerges()
+    {
+        const auto value = [](const char *name) {
+            return R"({"service":"NAME","addr":"127.7.0.1:80"})"_ba.replace("NAME", name);
+        };
+        QVERIFY(put(u"/corp/eu/i-1"_s, value("web")) && put(u"/corp/eu/i-2"_s, value("mail")));
+        QVERIFY(put(u"/corp/us/i-1"_s, value("search")));
+        QCOMPARE(states(), u"mail healthy,search healthy,web healthy"_s);
+        QVERIFY(m_etcd->remove(Api::V3, u"/corp/eu/i-2"_s));
+        QCOMPARE(states(), u"mail down,search healthy,web healthy"_s);
+        QCOMPARE(run(u"history"_s), 0);
+        QVERIFY(RawKeys::compact(*m_etcd));
+        QCOMPARE(states(), u"mail down,search healthy,web healthy"_s);
+    }
+
+    void aMinimumFollowsFromTheFieldToTheSegment()
+    {
+        QVERIFY(put(u"/corp/orders/n1"_s, R"({"service":"Shop","addr":"127.7.0.1:80"})"));
+        QVERIFY(put(u"/corp/billing/n1"_s, R"({"service":"Money","addr":"127.7.0.2:80"})"));
+        QVERIFY2(run(u"expect Shop --min 2 --layout inferred-IWservice --root /corp/orders"_s) == 0,
+                 m_text);
+        for (int i = 0; i < 2; ++i) {
+            QCOMPARE(states(), u"billing healthy,orders degraded"_s);
+            QCOMPARE(run(u"status"_s), 1);
+        }
+    }
+
+    void aMinimumOfAFormerNameIsReported()
+    {
+        QVERIFY(put(u"/corp/pay/n1"_s, R"({"service":"grpc","addr":"127.7.0.1:80"})"));
+        QCOMPARE(run(u"expect http --min 1 --layout inferred-IWservice --root /corp/pay"_s), 0);
+        QCOMPARE(states(), u"http down,pay healthy"_s);
+    }
+
+    void noRegistryIsLeftOutSilently_data()
+    {
+        QTest::addColumn<bool>("isV2");
+        QTest::newRow("v2") << true;
+        QTest::newRow("v3") << false;
+    }
+
+    void noRegistryIsLeftOutSilently()
+    {
+        QFETCH(const bool, isV2);
+        if (isV2 && !m_etcd->servesV2())
+            QSKIP("This etcd has no v2 API");
+        m_api = isV2 ? Api::V2 : Api::V3;
+        constexpr int count = 30;
+        for (int i = 1; i <= count; ++i)
+            QVERIFY(put(u"/corp/team%1/services/web/1"_s.arg(i), addressOf(i)));
+        if (isV2) {
+            QCOMPARE(states().count("web"_L1), count);
+        } else {
+            QCOMPARE(run(u"status"_s), 1);
+            QVERIFY2(m_text.contains("too many home-made registries"), m_text);
+        }
+    }
 };
 
 QTEST_GUILESS_MAIN(TestHomeMade)

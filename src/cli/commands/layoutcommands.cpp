@@ -8,6 +8,7 @@
 #include "cli/output/resulttable.h"
 #include "layout/claims.h"
 #include "layout/layouts.h"
+#include "model/facts/detectionnotes.h"
 
 #include <QFile>
 #include <QLocale>
@@ -242,7 +243,9 @@ void DetectCommand::tell(const Detection::Found &found)
         complain(text);
     if (found.isPartial)
         complain(tr("Only keys that this user may read were searched."));
-    if (found.hasMore)
+    if (found.hasMoreRegistries)
+        complain(detectionNotes({.hasMoreRegistries = true}).constFirst());
+    else if (found.hasMore)
         complain(tr("Not all keys were searched: the keyspace is too large."));
     if (m_options.isJson())
         return finishWith(table.text());

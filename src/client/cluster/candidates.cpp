@@ -71,6 +71,7 @@ QList<CandidatePtr> inferredCandidates(const QList<Entry> &rest, Api api)
         added.votes = int(each.entries.size());
         added.found.confidence = 50;
         added.found.replaced = each.replaced;
+        added.found.rivals = each.rivals;
         added.found.isUncertain = each.isUncertain;
         for (const Entry &entry : each.entries)
             added.keys += entry.key;

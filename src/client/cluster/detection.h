@@ -25,6 +25,7 @@ public:
         QList<std::pair<QString, qint64>> others; ///< other programs' keys, by the program's name
         bool isPartial = false;                   ///< the user may not read everything
         bool hasMore = false;                     ///< there is more than was looked at
+        bool hasMoreRegistries = false;           ///< than are inferred; `hasMore` is true too
         /// The prefixes of keys outside all registries, and whether some of these keys expire.
         QMap<QString, bool> unrecognised = {};
         std::optional<Error> refusal = {}; ///< see refusalIn()

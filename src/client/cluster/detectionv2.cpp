@@ -13,6 +13,8 @@ using namespace Qt::StringLiterals;
 
 namespace EtcdRegistry {
 
+constexpr int maxV2Requests = 1500;
+
 /// Where frameworks have their services by default: for users who may not list everything.
 static QStringList usualDirectories()
 {
@@ -53,15 +55,31 @@ QFuture<QList<FoundRegistry>> DetectionV2::look()
         return sample();
     };
     return m_connection.open() | then(this, check) | then(this, search)
-           | then(this, [this](const QList<Entry> &samples) {
-                 if (m_requests > 0) {
-                     m_unclaimed = samples;
-                     m_unclaimed.removeIf([](const Entry &each) {
-                         return detectedClaim(each, Api::V2).has_value();
-                     });
-                 }
-                 return count(candidatesFor(samples, Api::V2));
-             });
+           | then(this, [this](const QList<Entry> &samples) { return decide(samples); });
+}
+
+QFuture<QList<FoundRegistry>> DetectionV2::decide(const QList<Entry> &samples)
+{
+    const QList<CandidatePtr> candidates = candidatesFor(samples, Api::V2);
+    // Where several subdirectories are registries of their own, the others may be too.
+    for (const auto all = std::exchange(m_unsampled, {});
+         const auto &[parent, rest] : all.asKeyValueRange()) {
+        const auto isBelow = [prefix = rootedKey(parent, Api::V2)](const CandidatePtr &each) {
+            return isInferred(each->found.id()) && each->found.root.startsWith(prefix);
+        };
+        if (std::ranges::count_if(candidates, isBelow) > 1)
+            m_unread += rest;
+    }
+    if (!m_unread.isEmpty() && m_requests < maxV2Requests && !m_error) {
+        m_samples += samples;
+        return sample() | then(this, [this](const QList<Entry> &more) { return decide(more); });
+    }
+    if (m_requests > 0) {
+        m_unclaimed = samples;
+        m_unclaimed.removeIf(
+            [](const Entry &each) { return detectedClaim(each, Api::V2).has_value(); });
+    }
+    return count(candidates);
 }
 
 QFuture<bool> DetectionV2::hasChanged()
@@ -75,11 +93,10 @@ QFuture<bool> DetectionV2::hasChanged()
 /// Some entries of the unread directories and of those below them, level by level.
 QFuture<QList<Entry>> DetectionV2::sample()
 {
-    constexpr int maxRequests = 1500;
     constexpr int maxEntries = 10'000;
     constexpr qsizetype requestsAtOnce = 4; // each takes a socket
     m_unread.removeIf([this](const QString &directory) { return m_skipped.contains(directory); });
-    if (m_unread.isEmpty() || m_requests >= maxRequests || m_error)
+    if (m_unread.isEmpty() || m_requests >= maxV2Requests || m_error)
         return ready(std::exchange(m_samples, {}));
     QList<QFuture<void>> batch;
     for (; !m_unread.isEmpty() && batch.size() < requestsAtOnce; ++m_requests) {
@@ -128,6 +145,8 @@ void DetectionV2::take(const QString &directory, const Result<Listing> &listing)
                 return root.startsWith(entry.key) || entry.key.startsWith(root);
             });
             m_unread.insert(isUsual ? 0 : m_unread.size(), entry.key);
+        } else {
+            m_unsampled[directory] += entry.key;
         }
     }
 }

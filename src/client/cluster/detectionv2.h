@@ -28,6 +28,7 @@ public:
 private:
     QFuture<bool> hasChanged();
     QFuture<QList<Entry>> sample();
+    QFuture<QList<FoundRegistry>> decide(const QList<Entry> &samples);
     void take(const QString &directory, const Result<Listing> &listing);
     QFuture<QList<FoundRegistry>> count(QList<CandidatePtr> candidates);
 
@@ -36,6 +37,7 @@ private:
     const bool m_withCounts;
     QStringList m_roots{QString()};
     QStringList m_unread;
+    QHash<QString, QStringList> m_unsampled; ///< directories, by their parent
     QSet<QString> m_skipped;
     QSet<RegistryId> m_known;
     QList<Entry> m_samples;

@@ -222,8 +222,10 @@ Detection::Found DetectionV3::result() const
     QSet<QString> ownKeys;
     int inferred = 0;
     for (const Winner &winner : m_winners) {
-        if (isInferred(winner.candidate->found.id()) && ++inferred > maxInferredRegistries)
+        if (isInferred(winner.candidate->found.id()) && ++inferred > maxInferredRegistries) {
+            found.hasMore = found.hasMoreRegistries = true;
             continue;
+        }
         // A score of 0 means that the framework has only faulty keys.
         const FoundRegistry registry = counted(winner, ownKeys);
         if (registry.instances > 0 || winner.candidate->score == 0)

@@ -24,6 +24,7 @@ struct FoundRegistry
     Entry sample = {};              ///< one of its entries
     QSet<RegistryId> replaced = {}; ///< see InferredRegistry
     bool isUncertain = false;       ///< likewise
+    QSet<RegistryId> rivals = {};   ///< likewise
 
     RegistryId id() const;
     QString toString() const; ///< "Kratos at /microservices: 212 instances of 31 services"

@@ -17,6 +17,9 @@ using namespace Qt::StringLiterals;
 namespace EtcdRegistry {
 namespace {
 
+using NameSource = KeyRoles::NameSource;
+using Rivalry = KeyRoles::Rivalry;
+
 /// An entry that may be a registration, whatever its key calls things.
 class Applicant
 {
@@ -43,7 +46,11 @@ public:
             m_address = address;
     }
 
-    std::optional<Claim> claim() const { return claimAs(m_key, {}); }
+    /// Sets `roles` unless the entry is plainly no registration.
+    std::optional<Claim> claim(NameSource source, KeyRoles *roles = nullptr) const
+    {
+        return claimAs(m_key, {}, source, roles);
+    }
 
     /// As if its last segment were an ID, which only siblings in other directories can show.
     std::optional<Claim> claimWithId() const { return claimAs(withId(m_key), {}); }
@@ -58,9 +65,14 @@ public:
         if (m_address.text.isEmpty() || !m_key.startsWith(directory)
             || !about.key.match(QStringView(m_key).sliced(directory.size()), parts))
             return false;
-        const std::optional<Claim> own = claim();
+        if (about.servicesField >= 0)
+            return isIt(claim(NameSource::Field));
+        KeyRoles roles;
+        const std::optional<Claim> own = claim(NameSource::Likelier, &roles);
         if (isIt(own))
             return true;
+        if (roles.rivalry != Rivalry::None && roles.textOf(KeyRoles::Role::Service).isEmpty())
+            return isIt(claim(NameSource::Segment));
         // Its key has no name, though an earlier release took a fixed word in it for one.
         if (own && own->about->name.endsWith(KeyRoles::serviceIdField))
             return false;
@@ -119,11 +131,15 @@ private:
     }
 
     /// `name`: see KeyRoles::guess().
-    std::optional<Claim> claimAs(const QString &key, const QString &name) const
+    std::optional<Claim> claimAs(const QString &key, const QString &name,
+                                 NameSource source = NameSource::Segment,
+                                 KeyRoles *guessed = nullptr) const
     {
         if (m_address.text.isEmpty() || isCoordinationKey(key))
             return {};
-        const KeyRoles roles = KeyRoles::guess(key, m_entry.value, m_address.host, name);
+        const KeyRoles roles = KeyRoles::guess(key, m_entry.value, m_address.host, name, source);
+        if (guessed)
+            *guessed = roles;
         for (const KeyRoles::Segment &each : roles.segments) {
             using enum KeyRoles::Role;
             // An ID in the root would make a registry of each key.
@@ -153,11 +169,90 @@ struct Proposal
     int votes = 0;               ///< of those that suggest it alone
 };
 
+/// What an entry suggests once its neighbours have shown whether a segment or a field is the name.
+struct Reading
+{
+    std::optional<Claim> claim;
+    bool isSettled = false; ///< its field has won, so no other registry takes it
+    RegistryId rejected{};  ///< the registry of the other choice
+    bool isOpen = false; ///< the field has lost, but may name one of several services, of which the
+                         ///< others are down
+};
+
+/// Entries that have one service by their keys.
+struct NameGroup
+{
+    QList<qsizetype> entries;
+    QSet<QString> names; ///< in their fields, without aliases of the segment
+};
+
+/// The groups of one registry in which the field tells apart services that the segment merges.
+QSet<QString> groupsNamedByField(const QMap<QString, NameGroup> &groups)
+{
+    QSet<QString> merged, found, undecided;
+    for (const NameGroup &group : groups) {
+        if (group.names.size() > 1)
+            merged += group.names;
+    }
+    for (const auto &[segment, group] : groups.asKeyValueRange()) {
+        if (!group.names.isEmpty())
+            (group.names.intersects(merged) ? found : undecided) += segment;
+    }
+    return 2 * found.size() >= groups.size() ? found + undecided : found;
+}
+
+std::vector<Reading> readingsOf(const std::vector<Applicant> &applicants, Api api)
+{
+    std::vector<Reading> readings(applicants.size());
+    std::vector<Rivalry> rivalries(applicants.size());
+    std::map<RegistryId, QMap<QString, NameGroup>> bySegment;
+    for (size_t i = 0; i < applicants.size(); ++i) {
+        KeyRoles roles;
+        const auto &claim = readings[i].claim = applicants[i].claim(NameSource::Segment, &roles);
+        rivalries[i] = roles.rivalry;
+        if (claim && claim->score > 0) {
+            NameGroup &group =
+                bySegment[registryOf(*claim, api)][roles.textOf(KeyRoles::Role::Namespace) + u'/'
+                                                   + roles.textOf(KeyRoles::Role::Service)];
+            group.entries += qsizetype(i);
+            if (roles.rivalry > Rivalry::Alias)
+                group.names += roles.rivalName.toLower();
+        } else if (roles.rivalry != Rivalry::None) {
+            readings[i].claim = applicants[i].claim(NameSource::Likelier);
+        }
+    }
+    const auto isByField = [](const std::optional<Claim> &claim) {
+        return claim && claim->score > 0 && claim->about->servicesField >= 0;
+    };
+    for (const auto &[registry, groups] : bySegment) {
+        const QSet<QString> named = groupsNamedByField(groups);
+        for (const auto &[segment, group] : groups.asKeyValueRange()) {
+            const bool fieldWins =
+                named.contains(segment)
+                || (groups.size() == 1 && std::ranges::any_of(group.entries, [&](qsizetype i) {
+                        return rivalries[i] == Rivalry::Unrelated
+                               && isByField(applicants[i].claim(NameSource::Likelier));
+                    }));
+            for (const qsizetype i : group.entries) {
+                if (!fieldWins && rivalries[i] == Rivalry::None)
+                    continue;
+                const std::optional<Claim> other = applicants[i].claim(NameSource::Field);
+                if (fieldWins && (isByField(other) || rivalries[i] == Rivalry::None))
+                    readings[i] = {isByField(other) ? other : std::nullopt, true, registry};
+                else if (isByField(other))
+                    readings[i] = {readings[i].claim, false, registryOf(*other, api),
+                                   rivalries[i] == Rivalry::Unrelated};
+            }
+        }
+    }
+    return readings;
+}
+
 } // namespace
 
 std::optional<Claim> inferredClaim(const Entry &entry, Api api)
 {
-    return Applicant(entry, api).claim();
+    return Applicant(entry, api).claim(NameSource::Likelier);
 }
 
 bool isInferredInstance(const Entry &entry, Api api, const LayoutDescription &about,
@@ -169,23 +264,28 @@ bool isInferredInstance(const Entry &entry, Api api, const LayoutDescription &ab
 QList<InferredRegistry> inferRegistries(const QList<Entry> &entries, Api api)
 {
     std::vector<Applicant> applicants;
+    applicants.reserve(entries.size());
+    for (const Entry &entry : entries)
+        applicants.emplace_back(entry, api);
+    const std::vector<Reading> readings = readingsOf(applicants, api);
     std::vector<RegistryId> guesses(entries.size()); // null: it is not convincing alone
     std::map<RegistryId, Proposal> proposals;
     for (qsizetype i = 0; i < entries.size(); ++i) {
-        const Applicant &applicant = applicants.emplace_back(entries[i], api);
-        const std::optional<Claim> claim = applicant.claim();
+        const std::optional<Claim> &claim = readings[i].claim;
         if (!claim || claim->score == 0)
             continue;
         guesses[i] = registryOf(*claim, api);
         ++proposals.try_emplace(guesses[i], Proposal{*claim}).first->second.votes;
-        if (const auto other = applicant.claimWithId(); other && other->root.size() < 2)
+        if (const auto other = applicants[i].claimWithId();
+            !readings[i].isSettled && other && other->root.size() < 2)
             proposals.try_emplace(registryOf(*other, api), Proposal{*other});
     }
     std::vector<Proposal *> ranked;
     for (auto &[id, proposal] : proposals) {
         const QString directory = asDirectory(proposal.claim.root);
         for (qsizetype i = 0; i < entries.size(); ++i) {
-            if (guesses[i] != id && !applicants[i].fits(*proposal.claim.about, directory))
+            if (guesses[i] != id
+                && (readings[i].isSettled || !applicants[i].fits(*proposal.claim.about, directory)))
                 continue;
             proposal.entries += i;
             if (!guesses[i].isNull())
@@ -199,6 +299,7 @@ QList<InferredRegistry> inferRegistries(const QList<Entry> &entries, Api api)
     QList<InferredRegistry> registries;
     std::vector<bool> isTaken(entries.size());
     QSet<RegistryId> chosen;
+    QHash<qsizetype, QSet<RegistryId>> rejected; // by the index in `registries`
     for (const Proposal *proposal : ranked) {
         if (std::ranges::all_of(proposal->entries,
                                 [&](qsizetype i) { return isTaken[i] || guesses[i].isNull(); }))
@@ -213,10 +314,14 @@ QList<InferredRegistry> inferRegistries(const QList<Entry> &entries, Api api)
             registry.entries.insert(isBetterSample ? 0 : registry.entries.size(), entries[i]);
             if (!guesses[i].isNull())
                 registry.replaced += guesses[i];
+            if (!readings[i].rejected.isNull())
+                rejected[registries.size() - 1] += readings[i].rejected;
         }
+        if (std::ranges::all_of(proposal->entries, [&](qsizetype i) { return readings[i].isOpen; }))
+            registry.rivals = rejected.value(registries.size() - 1);
     }
-    for (InferredRegistry &registry : registries)
-        registry.replaced -= chosen;
+    for (qsizetype i = 0; i < registries.size(); ++i)
+        registries[i].replaced.subtract(chosen).unite(rejected.value(i));
     return registries;
 }
 

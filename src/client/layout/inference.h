@@ -22,11 +22,15 @@ struct InferredRegistry
 {
     Claim claim;
     QList<Entry> entries{};      ///< the most typical first
-    QSet<RegistryId> replaced{}; ///< what some of them suggest alone
+    QSet<RegistryId> replaced{}; ///< other readings of some of them
     bool isUncertain = false;    ///< they are all in one directory
+    /// Those of `replaced` in which a field names the services. They have all of its entries, and
+    /// are right instead if they once told more services apart. Usually empty.
+    QSet<RegistryId> rivals{};
 };
 
-/// Decides once for all entries of a shape: the reading that covers the most directories wins.
+/// Decides once for all entries of a shape: the reading that covers the most directories wins. A
+/// field outranks a segment as the name only where it tells apart services that the segment merges.
 QList<InferredRegistry> inferRegistries(const QList<Entry> &entries, Api api);
 
 } // namespace EtcdRegistry

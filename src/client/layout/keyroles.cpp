@@ -136,12 +136,22 @@ qsizetype serviceSegment(const KeySegments &segments, qsizetype last, const QStr
         return -1;
     if (!declared.isEmpty() && segments[last].text.startsWith(declared + u'-'))
         return -1;
-    // The field outranks a guess, which a segment is unless it follows "services" or resembles it.
-    if (isExplicit && parent >= 0 && (parent == 0 || segmentKind(nameAt(parent - 1)) != Registry)
-        && !declared.contains(nameAt(parent), Qt::CaseInsensitive)
-        && !nameAt(parent).contains(declared, Qt::CaseInsensitive))
-        return -1;
     return parent >= 0 ? parent : std::min(last, std::max(first, last - 1));
+}
+
+KeyRoles::Rivalry rivalryOf(const QString &segment, const QString &declared)
+{
+    using enum KeyRoles::Rivalry;
+    if (segment == declared)
+        return None;
+    const auto folded = [](const QString &text) {
+        return text.toLower().removeIf([](QChar c) { return !c.isLetterOrNumber(); });
+    };
+    const QString a = folded(segment), b = folded(declared);
+    constexpr qsizetype stemSize = 4;
+    if (a.contains(b) || b.contains(a) || isStructuralWord(declared))
+        return Alias;
+    return b.contains(a.left(stemSize)) ? Similar : Unrelated;
 }
 
 /// The index of the first segment below the root.
@@ -177,11 +187,11 @@ bool isGeneratedId(const QString &text)
 
 KeyRoles KeyRoles::guess(const QString &key, const QByteArray &value, const QString &host)
 {
-    return guess(key, value, host, {});
+    return guess(key, value, host, {}, NameSource::Likelier);
 }
 
 static KeyRoles rolesWithName(const QString &key, const QString &host, const QString &nameField,
-                              const QString &declared)
+                              const QString &declared, KeyRoles::NameSource source)
 {
     using enum SegmentKind;
     using Role = KeyRoles::Role;
@@ -206,6 +216,22 @@ static KeyRoles rolesWithName(const QString &key, const QString &host, const QSt
     segments[last].role = Role::Instance;
     if (service < 0)
         return roles;
+    const QRegularExpressionMatch split = nameAndSuffix(segments[service].text, service == last);
+    // A segment is only a guess unless it follows a word such as "services".
+    if (isExplicit && service < last && !segments.value(last - 2).text.isEmpty()
+        && (service == 0 || kindAt(service - 1) != Registry)) {
+        roles.rivalName = declared;
+        roles.rivalry = rivalryOf(split.hasMatch() && segments[service].text != declared
+                                      ? split.captured(1)
+                                      : segments[service].text,
+                                  declared);
+        // As in /corp/instances/i-1, which must not be renamed when only one service is left
+        const bool isFieldLikelier =
+            roles.rivalry == KeyRoles::Rivalry::Unrelated && kindAt(last - 1) == Group;
+        if (source == KeyRoles::NameSource::Field
+            || (source == KeyRoles::NameSource::Likelier && isFieldLikelier))
+            return roles;
+    }
     segments[service].role = Role::Service;
     if (service > 1 && service < last && kindAt(service - 1) == Id
         && segments[service - 1].text.startsWith(host + u':')) { // /server/ADDRESS/user/v1
@@ -214,7 +240,6 @@ static KeyRoles rolesWithName(const QString &key, const QString &host, const QSt
             segments[i].role = kindAt(i) == Version ? Role::Version : Role::Other;
         return roles;
     }
-    const QRegularExpressionMatch split = nameAndSuffix(segments[service].text, service == last);
     if (split.hasMatch() && segments[service].text != declared) {
         segments[service].text = split.captured(1);
         segments.insert(service + 1, {split.captured(2), split.captured(3), Role::Instance});
@@ -237,7 +262,7 @@ static KeyRoles rolesWithName(const QString &key, const QString &host, const QSt
 }
 
 KeyRoles KeyRoles::guess(const QString &key, const QByteArray &value, const QString &host,
-                         const QString &name)
+                         const QString &name, NameSource source)
 {
     const auto nameIn = [&](const QString &field) {
         const QByteArrayView text = Json::valueAt(value, field, Qt::CaseInsensitive);
@@ -245,15 +270,18 @@ KeyRoles KeyRoles::guess(const QString &key, const QByteArray &value, const QStr
     };
     for (const QString &field : {u"servicename"_s, u"service_name"_s, u"service"_s, u"name"_s}) {
         if (const QString declared = nameIn(field); !declared.isEmpty())
-            return rolesWithName(key, host, field, declared);
+            return rolesWithName(key, host, field, declared, source);
     }
-    if (const QString declared = nameIn(serviceIdField);
-        !declared.isEmpty() && !isGeneratedId(declared)) {
-        if (KeyRoles roles = rolesWithName(key, host, serviceIdField, declared);
-            roles.textOf(Role::Service).isEmpty())
-            return roles;
-    }
-    return rolesWithName(key, host, {}, {});
+    const QString id = nameIn(serviceIdField);
+    if (id.isEmpty() || isGeneratedId(id))
+        return rolesWithName(key, host, {}, {}, source);
+    KeyRoles withId = rolesWithName(key, host, serviceIdField, id, source);
+    if (withId.textOf(Role::Service).isEmpty())
+        return withId;
+    KeyRoles roles = rolesWithName(key, host, {}, {}, source);
+    roles.rivalry = withId.rivalry;
+    roles.rivalName = withId.rivalName;
+    return roles;
 }
 
 QString KeyRoles::root() const

@@ -27,7 +27,9 @@ QStringList detectionNotes(const Detection::Found &found)
         notes.append(unreadStoreText(*found.refusal));
     else if (found.isPartial)
         notes.append(Detection::tr("Only keys you have permission to read were searched"));
-    if (found.hasMore)
+    if (found.hasMoreRegistries)
+        notes.append(Detection::tr("There are too many home-made registries to infer them all"));
+    else if (found.hasMore)
         notes.append(Detection::tr("Not all keys were searched"));
     return notes;
 }

@@ -26,6 +26,17 @@ static std::optional<Instance> currentReading(const Instance &stored,
     return current;
 }
 
+/// For a service without keys whose registry is inferred differently now. Its minimum would not be
+/// checked in the former one.
+static ServiceId namesakeAmong(const std::map<ServiceId, ServiceId> &successors,
+                               const QString &name)
+{
+    const auto same = std::ranges::find_if(
+        successors, [&](const auto &each) { return each.second.name == name; });
+    const ServiceId &neighbour = (same == successors.end() ? successors.begin() : same)->second;
+    return {neighbour.registry, neighbour.nameSpace, name};
+}
+
 void HealthMonitor::handOver(const ServiceId &from, const ServiceId &to)
 {
     Tracked &former = touch(from);
@@ -147,6 +158,8 @@ void HealthMonitor::followAnswers()
             handOver(id, found->second);
         else if (byName != id.registry && m_listed.contains(byName))
             handOver(id, {byName, id.nameSpace, id.name});
+        else if (!byKeys->empty() && isInferred(id.registry) && !m_listed.contains(id.registry))
+            handOver(id, namesakeAmong(*byKeys, id.name));
     }
     for (ExpectedService &entry : m_expected) {
         const auto isMeant = [&entry](const ServiceId &id) {

@@ -2,6 +2,7 @@
 #include "model/history/feedsuccession.h"
 
 #include "etcd/gatewayjson.h"
+#include "layout/inference.h"
 #include "layout/layouts.h"
 #include "layout/succession.h"
 
@@ -56,6 +57,22 @@ RegistryMoves recordedRegistries(Database &database)
             moves.insert({registry, registry});
     }
     return moves;
+}
+
+QList<RegistryId> recordedInferences(Database &database)
+{
+    QMap<Api, QList<Entry>> samples;
+    for (const auto services = storedServices(database); const StoredService &each : services) {
+        const LayoutDescription *about = descriptionOf(each.name.registry);
+        if (about && about->isInferred && about->servicesField >= 0)
+            samples[each.name.registry.api()] += each.sample;
+    }
+    QList<RegistryId> registries;
+    for (const auto &[api, entries] : samples.asKeyValueRange()) {
+        for (const auto all = inferRegistries(entries, api); const InferredRegistry &each : all)
+            registries += registryOf(each.claim, api);
+    }
+    return registries;
 }
 
 static void refile(Database &database, const Feed &feed, qint64 service)

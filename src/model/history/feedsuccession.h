@@ -24,6 +24,9 @@ QList<StoredService> storedServices(Database &database); ///< except those of na
 /// Each registry that has had instances in the current era, with those that have its keys today.
 RegistryMoves recordedRegistries(Database &database);
 
+/// What detection would infer if all stored services that a field has named were running.
+QList<RegistryId> recordedInferences(Database &database);
+
 /// If the source has no feed yet, gives it that of the registry whose keys it has taken over. Files
 /// its versions under the names that their services have today.
 void adoptFeed(Database &database, const HistorySource &source);

@@ -132,14 +132,16 @@ History::History(ConnectionString connection, LiveCluster &live, HistoryStore &s
             });
     connect(&store, &HistoryStore::warned, this,
             [this](const QString &warning) { m_warnings += warning; });
-    connect(&store, &HistoryStore::opened, this,
-            [this](const RegistryMoves &registries, bool isOnDisk) {
-                m_isOnDisk = isOnDisk;
-                Q_EMIT registriesFound(registries);
-                m_isOpen = true;
-                restartRecorders();
-                Q_EMIT statusChanged();
-            });
+    connect(
+        &store, &HistoryStore::opened, this,
+        [this](const RegistryMoves &registries, bool isOnDisk, const QList<RegistryId> &inferred) {
+            m_isOnDisk = isOnDisk;
+            Q_EMIT registriesInferred(inferred);
+            Q_EMIT registriesFound(registries);
+            m_isOpen = true;
+            restartRecorders();
+            Q_EMIT statusChanged();
+        });
 }
 
 void History::close()

@@ -76,8 +76,14 @@ void HistoryStore::connectDatabase()
     loadEntries();
     append({});
     RegistryMoves registries;
-    std::ignore = inSnapshot([&] { registries = recordedRegistries(*m_database); });
-    Q_EMIT opened(registries, isOnDisk);
+    QList<RegistryId> inferred;
+    std::ignore = inSnapshot([&] {
+        registries = recordedRegistries(*m_database);
+        if (std::ranges::any_of(registries,
+                                [](const auto &move) { return isInferred(move.first); }))
+            inferred = recordedInferences(*m_database);
+    });
+    Q_EMIT opened(registries, isOnDisk, inferred);
 }
 
 void HistoryStore::importJournals()

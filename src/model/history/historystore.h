@@ -93,7 +93,8 @@ public:
 
 Q_SIGNALS:
     /// Another database is in use. `registries` had instances at some time.
-    void opened(const EtcdRegistry::RegistryMoves &registries, bool isOnDisk);
+    void opened(const EtcdRegistry::RegistryMoves &registries, bool isOnDisk,
+                const QList<EtcdRegistry::RegistryId> &inferred);
     void entriesLoaded(const QList<EtcdRegistry::JournalEntry> &entries); ///< the last ones, once
     void warned(const QString &warning);                                  ///< before opened()
     /// In the user's language; empty: it works again.

@@ -95,8 +95,10 @@ RegistryList::RegistryList(const ConnectionString &connection, LiveCluster &live
         m_searchError.reset();
         m_found = found;
         m_notes = detectionNotes(found);
-        m_gaps = detectionNotes(
-            {.isPartial = found.isPartial, .hasMore = found.hasMore, .refusal = found.refusal});
+        m_gaps = detectionNotes({.isPartial = found.isPartial,
+                                 .hasMore = found.hasMore,
+                                 .hasMoreRegistries = found.hasMoreRegistries,
+                                 .refusal = found.refusal});
         searched(found.registries);
     });
     connect(&live, &LiveCluster::detectionFailed, this, [this](const Error &error) {
@@ -196,6 +198,11 @@ void RegistryList::suggest(const QList<RegistryId> &registries)
         summarize();
 }
 
+void RegistryList::confirm(const QList<RegistryId> &registries)
+{
+    m_confirmed.unite({registries.cbegin(), registries.cend()});
+}
+
 void RegistryList::recall(const RegistryMoves &registries)
 {
     for (const auto &[stored, current] : registries) {
@@ -215,9 +222,16 @@ bool RegistryList::isRedundant(RegistryId registry) const
         return false;
     const QList<FoundRegistry> &found = m_found.registries;
     const auto own = std::ranges::find(found, registry, &FoundRegistry::id);
+    // The outage of one service must not rename the others, and so go unreported.
+    const auto yields = [this](const FoundRegistry &each) {
+        return !each.rivals.isEmpty() && m_confirmed.contains(each.rivals);
+    };
     if (own == found.end())
-        return std::ranges::any_of(
-            found, [&](const FoundRegistry &each) { return each.replaced.contains(registry); });
+        return std::ranges::any_of(found, [&](const FoundRegistry &each) {
+            return each.replaced.contains(registry) && !yields(each);
+        });
+    if (yields(*own))
+        return true;
     return own->isUncertain
            && std::any_of(m_statuses.keyBegin(), m_statuses.keyEnd(), [&](RegistryId each) {
                   return each != registry && each.api() == registry.api() && isInferred(each)
@@ -320,8 +334,10 @@ void RegistryList::search()
 void RegistryList::searched(const QList<FoundRegistry> &found)
 {
     m_search = Search::Done;
-    for (const FoundRegistry &each : found)
+    for (const FoundRegistry &each : found) {
+        m_confirmed += each.id();
         offer(each.id());
+    }
     dropRedundant();
     if (m_statuses.isEmpty()) // without a registry the session would have no status
         follow(m_own);

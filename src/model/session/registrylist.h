@@ -51,7 +51,10 @@ public:
     void offer(RegistryId registry);
     /// The same for those that were seen earlier.
     void recall(const RegistryMoves &registries);
-    /// The same for those of a shared history. One that the user can't read is dropped silently.
+    /// Notes that detection has chosen these at an earlier time. Call it before recall().
+    void confirm(const QList<RegistryId> &registries);
+    /// Like offer(), for those of a shared history. One that the user can't read is dropped
+    /// silently.
     void suggest(const QList<RegistryId> &registries);
     bool covers(RegistryId registry) const; ///< whether the connection does, and it is not hidden
     /// Shows the registry of a layout that was just saved.
@@ -111,6 +114,7 @@ private:
     Detection::Found m_found;
     bool m_hasKnownInstances = false;
     QSet<RegistryId> m_monitored;
+    QSet<RegistryId> m_confirmed;
     QSet<RegistryId> m_suggested;                        ///< and not listed yet
     QSet<RegistryId> m_selfNaming;                       ///< see namesItsService()
     RegistryMoves m_moves;                               ///< also of those that have not moved

@@ -163,6 +163,7 @@ void Session::connectHistory()
                 m_journalModel.prepend(entries);
             });
     connect(m_history.get(), &History::statusChanged, this, &Session::followShared);
+    connect(m_history.get(), &History::registriesInferred, &m_registries, &RegistryList::confirm);
     connect(m_history.get(), &History::registriesFound, &m_registries, &RegistryList::recall);
     connect(this, &Session::servicesAssessed, this,
             [this](const RowsUpdatePtr &update) { m_history->setVerdict(*update); });

@@ -308,6 +308,7 @@ QFuture<Result<void>> SessionHealth::detectAt(qint64 revision)
                  for (const RegistryId registry : detection->found())
                      found.insert({registry, registry});
                  detection->deleteLater();
+                 m_session.registries().confirm(detection->found());
                  m_session.registries().recall(found);
                  return result || isFutureRevision(result.error()) ? Result<void>() : result;
              });
