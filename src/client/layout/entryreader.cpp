@@ -420,7 +420,7 @@ QStringList EntryReader::reasons(const QList<LayoutDescription::Rule> &rules,
         const bool hasValue =
             hasField(condition.field)
                 ? condition.values.contains(text({.field = condition.field}), condition.sensitivity)
-                : std::ranges::any_of(condition.values, &QString::isEmpty);
+                : !condition.values.isEmpty() && condition.values.constFirst().isEmpty(); // sorted
         return hasValue != condition.isNegated;
     };
     const auto isPresent = [this](const QString &path) {

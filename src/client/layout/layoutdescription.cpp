@@ -419,6 +419,7 @@ private:
                 Json::forEachElement(value, add);
             else
                 add(value);
+            values.sort(); // so that the empty one, which matches a missing field, is found at once
             rule.conditions.append({fieldAt(pointerIn(pointer)), values, isNegated});
         });
     }
