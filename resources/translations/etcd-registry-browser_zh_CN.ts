@@ -727,10 +727,6 @@
         <translation>%1 需要用户 %2 的密码。</translation>
     </message>
     <message>
-        <source>Add --layout all to include other frameworks.</source>
-        <translation>添加 --layout all 以包含其他框架。</translation>
-    </message>
-    <message>
         <source>%1 is already registered in %2 (%3). That registry&apos;s clients will not see this native instance, and lookup returns only the native instances.</source>
         <translation>%1 已注册在 %2（%3）中。该注册中心的客户端看不到这个原生实例，而 lookup 只返回原生实例。</translation>
     </message>
@@ -1311,12 +1307,12 @@
 <context>
     <name>EtcdRegistry::Cli::NameSearch</name>
     <message>
-        <source>Other namespaces were searched only in part. To search them all, run: etcd-registry list --layout all --output table %1</source>
-        <translation>只搜索了部分其他命名空间。要全部搜索，请运行：etcd-registry list --layout all --output table %1</translation>
-    </message>
-    <message>
         <source>%1 is in a registry that was not selected. Use that name with %2.</source>
         <translation>%1 位于未选中的注册中心。请使用该名称，并加上 %2。</translation>
+    </message>
+    <message>
+        <source>Other namespaces were searched only in part. To search them all, run: etcd-registry status %1</source>
+        <translation>只搜索了部分其他命名空间。要全部搜索，请运行：etcd-registry status %1</translation>
     </message>
 </context>
 <context>
@@ -1520,10 +1516,6 @@
         <source>No service was recognised on %1.</source>
         <translation>在 %1 上未识别出服务。</translation>
     </message>
-    <message>
-        <source>If you mean %1, write that full name.</source>
-        <translation>如果你指的是 %1，请写出该全名。</translation>
-    </message>
 </context>
 <context>
     <name>EtcdRegistry::Cli::WaitCommand</name>
@@ -1590,6 +1582,10 @@
     <message>
         <source>Using %1.</source>
         <translation>使用 %1。</translation>
+    </message>
+    <message>
+        <source>v2 and v3 are counted separately, because no client sees both.</source>
+        <translation>v2 和 v3 分别计数，因为没有客户端能同时看到两者。</translation>
     </message>
 </context>
 <context>
@@ -2255,10 +2251,6 @@
         <translation>要选择 %1，请从连接字符串中删除命名空间。</translation>
     </message>
     <message>
-        <source>Using %1, which is in another namespace.</source>
-        <translation>将使用 %1，它位于另一个命名空间。</translation>
-    </message>
-    <message>
         <source>Unexpected argument %1. After the name, join takes one existing node script. Put a command after --, a port after --port, and quote a name that contains spaces.</source>
         <translation>意外的参数 %1。join 在名称之后只接受一个已存在的 node 脚本。请把命令写在 -- 之后，端口写在 --port 之后，并给含空格的名称加引号。</translation>
     </message>
@@ -2269,10 +2261,6 @@
     <message>
         <source>%1 is registered under that literal name. For a namespace, end the connection string with it, as in HOST:PORT/%2.</source>
         <translation>%1 将按字面名称注册。如需使用命名空间，请将其写在连接字符串末尾，例如 HOST:PORT/%2。</translation>
-    </message>
-    <message>
-        <source>Using %1.</source>
-        <translation>使用 %1。</translation>
     </message>
     <message>
         <source>Unexpected address. Select an instance with --url, and a cluster with --etcd.</source>
@@ -2325,6 +2313,10 @@
     <message>
         <source>--take-over and --no-take-over can&apos;t be used together.</source>
         <translation>--take-over 和 --no-take-over 不能同时使用。</translation>
+    </message>
+    <message>
+        <source>%1 is not registered here. %2</source>
+        <translation>%1 未在此处注册。%2</translation>
     </message>
 </context>
 <context>
@@ -2428,10 +2420,6 @@ JSON 字段：layout、namespace、name、url、key、reachable、status、ms �
     <message>
         <source>export instances as JSON lines</source>
         <translation>将实例导出为 JSON 行</translation>
-    </message>
-    <message>
-        <source>Prints one JSON object per instance, with its key, TTL in seconds and document, and its layout unless that is native. The v2 API does not report the original TTL, so the remaining TTL or the connection&apos;s is used, whichever is longer. Invalid values, and keys that are not UTF-8, are skipped and counted on stderr.</source>
-        <translation>每个实例输出一个 JSON 对象，包含键、TTL（秒）和文档；非原生布局还包含布局。v2 API 不报告原始 TTL，因此取剩余 TTL 和连接的 TTL 中较长者。无效的值和非 UTF-8 的键会被跳过，其数量输出到 stderr。</translation>
     </message>
     <message>
         <source>register exported instances and keep them alive</source>
@@ -2690,10 +2678,6 @@ JSON fields: layout, namespace, name, differences, a, b, fields and instances.</
 JSON 字段：layout、namespace、name、differences、a、b、fields 和 instances。</translation>
     </message>
     <message>
-        <source>Whether addresses and IDs count: include or ignore (default: include only if both sides are the same cluster and namespace).</source>
-        <translation>是否比较地址和 ID：include 或 ignore（默认：仅当两侧是同一集群和命名空间时比较）。</translation>
-    </message>
-    <message>
         <source>Compare only this namespace. Give it twice for a namespace of A and one of B.</source>
         <translation>只比较此命名空间。给出两次则分别指定 A 和 B 的命名空间。</translation>
     </message>
@@ -2714,14 +2698,6 @@ JSON 字段：layout、namespace、name、differences、a、b、fields 和 insta
         <translation>设置服务的最少实例数，或将其标记为可选</translation>
     </message>
     <message>
-        <source>Prints one line per finding. No data is changed: write access is tested with writes that cannot succeed.
-In a pipe, examines only the native registry, unless that is empty.
-The exit status is 0 if no problem is found, 1 if there are warnings or errors, and 3 if no node is reachable.</source>
-        <translation>每条诊断结果输出一行。不会更改任何数据：写权限通过不可能成功的写入来测试。
-在管道中仅检查原生注册中心，除非它为空。
-未发现问题时退出状态为 0，有警告或错误时为 1，没有可达节点时为 3。</translation>
-    </message>
-    <message>
         <source>The service is degraded below N instances in traffic. At or above N, losses raise no alarm.</source>
         <translation>接收流量的实例少于 N 个时服务降级。达到 N 个时，实例丢失不会触发告警。</translation>
     </message>
@@ -2732,14 +2708,6 @@ The exit status is 0 if no problem is found, 1 if there are warnings or errors, 
     <message>
         <source>Remove the minimum and the mark as optional.</source>
         <translation>移除最少实例数和可选标记。</translation>
-    </message>
-    <message>
-        <source>Prints one line per event until SIGINT or SIGTERM. The event &quot;gone&quot; means that an instance either left or expired; --until accepts it for both.
-With --until, the exit status is 0 if the event occurs, and 1 if --for or a signal ends the watch first. An instance that is already registered satisfies --until joined. Text output omits changes that the layout declares as noise.
-JSON fields: time, event, namespace, name, url, key and document. A change adds before (the previous document), a returning instance adds awayMs (its absence in milliseconds), and --layout all adds layout. A change made from this machine adds action: edited, drained, restored or deregistered.</source>
-        <translation>每个事件输出一行，直到收到 SIGINT 或 SIGTERM。事件“gone”表示实例已注销或已过期；--until 将它视为两者皆可。
-使用 --until 时，事件发生则退出状态为 0，若 --for 或信号先结束了监听则为 1。已注册的实例即满足 --until joined。文本输出会省略布局声明为噪声的变更。
-JSON 字段：time、event、namespace、name、url、key 和 document。变更事件另有 before（之前的文档），重新出现的实例另有 awayMs（缺席的毫秒数），--layout all 另有 layout。从本机做出的更改会增加 action：edited、drained、restored 或 deregistered。</translation>
     </message>
     <message>
         <source>Set the field at a dotted path; may be repeated. It keeps its type, and a new field is a string. Use KEY:=JSON for another type.</source>
@@ -2804,14 +2772,6 @@ JSON 字段：time、event、namespace、name、url、key 和 document。变更�
     <message>
         <source>Take back all dismissals of NAME.</source>
         <translation>撤销对 NAME 的所有忽略。</translation>
-    </message>
-    <message>
-        <source>Finds the service in any detected registry, even if neither exists yet, and continues through a failover. Late instances do not count. Without --for, there is no time limit; --for 0 checks once.
-The exit status is 0 once the condition holds. At the time limit it is 1, or 3 if the cluster can&apos;t be read. It is 2 if NAME fits several services, or if --gone may have misread NAME or the filter.
-JSON fields, at every exit status: name, met, matching, others and message.</source>
-        <translation>在所有检测到的注册中心中查找服务（即使二者尚不存在），故障转移期间也会继续等待。心跳延迟的实例不计入。不带 --for 时没有时间限制；--for 0 只检查一次。
-条件满足时退出状态为 0。到达时限时为 1，无法读取集群时为 3。NAME 对应多个服务，或 --gone 可能误解了 NAME 或筛选条件时为 2。
-JSON 字段（任何退出状态下都会输出）：name、met、matching、others 和 message。</translation>
     </message>
     <message>
         <source>Select only instances that match the window&apos;s filter, such as version=2.1.0; may be repeated.</source>
@@ -2882,14 +2842,6 @@ JSON fields: layout, namespace, name, url, key, action, result, message, written
 JSON 字段：layout、namespace、name、url、key、action、result、message、writtenKey、before 和 after。</translation>
     </message>
     <message>
-        <source>A bare NAME is searched only in the connection&apos;s namespace: in the native registry, then in the others. To look in another namespace or below another key prefix, write a path such as native/staging/db.
-Instances that are out of traffic are skipped. In the native layout, names that differ only in punctuation share a key prefix; an exact match of NAME is preferred.
---output url prints only the URL. With --layout all, the JSON object has the same fields as in list.</source>
-        <translation>不带路径的 NAME 只在连接的命名空间中查找：先查原生注册中心，再查其他注册中心。要在其他命名空间或其他键前缀下查找，请写出路径，例如 native/staging/db。
-不接收流量的实例会被跳过。在原生布局中，仅标点不同的名称共用一个键前缀；优先选择与 NAME 完全匹配的实例。
---output url 只输出 URL。使用 --layout all 时，JSON 对象的字段与 list 相同。</translation>
-    </message>
-    <message>
         <source>Host of the instance, HOST:PORT or a URL (default: this machine&apos;s address).</source>
         <translation>实例的主机、HOST:PORT 或 URL（默认：本机地址）。</translation>
     </message>
@@ -2948,16 +2900,6 @@ SCRIPT is short for -- node SCRIPT. It is a file, with or without its extension,
 SCRIPT 是 -- node SCRIPT 的简写。它可以是文件（可省略扩展名），也可以是软件包的文件夹。</translation>
     </message>
     <message>
-        <source>Reads FILE (- for stdin) and runs until SIGINT or SIGTERM, then deregisters the instances. Permanent keys stay permanent. An existing key is skipped if it is permanent or on another client&apos;s lease, and is not deleted on exit.
-FILE is the output of export, list --json, watch --json or etcdctl get -w json, and may be indented.
-Each instance keeps its layout, unless --layout converts it to another.
-If the connection has a namespace, all instances must be in or under it.</source>
-        <translation>读取 FILE（- 表示 stdin）并持续运行，收到 SIGINT 或 SIGTERM 后注销实例。永久键保持永久。已存在的永久键或绑定在其他客户端租约上的键会被跳过，退出时也不会删除。
-FILE 是 export、list --json、watch --json 或 etcdctl get -w json 的输出，可以带缩进。
-每个实例保留其布局，除非用 --layout 转换为其他布局。
-若连接带有命名空间，所有实例都必须位于该命名空间或其下级。</translation>
-    </message>
-    <message>
         <source>Replace a permanent entry at the key. join also takes a running instance&apos;s key for good, instead of giving it back.</source>
         <translation>替换该键上的永久条目。join 还会永久占用正在运行的实例的键，而不再归还。</translation>
     </message>
@@ -2978,6 +2920,58 @@ FILE 是 export、list --json、watch --json 或 etcdctl get -w json 的输出�
 JSON fields: those of watch, and revision. etcd stores no times, so time is null for an event that was not observed; earliest and latest then give its bounds, if known. Inside a gap, the revision of a departure is null too. An event that only the shared history has adds shared, and stripped if its document has only the allowed fields.</source>
         <translation>先在不长时间延迟 etcd 写入的限度内，把自上次记录以来的事件补入历史记录，然后按从旧到新的顺序，为所有检测到的注册中心的每个事件输出一行。故障、部署和缺口在 stderr 上报告。没有事件时退出状态为 1。
 JSON 字段：watch 的各字段，以及 revision。etcd 不存储时间，因此未被观察到的事件的 time 为 null；若已知其范围，则由 earliest 和 latest 给出。在缺口之内，实例消失事件的 revision 也为 null。仅共享历史中才有的事件会增加 shared 字段；如果其文档只包含允许的字段，还会增加 stripped 字段。</translation>
+    </message>
+    <message>
+        <source>Finds the service in any detected registry, even if neither exists yet, and continues through a failover. Late instances do not count, and v2 and v3 are counted separately. Without --for, there is no time limit; --for 0 checks once.
+The exit status is 0 once the condition holds. At the time limit it is 1, or 3 if the cluster can&apos;t be read. It is 2 if NAME fits several services, or if --gone has seen only namesakes or may have misread NAME or the filter.
+JSON fields, at every exit status: name, met, matching, others and message.</source>
+        <translation>在所有检测到的注册中心中查找服务（即使二者尚不存在），故障转移期间也会继续等待。心跳延迟的实例不计入，v2 和 v3 分别计数。不带 --for 时没有时间限制；--for 0 只检查一次。
+条件满足时退出状态为 0。到达时限时为 1，无法读取集群时为 3。NAME 对应多个服务，或 --gone 只见到同名服务、可能误解了 NAME 或筛选条件时为 2。
+JSON 字段（任何退出状态下都会输出）：name、met、matching、others 和 message。</translation>
+    </message>
+    <message>
+        <source>Looks in the native registry, and then in the others.
+Instances that are out of traffic are skipped. In the native layout, names that differ only in punctuation share a key prefix; an exact match of NAME is preferred.
+--output url prints only the URL. With --layout all, the JSON object has the same fields as in list.</source>
+        <translation>先在原生注册中心中查找，再查找其他注册中心。
+不接收流量的实例会被跳过。在原生布局中，仅标点不同的名称共用一个键前缀；优先选择与 NAME 完全匹配的实例。
+--output url 只输出 URL。使用 --layout all 时，JSON 对象的字段与 list 相同。</translation>
+    </message>
+    <message>
+        <source>Covers all detected registries, unless a layout or a namespace is given. Prints one line per event until SIGINT or SIGTERM. The event &quot;gone&quot; means that an instance either left or expired; --until accepts it for both.
+With --until, the exit status is 0 if the event occurs, and 1 if --for or a signal ends the watch first. An instance that is already registered satisfies --until joined. Text output omits changes that the layout declares as noise.
+JSON fields: time, event, namespace, name, url, key and document. A change adds before (the previous document), a returning instance adds awayMs (its absence in milliseconds), and another registry than the connection&apos;s adds layout. A change made from this machine adds action: edited, drained, restored or deregistered.</source>
+        <translation>除非指定了布局或命名空间，否则涵盖所有检测到的注册中心。每个事件输出一行，直到收到 SIGINT 或 SIGTERM。事件“gone”表示实例已注销或已过期；--until 将它视为两者皆可。
+使用 --until 时，事件发生则退出状态为 0，若 --for 或信号先结束了监听则为 1。已注册的实例即满足 --until joined。文本输出会省略布局声明为噪声的变更。
+JSON 字段：time、event、namespace、name、url、key 和 document。变更事件另有 before（之前的文档），重新出现的实例另有 awayMs（缺席的毫秒数），连接自身注册中心以外的实例另有 layout。从本机做出的更改会增加 action：edited、drained、restored 或 deregistered。</translation>
+    </message>
+    <message>
+        <source>Prints one line per finding. No data is changed: write access is tested with writes that cannot succeed.
+Examines all detected registries, unless a layout or a namespace is given.
+The exit status is 0 if no problem is found, 1 if there are warnings or errors, and 3 if no node is reachable, or if the password is refused and nothing was found.</source>
+        <translation>每条诊断结果输出一行。不会更改任何数据：写权限通过不可能成功的写入来测试。
+除非指定了布局或命名空间，否则涵盖所有检测到的注册中心。
+未发现问题时退出状态为 0，有警告或错误时为 1，没有可达节点、或密码被拒绝且未找到任何内容时为 3。</translation>
+    </message>
+    <message>
+        <source>Covers all detected registries, unless a layout or a namespace is given. Prints one JSON object per instance, with its API, key, TTL in seconds and document, and its layout unless that is native. The v2 API does not report the original TTL, so the remaining TTL or the connection&apos;s is used, whichever is longer. Invalid values, and keys that are not UTF-8, are skipped and counted on stderr.
+The exit status is 3 if the export may be incomplete or out of date, as without a leader.</source>
+        <translation>除非指定了布局或命名空间，否则涵盖所有检测到的注册中心。每个实例输出一个 JSON 对象，包含 API、键、TTL（秒）和文档；非原生布局还包含布局。v2 API 不报告原始 TTL，因此取剩余 TTL 和连接的 TTL 中较长者。无效的值和非 UTF-8 的键会被跳过，其数量输出到 stderr。
+导出可能不完整或已过时（例如没有 leader）时，退出状态为 3。</translation>
+    </message>
+    <message>
+        <source>Reads FILE (- for stdin) and runs until SIGINT or SIGTERM, then deregisters the instances. Permanent keys stay permanent. An existing key is skipped if it is permanent or on another client&apos;s lease, and is not deleted on exit.
+FILE is the output of export, list --json, watch --json or etcdctl get -w json, and may be indented.
+Each instance keeps its layout, unless --layout converts it to another. It also keeps its API if the cluster serves that, unless the connection names one.
+If the connection has a namespace, all instances must be in or under it.</source>
+        <translation>读取 FILE（- 表示 stdin）并持续运行，收到 SIGINT 或 SIGTERM 后注销实例。永久键保持永久。已存在的永久键或绑定在其他客户端租约上的键会被跳过，退出时也不会删除。
+FILE 是 export、list --json、watch --json 或 etcdctl get -w json 的输出，可以带缩进。
+每个实例保留其布局，除非用 --layout 转换为其他布局。若集群提供该实例原来的 API，且连接未指定 API，则也保留其 API。
+若连接带有命名空间，所有实例都必须位于该命名空间或其下级。</translation>
+    </message>
+    <message>
+        <source>Whether addresses and IDs count: include or ignore (default: both within one cluster and namespace; elsewhere only addresses, if the sides share most of them).</source>
+        <translation>是否比较地址和 ID：include 或 ignore（默认：同一集群和命名空间内两者都比较；否则仅在两侧大部分地址相同时比较地址）。</translation>
     </message>
 </context>
 <context>
@@ -3407,6 +3401,10 @@ JSON 字段：watch 的各字段，以及 revision。etcd 不存储时间，因�
     <message>
         <source>%1 is an exported table, which has no documents to compare. Choose a JSON Lines export from the command line, or the cluster at an earlier time.</source>
         <translation>%1 是导出的表格，其中没有可比较的文档。请选择从命令行导出的 JSON Lines 文件，或集群过去某一时刻的状态。</translation>
+    </message>
+    <message>
+        <source>Addresses are included, because the sides share most of them. IDs are ignored.</source>
+        <translation>两侧的大部分地址相同，因此比较地址。已忽略 ID。</translation>
     </message>
 </context>
 <context>
@@ -4648,6 +4646,14 @@ JSON 字段：watch 的各字段，以及 revision。etcd 不存储时间，因�
     <message>
         <source>Keys under %1 were not recognised. If they are services, use Show as services in the Keys view.</source>
         <translation>无法识别 %1 下的键。如果它们是服务，请在“键”视图中使用“显示为服务”。</translation>
+    </message>
+    <message>
+        <source>There are too many home-made registries to infer them all</source>
+        <translation>自定义注册中心过多，无法全部推断</translation>
+    </message>
+    <message>
+        <source>The v3 store was not read. %1</source>
+        <translation>未读取 v3 存储。%1</translation>
     </message>
 </context>
 <context>
@@ -6336,8 +6342,8 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>服务名称：</translation>
     </message>
     <message>
-        <source>For example orders, kratos/orders or native/staging/orders. join takes NAME literally.</source>
-        <translation>例如 orders、kratos/orders 或 native/staging/orders。join 按字面使用 NAME。</translation>
+        <source>A plain name such as orders means the service in the connection&apos;s namespace, below its layout&apos;s usual prefix. For another, write a path such as native/staging/orders. join takes NAME literally.</source>
+        <translation>普通名称（如 orders）指连接的命名空间中、其布局常用前缀下的服务。要选择其他服务，请写路径，如 native/staging/orders。join 按字面使用 NAME。</translation>
     </message>
 </context>
 <context>
@@ -8826,8 +8832,8 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>%1：片段必须是 {name}、{name*} 或 {name:kind}</translation>
     </message>
     <message>
-        <source>%1: the kind of a part must be number, hex, uuid, address, encoded or domain</source>
-        <translation>%1：组成部分的类型必须是 number、hex、uuid、address、encoded 或 domain</translation>
+        <source>%1: the kind of a part must be number, hex, uuid, address, encoded, dashed or domain</source>
+        <translation>%1：组成部分的类型必须是 number、hex、uuid、address、encoded、dashed 或 domain</translation>
     </message>
 </context>
 <context>
@@ -11052,6 +11058,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>No services were found</source>
         <translation>未找到服务</translation>
+    </message>
+    <message>
+        <source>Services could not be read</source>
+        <translation>无法读取服务</translation>
     </message>
 </context>
 <context>
@@ -14549,6 +14559,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Nobody was watching. To know next time, keep etcd-registry watch --record --share running on a server.</source>
         <translation>当时没有程序在观察。若想下次知道原因，请在一台服务器上持续运行 etcd-registry watch --record --share。</translation>
     </message>
+    <message>
+        <source>Same name elsewhere: %1</source>
+        <translation>别处的同名服务：%1</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::ServiceTree</name>
@@ -16264,10 +16278,6 @@ To choose permanently, add api=v3 or api=v2 to the connection.</source>
         <translation>此值没有服务名或键：%1</translation>
     </message>
     <message>
-        <source>unknown field %1; expected layout, root, key, ttl or document</source>
-        <translation>未知字段 %1；应为 layout、root、key、ttl 或 document</translation>
-    </message>
-    <message>
         <source>key is not valid Unicode</source>
         <translation>key 不是有效的 Unicode</translation>
     </message>
@@ -16350,6 +16360,14 @@ To choose permanently, add api=v3 or api=v2 to the connection.</source>
     <message>
         <source>invalid JSON: %1, at line %2, column %3; %4</source>
         <translation>JSON 无效：%1，位于第 %2 行第 %3 列；%4</translation>
+    </message>
+    <message>
+        <source>unknown field %1; expected layout, root, api, key, ttl or document</source>
+        <translation>未知字段 %1；应为 layout、root、api、key、ttl 或 document</translation>
+    </message>
+    <message>
+        <source>api must be v2 or v3</source>
+        <translation>api 必须是 v2 或 v3</translation>
     </message>
 </context>
 <context>

@@ -165,7 +165,9 @@ void TestCliFailures::printsTheOldJournal()
         journalFileNames(*ConnectionString::parse(f.etcd.connectionString(u"?api=v3"_s)));
     QVERIFY(QFile::copy(sourcePath("tests/compat/056c473/journal.jsonl"),
                         journalFolder(f).filePath(names.last())));
-    QVERIFY2(f.run("history mail --json") == 0 && f.printed.contains("10.0.0.6:2525")
+    QVERIFY2(f.run("history mail") == 1 && f.printed.contains("Did you mean native/shop/mail?"),
+             f.printed);
+    QVERIFY2(f.run("history shop/mail --json") == 0 && f.printed.contains("10.0.0.6:2525")
                  && !f.printed.contains("orders"),
              f.printed);
 }

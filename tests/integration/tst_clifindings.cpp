@@ -265,9 +265,6 @@ void TestCliFindings::coversAllOnATerminal()
     QVERIFY(run(u"join web -p 80 --no-ttl"_s).contains("--layout kratos"));
     QVERIFY(!run(u"join mail -p 80 --write-only"_s).contains("--layout kratos"));
     QVERIFY(run(u"list"_s).contains("Skipped Kratos"));
-    Cli watch({u"-e"_s, m_etcd->connectionString(), u"watch"_s});
-    QVERIFY(watch.startAndReadError());
-    QVERIFY(watch.errorSoFar().contains("Skipped Kratos"));
 
     for (const QString &words : {u"list"_s, u"lookup pay"_s, u"watch pay --until joined"_s})
         QVERIFY2(runOnTerminal(words).contains("10.0.0.7"), qPrintable(words));

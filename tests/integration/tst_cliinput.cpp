@@ -269,7 +269,8 @@ void TestCliInput::copiesTheReferenceCluster()
     for (const ReferenceCluster::Instance &instance : cluster.instances())
         QVERIFY2(cli->output.contains(instance.key.toUtf8() + '\n'), qPrintable(instance.key));
 
-    const auto shown = shell(uR"(script -qec '"$ER" export >/dev/null' /dev/null)"_s, flags);
+    const auto shown =
+        shell(uR"(script -qec '"$ER" export --layout native >/dev/null' /dev/null)"_s, flags);
     QVERIFY2(shown->output.contains("\rReading TTLs: 1 of 60"), shown->output);
     QVERIFY(shown->output.contains("60 of 60\r\x1b[K"));
     const auto child = shell(u"er join a -h 127.0.0.1 -- printenv ETCD_REGISTRY"_s, flags);

@@ -519,9 +519,10 @@ void TestCliScripts::printsWithoutALeader()
     };
     for (const QStringList &command :
          {QStringList{u"list"_s, u"--output"_s, u"table"_s}, QStringList{u"export"_s},
+          QStringList{u"export"_s, u"web"_s}, QStringList{u"export"_s, u"--layout"_s, u"native"_s},
           QStringList{u"copy-as"_s, u"curl-v2"_s, u"web"_s}}) {
         const auto cli = run(command);
-        QVERIFY2(cli->status() == 0, cli->error);
+        QVERIFY2(cli->status() == (command[0] == u"export"_s ? 3 : 0), cli->error);
         QVERIFY2(cli->output.contains("http://h"), cli->output);
         QVERIFY2(cli->error.count("has no leader") == 1, cli->error);
         // Only v3's leader knows how long a TTL is.

@@ -110,12 +110,12 @@ void TestCliStatus::doctorNamesWhatItSkips()
 {
     const QString key = u"/microservices/payment/bad"_s;
     QVERIFY(m_cluster.etcd().put(Api::V3, key, "oops"));
-    run(u"doctor"_s);
+    run(u"doctor --layout native"_s);
     QVERIFY2(m_output.contains("Not examined: Kratos") && m_output.contains("Not examined: go-zero")
                  && !m_output.contains(key.toUtf8()),
              m_output);
     QVERIFY2(m_output.endsWith("not every registry was examined.\n"), m_output);
-    QCOMPARE(run(u"doctor --layout all"_s), 1);
+    QCOMPARE(run(u"doctor"_s), 1);
     QVERIFY2(!m_output.contains("not written"), m_output);
     QVERIFY2(m_output.contains(key.toUtf8()) && !m_output.contains("Not examined"), m_output);
     QCOMPARE(run(u"status --json"_s), 1);

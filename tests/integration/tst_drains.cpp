@@ -251,11 +251,11 @@ void TestDrains::needsAHeartbeatAfterTheRequest()
             && m_cli->put("shop/mail/b", QByteArray(mailValue).replace(":25", ":26"), running));
     LeaseKeeper owner(m_cli->etcd.endpoints(), {}, {}, {});
     owner.keep(running, std::chrono::seconds(1));
-    QVERIFY2(m_cli->run("drain mail --yes") == 0, m_cli->printed);
+    QVERIFY2(m_cli->run("drain shop/mail --yes") == 0, m_cli->printed);
     QTRY_VERIFY(secondsLeft(m_cli->etcd, stopped) < 897);
     const QJsonObject lease{{u"ID"_s, QString::number(stopped)}};
     QCOMPARE(m_cli->etcd.post(u"/v3/lease/keepalive"_s, lease).status, 200);
-    const auto undrain = m_cli->command("undrain mail --yes");
+    const auto undrain = m_cli->command("undrain shop/mail --yes");
     undrain->start();
     QTRY_VERIFY(m_cli->get("shop/mail/b"));
     QVERIFY(!m_cli->get(mailKey));
@@ -282,9 +282,9 @@ void TestDrains::endsWhenTheAddressReturns()
 void TestDrains::restoresKeysThatSharedAnAddress()
 {
     QVERIFY(m_cli->put(mailKey, mailValue) && m_cli->put("shop/mail/b", mailValue));
-    QVERIFY2(m_cli->run("drain mail --yes") == 0, m_cli->printed);
-    QVERIFY2(m_cli->run("undrain mail --yes --url shop/mail/b") == 0, m_cli->printed);
-    QVERIFY2(m_cli->run("undrain mail --yes") == 0, m_cli->printed);
+    QVERIFY2(m_cli->run("drain shop/mail --yes") == 0, m_cli->printed);
+    QVERIFY2(m_cli->run("undrain shop/mail --yes --url shop/mail/b") == 0, m_cli->printed);
+    QVERIFY2(m_cli->run("undrain shop/mail --yes") == 0, m_cli->printed);
     QCOMPARE(m_cli->get(mailKey), mailValue);
 }
 
@@ -298,9 +298,9 @@ void TestDrains::restoresAKeyThatHasNoOwner()
 void TestDrains::restoresAfterACompaction()
 {
     QVERIFY(m_cli->put(mailKey, mailValue));
-    QVERIFY2(m_cli->run("drain mail --yes") == 0, m_cli->printed);
+    QVERIFY2(m_cli->run("drain shop/mail --yes") == 0, m_cli->printed);
     QVERIFY(RawKeys::compact(m_cli->etcd));
-    QVERIFY2(m_cli->run("undrain mail --yes") == 0 && m_cli->printed.contains("can't confirm"),
+    QVERIFY2(m_cli->run("undrain shop/mail --yes") == 0 && m_cli->printed.contains("can't confirm"),
              m_cli->printed);
     QCOMPARE(m_cli->get(mailKey), mailValue);
 }
@@ -319,7 +319,7 @@ void TestDrains::neverReachesATwin()
     QFETCH(int, writes);
     QFETCH(bool, isCompacted);
     QVERIFY(m_cli->put("other", "") && m_cli->put(mailKey, mailValue));
-    QVERIFY2(m_cli->run("drain mail --yes") == 0, m_cli->printed);
+    QVERIFY2(m_cli->run("drain shop/mail --yes") == 0, m_cli->printed);
     m_cli->etcd.wipe(0, u"new"_s);
     QVERIFY(m_cli->etcd.restart(0));
     QVERIFY(m_cli->put("shop/mail/b", QByteArray(mailValue).replace(":25", ":26")));
@@ -328,7 +328,7 @@ void TestDrains::neverReachesATwin()
     QVERIFY(!isCompacted || RawKeys::compact(m_cli->etcd));
     QVERIFY2(m_cli->run("--layout all list --json") == 0, m_cli->printed);
     QVERIFY2(!m_cli->printed.contains("drained"), m_cli->printed);
-    QVERIFY2(m_cli->run("undrain mail --yes") == 0 && m_cli->printed.contains("not drained"),
+    QVERIFY2(m_cli->run("undrain shop/mail --yes") == 0 && m_cli->printed.contains("not drained"),
              m_cli->printed);
     QVERIFY(!m_cli->get(mailKey));
 }

@@ -431,7 +431,7 @@ private Q_SLOTS:
         QCOMPARE(run(u"detect --save ours"_s), 0);
         QVERIFY(
             put(u"/services/greeter/n2"_s, R"({"Op":0,"Addr":"127.7.0.2:80","Metadata":null})"));
-        QCOMPARE(run(u"status greeter --json"_s), 0);
+        QCOMPARE(run(u"status services/greeter --json"_s), 0);
         QVERIFY2(m_output.contains("etcd-naming") && !m_output.contains("ours"), m_output);
     }
 

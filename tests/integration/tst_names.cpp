@@ -127,8 +127,8 @@ void TestNames::shortNames_data()
     const char *const both = "etcd-naming/prod/greeter, etcd-naming/test/greeter";
     row("tty lookup web --count 50", 0, "10");
     row("tty list web", 0, "10 11 13 15", "EXPIRES IN");
-    row("tty leave orders --dry-run", 0, "12");
-    row("tty leave greeter", 2, "", both);
+    row("tty leave orders --dry-run", 1, "", "Did you mean native/shop/eu/orders?");
+    row("tty leave etcd-naming/greeter", 2, "", both);
     row("lookup orders", 1, "", "Did you mean native/shop/eu/orders?");
     row("lookup orders --layout native", 1, "");
     row("lookup greeter", 1, "", "etcd-naming/prod/greeter or etcd-naming/test/greeter");
@@ -144,15 +144,15 @@ void TestNames::shortNames_data()
     row("list --json --where state:late", 1, "", "[]");
     row("list --json --layout all --where namespace=prod", 0, "16");
     row("list -v kratos/web --at rev:10", 0, "13");
-    row("export", 0, "10 11 12", "Skipped Kratos");
-    row("tty export", 0, "10 11 12", "Skipped go-zero");
+    row("export", 0, "10 11 12 13 14 15 16 17 18");
+    row("export --layout native", 0, "10 11 12");
     row("status aihc/cart.rpc", 0, "", "healthy");
     row("status etcd-naming/greeter", 2, "", both);
     row("watch etcd-naming/greeter", 2, "", both);
     row("status -e $E/prod", 0, "", "greeter");
     row("wait prod/greeter --gone --for 0", 1, "16");
     row("wait greeter -e $E/prod --gone --for 0", 1, "16");
-    row("wait greeter -e $E/dev --gone --for 0", 0, "");
+    row("wait greeter -e $E/dev --gone --for 0", 2, "", "Did you mean");
     row("leave orders --yes", 1, "");
     row("leave team/pay --yes", 1, "");
     row("leave greeter -e $E/prod --yes", 1, "");
@@ -215,17 +215,15 @@ void TestNames::aBareNameStaysAtItsRoot()
     QVERIFY(fixture.etcd.start());
     const QByteArray join = "join --no-ttl --layout kratos -h 127.0.0.1 ";
     QCOMPARE(fixture.run(join + "--root /staging web -p 2"), 0);
-    QCOMPARE(fixture.run("lookup web --output url"), 0); // the layout's only registry
+    QCOMPARE(fixture.run("lookup web --output url"), 1); // although it is the only registry
     QVERIFY(fixture.putService("db", 1));
     const auto finds = [&fixture](const QByteArray &line, int status, const QByteArray &text) {
         return fixture.run(line) == status && fixture.printed.contains(text);
     };
     for (const char *line : {"lookup web", "list web", "export web", "copy-as etcdctl web",
-                             "lookup web --output table"})
+                             "lookup web --output table", "wait web --for 0", "drain web --dry-run",
+                             "lookup web --layout all"})
         QVERIFY2(finds(line, 1, "Did you mean 'kratos (/staging)/web'?"), fixture.printed);
-    QVERIFY2(finds("wait web --for 0", 0, "Using kratos (/staging)/web."), fixture.printed);
-    QVERIFY2(finds("drain web --dry-run", 0, "Using kratos (/staging)/web."), fixture.printed);
-    QVERIFY2(finds("lookup web --layout all", 0, "Using kratos (/staging)/web."), fixture.printed);
     QCOMPARE(fixture.run("lookup kratos(/staging)/web"), 0);
     QCOMPARE(fixture.run("lookup web --layout kratos --root /staging"), 0);
     QCOMPARE(fixture.run("lookup db"), 0);

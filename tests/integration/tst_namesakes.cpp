@@ -194,6 +194,16 @@ private Q_SLOTS:
                  m_shell->transcript);
     }
 
+    void aDeadNamesakeIsSuggested()
+    {
+        QVERIFY(!join(u"db -p 22 -e $E/shop?ttl=3600"_s).isEmpty());
+        QCOMPARE(run(u"expect shop/mail --min 1"_s), 0);
+        for (const QString &command : {u"status"_s, u"dismiss"_s, u"history"_s}) {
+            QVERIFY2(run(command + " mail"_L1) == 1, m_shell->transcript);
+            QCOMPARE(printedPath(), u"native/shop/mail"_s);
+        }
+    }
+
     void theOnlyRegistryIsTheLayoutsOwn()
     {
         QVERIFY(!join(u"Arith -p 11 --layout rpcx --root /prod -e $E?ttl=3600"_s).isEmpty());

@@ -8,7 +8,6 @@
 #include "cli/commands/scope.h"
 #include "cli/output/output.h"
 #include "cli/output/registrationreporter.h"
-#include "cli/output/servicestatus.h"
 #include "cluster/elsewhere.h"
 #include "cluster/servicescan.h"
 #include "cluster/v2shutdown.h"
@@ -50,8 +49,8 @@ Command::Command(Options options)
     });
     connect(&m_registry, &Registry::movedToV3, this, [] { complain(V2Shutdown::announcement()); });
     connect(&m_registry, &Registry::listedPartially, this, [this] {
-        if (!std::exchange(m_isPartial, true))
-            complain(partialViewNote());
+        m_isPartial = true;
+        complainOnce(partialViewNote());
     });
     connect(&m_registry, &Registry::noLeader, this, [](const Error &error) {
         complainOnce(
@@ -81,8 +80,6 @@ QFuture<void> Command::reportSkipped()
                  complainOnce(skippedText(found.others));
                  if (m_options.scope.isBackup && found.hasFailed)
                      complain(tr("Other registries could not be detected."));
-                 else if (m_options.scope.isBackup && !found.others.isEmpty())
-                     complain(tr("Add --layout all to include other frameworks."));
              });
 }
 
@@ -119,12 +116,15 @@ QFuture<NearMisses> Command::nearMisses(const Session *session)
 {
     if (session && session->registries().isAutomatic()) {
         NearMisses misses{.refusal = session->registries().refusal()};
-        const QList<ServiceId> running = runningServices(*session);
-        QList<Instance> samples;
-        std::ranges::transform(running, std::back_inserter(samples), sampleInstanceOf);
+        QList<Instance> others;
+        for (const auto all = session->services() + session->update()->unlisted;
+             const ServiceCounts &each : all) {
+            if (!isSelected(each.id(), m_options))
+                others += sampleInstanceOf(each.id());
+        }
         if (const QString name = m_options.name(); !name.isEmpty()) {
-            misses.services = resembling(name, running, m_options.context);
-            misses.hints = namespaceHints(samples, m_options.connection.nameSpace, name);
+            misses.services = resembling(name, servicesOf(others), m_options.context);
+            misses.hints = namespaceHints(others, m_options.connection.nameSpace, name);
         }
         return ready(misses);
     }

@@ -3,15 +3,11 @@
 
 #include "cli/options/commandline.h"
 #include "cli/options/selection.h"
-#include "model/rows/past.h"
+#include "model/session/session.h"
 #include "registry.h"
 
 #include <functional>
 #include <memory>
-
-namespace EtcdRegistry {
-class Session;
-}
 
 namespace EtcdRegistry::Cli {
 

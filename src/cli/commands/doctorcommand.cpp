@@ -114,16 +114,12 @@ void DoctorCommand::surveyed()
             connections.emplace_back(m_session.model().connectionOf(registry)).nameSpace =
                 m_options.connection.nameSpace;
         examine(connections.isEmpty() ? QList{m_options.connection} : connections);
-        QStringList errors = m_session.errors();
-        const QStringList gaps = errors + m_session.registries().gaps();
-        if (const auto refusal = m_session.registries().refusal(); noteRefusal(refusal))
-            errors += unreadStoreText(*refusal);
+        m_refusal = m_session.registries().refusal();
+        const QStringList errors = m_session.errors(),
+                          gaps = errors + m_session.registries().gaps();
         for (const QString &gap : gaps)
-            m_report.findings.append({Finding::Check::Registries,
-                                      errors.contains(gap) ? Severity::Error : Severity::Unknown,
-                                      gap,
-                                      m_options.connection.toString(),
-                                      {}});
+            reportGap(gap, errors.contains(gap)
+                               || (hasWrongPassword() && gap == unreadStoreText(*m_refusal)));
     } else {
         findUnexamined();
     }
@@ -180,25 +176,14 @@ void DoctorCommand::reportUnrecognised(Detection::Found found)
 {
     found.registries.removeIf([](const FoundRegistry &each) { return each.instances == 0; });
     if (const QString text = found.unrecognisedText(); !text.isEmpty())
-        m_report.findings.append({Finding::Check::Registries,
-                                  Severity::Unknown,
-                                  text,
-                                  m_options.connection.toString(),
-                                  {}});
+        reportGap(text);
 }
 
-/// Returns whether it is that of a wrong password. v2 has its own users.
-bool DoctorCommand::noteRefusal(const std::optional<Error> &refusal)
-{
-    m_hasWrongPassword = isWrongPassword(refusal, m_options) && m_options.connection.api != Api::V2;
-    return m_hasWrongPassword;
-}
-
-void DoctorCommand::reportFailedSearch(const Error &error)
+void DoctorCommand::reportGap(const QString &text, bool isError)
 {
     m_report.findings.append({Finding::Check::Registries,
-                              noteRefusal(error) ? Severity::Error : Severity::Unknown,
-                              tr("The search for other registries failed. %1").arg(error.message()),
+                              isError ? Severity::Error : Severity::Unknown,
+                              text,
                               m_options.connection.toString(),
                               {}});
 }
@@ -215,12 +200,14 @@ void DoctorCommand::findUnexamined()
                 reportUnexamined(each);
         }
         reportUnrecognised(found);
-        if (found.refusal)
-            reportFailedSearch(*found.refusal);
+        if ((m_refusal = found.refusal))
+            reportGap(unreadStoreText(*m_refusal), hasWrongPassword());
         partDone();
     });
     connect(detection, &Detection::failed, this, [this](const Error &error) {
-        reportFailedSearch(error);
+        m_refusal = error;
+        reportGap(tr("The search for other registries failed. %1").arg(error.message()),
+                  hasWrongPassword());
         partDone();
     });
     detection->start();
@@ -321,7 +308,7 @@ void DoctorCommand::partDone()
         for (const Finding &gap : std::as_const(gaps))
             complain(gap.what + u' ' + gap.advice);
     }
-    const bool isRead = m_report.isReached && !(m_hasWrongPassword && m_session.rows().isEmpty());
+    const bool isRead = m_report.isReached && !(hasWrongPassword() && m_session.rows().isEmpty());
     finish(!print(output) ? Failed : isHealthy ? Done : isRead ? SomethingFound : Failed);
 }
 

@@ -21,8 +21,8 @@ private:
     void examine(const QList<ConnectionString> &registries);
     void reportUnexamined(const FoundRegistry &registry);
     void reportUnrecognised(Detection::Found found);
-    bool noteRefusal(const std::optional<Error> &refusal);
-    void reportFailedSearch(const Error &error);
+    void reportGap(const QString &text, bool isError = false);
+    bool hasWrongPassword() const { return isWrongPassword(m_refusal, m_options); }
     void findUnexamined();
     void reportLeases();
     void reportServices();
@@ -33,7 +33,7 @@ private:
     QByteArray lines(const Findings &findings) const;
 
     Doctor::Report m_report;
-    bool m_hasWrongPassword = false;
+    std::optional<Error> m_refusal; ///< by v3
     int m_openParts = 2; ///< the doctors and the leases; the search for registries may be added
 };
 

@@ -159,11 +159,8 @@ void ExpectCommand::surveyed()
     if (m_request.expectation && !reportUnknownName(services))
         return finish(WrongUsage);
     const QString name = RegistryTitles(m_session.services()).service(services.first());
-    if (services.size() > 1) {
-        complain(tr("%1 could mean %2. Use one of these names.")
-                     .arg(m_options.name(), fullNames(services, m_options)));
-        return finish(WrongUsage);
-    }
+    if (refuseSeveral(services))
+        return;
     if (const ServiceCounts *service = findService(m_session.services(), services.first());
         service && service->expectation.isFromFile)
         complain(
@@ -177,6 +174,13 @@ void ExpectCommand::surveyed()
         return save({{services.first(), dismissedText(services.first(), name)}});
     }
     setExpectation(services.first(), name);
+}
+
+bool ExpectCommand::refuseSeveral(const QList<ServiceId> &services)
+{
+    return services.size() > 1
+           && refuse(tr("%1 could mean %2. Use one of these names.")
+                         .arg(m_options.name(), fullNames(services, m_options)));
 }
 
 /// `headline` has %1 for NAME.
@@ -346,11 +350,8 @@ void ExpectCommand::acceptPermanent()
             tr("No service named %1 has a key without a TTL left to accept. Run doctor to see "
                "such keys."),
             NothingFound);
-    if (counts.size() > 1 && !hasPattern()) {
-        complain(tr("%1 could mean %2. Use one of these names.")
-                     .arg(m_options.name(), fullNames(counts.keys(), m_options)));
-        return finish(WrongUsage);
-    }
+    if (!hasPattern() && refuseSeveral(counts.keys()))
+        return;
     const RegistryTitles titles(m_session.services());
     QMap<ServiceId, QString> confirmations;
     for (auto each = counts.cbegin(); each != counts.cend(); ++each)

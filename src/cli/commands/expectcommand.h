@@ -28,6 +28,7 @@ private:
     void surveyed() override;
     QList<ServiceId> namedServices() const;
     QList<ServiceId> absentPlaces(const ServiceId &own) const;
+    bool refuseSeveral(const QList<ServiceId> &services);
     void finishUnanswered(const QString &headline, ExitStatus status);
     bool reportUnknownName(const QList<ServiceId> &places);
     void printFile();

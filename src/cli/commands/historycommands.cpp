@@ -161,7 +161,9 @@ HistoryQuery HistoryCommand::query() const
                        .maxEvents = maxPrinted,
                        .withSummaries = m_options.output == Options::Output::Default};
     if (!m_options.name().isEmpty() || m_options.coversOthers())
-        query.isWanted = [options = m_options](const ServiceId &service) {
+        query.isWanted = [options = m_options, namesakes = m_namesakes](const ServiceId &service) {
+            if (nameFit(options.name(), service, options.context) == NameFit::Namesake)
+                namesakes->insert(service);
             return isSelected(service, options);
         };
     return query;
@@ -244,6 +246,9 @@ ExitStatus HistoryCommand::report(HistorySpan span)
             m_options.name().isEmpty()
                 ? tr("The history has no events for this period.")
                 : tr("The history has no events of %1 for this period.").arg(m_options.name()));
+    if (!output && selectedRows().isEmpty())
+        complainOnce(namesakeText(
+            resembling(m_options.name(), m_namesakes->values(), m_options.context), m_options));
     const ExitStatus status = !output ? NothingFound : print(*output) ? Done : Failed;
     for (const QString &remark : remarks)
         complain(remark);

@@ -35,6 +35,8 @@ private:
     ExitStatus report(HistorySpan span);
 
     const bool m_replaysAll;
+    /// In the history. A query adds to them in its own thread, before it finishes.
+    const std::shared_ptr<QSet<ServiceId>> m_namesakes = std::make_shared<QSet<ServiceId>>();
 };
 
 /// The command `list [NAME] --at TIME`.

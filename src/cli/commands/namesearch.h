@@ -18,8 +18,8 @@ public:
 
     QFuture<FoundRegistries> registries() const { return m_registries; }
     const NameContext &context() const { return m_options.context; } ///< after registries()
-    /// The instances that NAME selects.
-    /// Sorted. Fails if a registry could not be found or read, and so may have more.
+    /// The instances that NAME selects, sorted. Fails if a registry could not be found or read, and
+    /// so may have more.
     QFuture<Result<QList<Instance>>> instances();
     QFuture<NearMisses> nearMisses(); ///< searches only once
 

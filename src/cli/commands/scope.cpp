@@ -10,7 +10,6 @@
 #include "cli/output/output.h"
 #include "layout/layouts.h"
 #include "layout/succession.h"
-#include "model/rows/namefit.h"
 #include "process/terminal.h"
 #include "registryaccess.h"
 

@@ -15,6 +15,7 @@
 #include "layout/semantics.h"
 #include "live/changekinds.h"
 #include "model/base/translation.h"
+#include "model/facts/detectionnotes.h"
 #include "model/history/history.h"
 #include "model/rows/instancestate.h"
 #include "model/rows/registrytitles.h"
@@ -259,17 +260,14 @@ void WatchCommand::explainAbsence()
 {
     if (!m_instances.isEmpty() || (m_options.name().isEmpty() && !m_registries.refusal()))
         return;
-    nearMisses() | then(this, [this](NearMisses misses) {
+    nearMisses() | then(this, [this](const NearMisses &misses) {
         if (!m_instances.isEmpty() || isEnding())
             return;
-        const bool isRefused = isWrongPassword(misses.refusal, m_options);
-        if (m_registries.refusal()) // reportGaps() has it
-            misses.refusal.reset();
-        reportMiss(misses.services.isEmpty()
-                       ? QString()
-                       : tr("%1 is not registered yet.").arg(m_options.name()),
-                   misses);
-        if (isRefused)
+        const QString namesakes = namesakeText(misses.services, m_options);
+        complainOnce(namesakes.isEmpty() ? suggestion(misses.services, m_options) : namesakes);
+        if (misses.refusal && !m_registries.refusal()) // else reportGaps() has it
+            complain(unreadStoreText(*misses.refusal));
+        if (isWrongPassword(misses.refusal, m_options))
             finishStored(Failed);
     });
 }

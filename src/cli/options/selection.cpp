@@ -107,7 +107,8 @@ QString namesakeText(const QList<ServiceId> &services, const Options &options)
 
 bool isWrongPassword(const std::optional<Error> &refusal, const Options &options)
 {
-    return refusal && refusal->code == Error::Code::LoginRefused && options.connection.credentials;
+    return refusal && refusal->code == Error::Code::LoginRefused && options.connection.credentials
+           && options.connection.api != Api::V2; // which has its own users
 }
 
 QString ambiguity(const QList<ServiceId> &services, const Options &options)

@@ -26,14 +26,14 @@ QList<ServiceId> servicesOf(const QList<Instance> &instances); ///< each once, i
 /// What a search has for a NAME that selected nothing.
 struct NearMisses
 {
-    QList<ServiceId> services{};    ///< that are registered; see resembling()
+    QList<ServiceId> services{};    ///< see resembling()
     QStringList hints{};            ///< further sentences
     std::optional<Error> refusal{}; ///< see Detection::Found
 };
 /// A sentence with their paths if these services have the plain NAME; otherwise empty.
 QString namesakeText(const QList<ServiceId> &services, const Options &options);
 QString suggestion(const QList<ServiceId> &services, const Options &options); ///< empty for none
-/// Whether the user has given a password, and this is its refusal.
+/// Whether the user has given a password, and this is v3's refusal of it.
 bool isWrongPassword(const std::optional<Error> &refusal, const Options &options);
 
 /// Whether NAME, which may be a path such as Kratos/cart, and the namespace select it for reading.

@@ -12,9 +12,8 @@ namespace EtcdRegistry::Cli {
 
 static bool namesLayout(const Instance &instance, const Options &options)
 {
-    const bool isDetected =
-        options.detectsRegistries() && instance.registry.layout() != options.connection.layout;
-    return options.coversAll() || isDetected;
+    return instance.registry.layout() != options.connection.layout
+           || (options.coversAll() && options.namesLayout);
 }
 
 QString eventWord(Change::Kind kind)

@@ -286,15 +286,11 @@ QList<CommandInfo> CommandTable::commands()
          .summary = tr("wait until a service has the wanted instances"),
          .text =
              tr("Finds the service in any detected registry, even if neither exists yet, and "
-                "continues "
-                "through a failover. Late instances do not count, and v2 and v3 are counted "
-                "separately. Without --for, there is no time "
-                "limit; --for 0 checks once.\n"
+                "continues through a failover. Late instances do not count, and v2 and v3 are "
+                "counted separately. Without --for, there is no time limit; --for 0 checks once.\n"
                 "The exit status is 0 once the condition holds. At the time limit it is 1, or 3 if "
-                "the "
-                "cluster can't be read. It is 2 if NAME fits several services, or if --gone has "
-                "seen only namesakes or may have "
-                "misread NAME or the filter.\n"
+                "the cluster can't be read. It is 2 if NAME fits several services, or if --gone "
+                "has seen only namesakes or may have misread NAME or the filter.\n"
                 "JSON fields, at every exit status: name, met, matching, others and message."),
          .least = 1,
          .most = 1,
@@ -331,16 +327,13 @@ QList<CommandInfo> CommandTable::commands()
          .summary = tr("list registered instances"),
          .text = tr(
              "Prints the service name of each instance in or under the connection's namespace. "
-             "NAME "
-             "selects one service. On a terminal, prints a table with URLs and, for up to 1,000 "
-             "leases, states and remaining TTLs.\n"
+             "NAME selects one service. On a terminal, prints a table with URLs and, for up to "
+             "1,000 leases, states and remaining TTLs.\n"
              "JSON fields with --layout all: layout, namespace, name, url, key, state and "
              "document.\n"
              "With --at, prints the instances of a past moment, without states. A revision is read "
-             "from etcd or, if it is "
-             "compacted, from the history. A time must have been recorded. If a registry's "
-             "instances are not known for that "
-             "moment, the exit status is 3."),
+             "from etcd or, if it is compacted, from the history. A time must have been recorded. "
+             "If a registry's instances are not known for that moment, the exit status is 3."),
          .most = 1,
          .options = QStringList{u"where"_s, u"at"_s, u"verbose"_s} + output,
          .handler = ListCommand::parse,
@@ -364,20 +357,16 @@ QList<CommandInfo> CommandTable::commands()
          .arguments = u"[NAME]"_s,
          .summary = tr("print registry events as they happen"),
          .text =
-             tr("Covers all detected registries, unless a layout or a namespace is given. "
-                "Prints one line per event until SIGINT or SIGTERM. The event \"gone\" means that "
-                "an "
+             tr("Covers all detected registries, unless a layout or a namespace is given. Prints "
+                "one line per event until SIGINT or SIGTERM. The event \"gone\" means that an "
                 "instance either left or expired; --until accepts it for both.\n"
                 "With --until, the exit status is 0 if the event occurs, and 1 if --for or a "
-                "signal "
-                "ends the watch first. An instance that is already registered satisfies --until "
-                "joined. Text output omits changes that the layout declares as noise.\n"
-                "JSON fields: time, event, namespace, name, url, key, document and, unless a "
-                "layout or a namespace is given, layout. A change adds "
-                "before (the previous document), and a returning instance adds awayMs (its absence "
-                "in "
-                "milliseconds). A change made from this machine adds "
-                "action: edited, drained, restored or deregistered.")
+                "signal ends the watch first. An instance that is already registered satisfies "
+                "--until joined. Text output omits changes that the layout declares as noise.\n"
+                "JSON fields: time, event, namespace, name, url, key and document. A change adds "
+                "before (the previous document), a returning instance adds awayMs (its absence in "
+                "milliseconds), and another registry than the connection's adds layout. A change "
+                "made from this machine adds action: edited, drained, restored or deregistered.")
              + u'\n'
              + tr("With --expect, a change in a service's state is an event too: down, degraded or "
                   "healthy. Its JSON has time, event and the fields of status."),
@@ -394,13 +383,11 @@ QList<CommandInfo> CommandTable::commands()
              "First adds to the history what happened since the last recording, as far as etcd can "
              "replay it without a long delay to writes. Then prints one line per event, the oldest "
              "first, from all detected registries. Incidents, deploys and gaps are reported on "
-             "stderr. The exit status is "
-             "1 if there is no event.\n"
+             "stderr. The exit status is 1 if there is no event.\n"
              "JSON fields: those of watch, and revision. etcd stores no times, so time is null for "
-             "an event that was not "
-             "observed; earliest and latest then give its bounds, if known. Inside a gap, the "
-             "revision of a departure is null too. An event that only the shared history has adds "
-             "shared, and stripped if its document has only the allowed fields."),
+             "an event that was not observed; earliest and latest then give its bounds, if known. "
+             "Inside a gap, the revision of a departure is null too. An event that only the shared "
+             "history has adds shared, and stripped if its document has only the allowed fields."),
          .most = 1,
          .options = QStringList{u"since"_s, u"url"_s, u"full"_s, u"yes"_s} + output,
          .handler = HistoryCommand::parse,
@@ -453,14 +440,14 @@ QList<CommandInfo> CommandTable::commands()
         {.name = u"export"_s,
          .arguments = u"[NAME]"_s,
          .summary = tr("export instances as JSON lines"),
-         .text = tr(
-             "Covers all detected registries, unless a layout or a namespace is given. Prints one "
-             "JSON object per instance, with its API, key, TTL in seconds and document, and its "
-             "layout unless that is native. The v2 API does not report the original TTL, so the "
-             "remaining TTL or the connection's is used, whichever is longer. Invalid values, and "
-             "keys that are not UTF-8, are skipped and counted on stderr.\n"
-             "The exit status is 3 if the export may be incomplete or out of date, as without a "
-             "leader."),
+         .text =
+             tr("Covers all detected registries, unless a layout or a namespace is given. Prints "
+                "one JSON object per instance, with its API, key, TTL in seconds and document, and "
+                "its layout unless that is native. The v2 API does not report the original TTL, so "
+                "the remaining TTL or the connection's is used, whichever is longer. Invalid "
+                "values, and keys that are not UTF-8, are skipped and counted on stderr.\n"
+                "The exit status is 3 if the export may be incomplete or out of date, as without a "
+                "leader."),
          .most = 1,
          .options = QStringList{u"at"_s},
          .handler = ExportCommand::parse,
@@ -468,15 +455,15 @@ QList<CommandInfo> CommandTable::commands()
         {.name = u"import"_s,
          .arguments = u"FILE"_s,
          .summary = tr("register exported instances and keep them alive"),
-         .text = tr(
-             "Reads FILE (- for stdin) and runs until SIGINT or SIGTERM, then deregisters the "
-             "instances. Permanent keys stay permanent. An existing key is skipped if it is "
-             "permanent or on another client's lease, and is not deleted on exit.\n"
-             "FILE is the output of export, list --json, watch --json or etcdctl get -w json, and "
-             "may be indented.\n"
-             "Each instance keeps its layout, unless --layout converts it to another. It also "
-             "keeps its API if the cluster serves that, unless the connection names one.\n"
-             "If the connection has a namespace, all instances must be in or under it."),
+         .text =
+             tr("Reads FILE (- for stdin) and runs until SIGINT or SIGTERM, then deregisters the "
+                "instances. Permanent keys stay permanent. An existing key is skipped if it is "
+                "permanent or on another client's lease, and is not deleted on exit.\n"
+                "FILE is the output of export, list --json, watch --json or etcdctl get -w json, "
+                "and may be indented.\n"
+                "Each instance keeps its layout, unless --layout converts it to another. It also "
+                "keeps its API if the cluster serves that, unless the connection names one.\n"
+                "If the connection has a namespace, all instances must be in or under it."),
          .least = 1,
          .most = 1,
          .options = QStringList{u"write-only"_s, u"let-go"_s, u"take-over"_s, u"no-take-over"_s,

@@ -226,9 +226,9 @@ QList<OptionInfo> CommandTable::options()
          .choices = {u"joined"_s, u"changed"_s, u"left"_s, u"expired"_s, u"late"_s, u"gone"_s}},
         {.name = u"addresses"_s,
          .value = u"MODE"_s,
-         .text =
-             tr("Whether addresses and IDs count: include or ignore (default: include only if both "
-                "sides are the same cluster and namespace)."),
+         .text = tr(
+             "Whether addresses and IDs count: include or ignore (default: both within one cluster "
+             "and namespace; elsewhere only addresses, if the sides share most of them)."),
          .choices = {u"include"_s, u"ignore"_s}},
         {.name = u"namespace"_s,
          .value = u"NAME"_s,

@@ -86,8 +86,8 @@ Q_SIGNALS:
     void verdictChanged(); ///< in a way that queries show
     /// Those that had instances in an earlier session. They may have no keys now to be found by.
     void registriesFound(const EtcdRegistry::RegistryMoves &registries);
-    void registriesInferred(const QList<EtcdRegistry::RegistryId>
-                                &registries); ///< just before; see recordedInferences()
+    /// Emitted just before registriesFound(); see recordedInferences().
+    void registriesInferred(const QList<EtcdRegistry::RegistryId> &registries);
 
 private:
     class LiveSide;

@@ -7,10 +7,10 @@
 #include "layout/layouts.h"
 #include "layout/succession.h"
 #include "layout/titledlayout.h"
-#include "model/base/shellword.h"
 #include "model/health/rowkeeper.h"
 #include "model/history/history.h"
 #include "model/journal/journal.h"
+#include "model/rows/namefit.h"
 #include "model/rows/permanentkeys.h"
 #include "model/session/session.h"
 #include "model/session/sessionedits.h"
@@ -55,11 +55,11 @@ QStringList SessionHealth::uncheckedMinimums() const
     if (!m_session.registries().isAutomatic())
         return sentences;
     for (const ServiceId &id : m_session.update()->orphanedMinimums)
-        sentences +=
-            tr("The minimum of %1 can't be checked, because the layout %2 is missing or "
-               "faulty. Restore its file, or remove the minimum with: %3")
-                .arg(plainLine(id.name), plainLine(id.registry.layout()),
-                     plainLine(u"etcd-registry expect %1 --clear"_s.arg(shellWord(id.name))));
+        sentences += tr("The minimum of %1 can't be checked, because the layout %2 is missing or "
+                        "faulty. Restore its file, or remove the minimum with: %3")
+                         .arg(plainLine(id.name), plainLine(id.registry.layout()),
+                              plainLine(u"etcd-registry expect %1 --clear"_s.arg(
+                                  typeablePaths({id}, {}, {}))));
     return sentences;
 }
 
