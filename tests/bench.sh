@@ -9,6 +9,8 @@
 #                  of another commit, to measure beside it
 #   lookup-miss    `lookup` of an absent service among 100,000 instances, v2 and v3: against
 #                  BASELINE_COMMAND, or else against listing them
+#   scripts        `lookup`, a piped `list` and `export`, 200 and 100,000 instances beside two other
+#                  registries, v2 and v3: against BASELINE_COMMAND, or else against itself
 #   resolver       100 instances: pick() against 1,000 times our lookup() and npm's, and the calls of an
 #                  idle resolver against one in 5 s. With BASELINE_COMMAND, also the requests of
 #                  one-shot commands against that one's
@@ -103,7 +105,7 @@ cd "$(dirname "$0")/.."
 names=("$@")
 [ $# -gt 0 ] || names=(
     list list-100k list-kratos watch-burst watch-behind beats-10k idle start filter-100k expand-100k
-    compare-20k undrain-1k recorder-20k lookup-miss resolver resolvers-1k
+    compare-20k undrain-1k recorder-20k lookup-miss scripts resolver resolvers-1k
     select-100k palette-100k places-100k hold-10k-v3 hold-5k-v2 failover-list failover-write leases-10k
     status-follower first-verdict compacted-verdict distant-verdict kratos-verdict no-quorum doctor-hung
     ten-clusters overview-5k idle-guest keys-1m history-1m history-start history-backfill list-1m
@@ -133,6 +135,10 @@ for name in "${names[@]}"; do
     lookup-miss)
         build etcd-registry bench_list
         build/ci/bin/bench_list "$PWD/build/ci/bin/etcd-registry" --miss
+        ;;
+    scripts)
+        build etcd-registry bench_list
+        build/ci/bin/bench_list "$PWD/build/ci/bin/etcd-registry" --scripts
         ;;
     list-1m)
         build bench_scale

@@ -188,18 +188,49 @@ int compareMiss(Api api, const QString &cli, EtcdCluster &cluster)
     return compareWithReference(name, cli, cluster, {}, true);
 }
 
+/// What scripts run most, beside two other registries, against BASELINE_COMMAND.
+int compareScripts(Api api, const QString &cli, EtcdCluster &cluster)
+{
+    const ConnectionString connection = *ConnectionString::parse(cluster.connectionString());
+    const QString endpoint = cluster.endpoints().constFirst().toString();
+    const QString store = api == Api::V2 ? u"v2"_s : u"v3"_s;
+    const QList<std::pair<QString, QStringList>> commands{
+        {u"lookup"_s, {u"-e"_s, endpoint + "/load"_L1, u"lookup"_s, u"service-07"_s}},
+        {u"lookup-other"_s,
+         {u"-e"_s, endpoint, u"lookup"_s, api == Api::V2 ? u"pay.local"_s : u"pay"_s}},
+        {u"list"_s, {u"-e"_s, endpoint, u"list"_s}},
+        {u"export"_s, {u"-e"_s, endpoint, u"export"_s}}};
+    for (const int count : {200, 100'000}) {
+        if (!fill(connection, api, loadRecords(count, 100) + foreignRecords(api), 3600))
+            return fail(u"the instances could not be written"_s);
+        for (const auto &[name, words] : commands) {
+            std::vector<Contender> all{
+                {u"etcd-registry"_s, cli, words},
+                {u"BASELINE_COMMAND"_s, baseline().isEmpty() ? cli : baseline(), words}};
+            if (!measureAll(all, cluster, count == 200 || name == "lookup"_L1 ? 5 * runs : 11))
+                return 1;
+            Line(u"scripts-%1-%2-%3"_s.arg(name, QString::number(count), store))
+                .value(median(all[0].seconds), "s", all[1].name, median(all[1].seconds))
+                .print();
+        }
+    }
+    return 0;
+}
+
 } // namespace
 
 /// bench_list ETCD-REGISTRY: how long a plain `etcd-registry list --json` takes as a whole process,
 /// against curl, the npm client, etcdctl and `--layout native`, which searches for no other
 /// registry. It lists no instances, then 20,000, then those beside two other registries.
-/// With --miss, it looks up an absent service among 100,000 instances instead.
+/// With --miss, it looks up an absent service among 100,000 instances instead; for --scripts, see
+/// compareScripts().
 int main(int argc, char *argv[])
 {
     const QCoreApplication application(argc, argv);
-    const bool isMiss = QCoreApplication::arguments().value(2) == "--miss"_L1;
-    if (argc != (isMiss ? 3 : 2))
-        return fail(u"usage: bench_list ETCD-REGISTRY [--miss]"_s);
+    const QString mode = QCoreApplication::arguments().value(2);
+    const bool isMiss = mode == "--miss"_L1;
+    if (argc != (isMiss || mode == "--scripts"_L1 ? 3 : 2))
+        return fail(u"usage: bench_list ETCD-REGISTRY [--miss | --scripts]"_s);
     const QString cli = QString::fromLocal8Bit(argv[1]);
     for (const Api api : {Api::V2, Api::V3}) {
         EtcdCluster cluster({.v2 = api == Api::V2});
@@ -207,8 +238,8 @@ int main(int argc, char *argv[])
             return fail(cluster.error());
         if (api == Api::V2 && !cluster.servesV2())
             continue;
-        if (isMiss) {
-            if (const int status = compareMiss(api, cli, cluster))
+        if (!mode.isEmpty()) {
+            if (const int status = (isMiss ? compareMiss : compareScripts)(api, cli, cluster))
                 return status;
             continue;
         }

@@ -123,8 +123,11 @@ private Q_SLOTS:
         const QStringList original = contentsOf(source);
         QVERIFY(registries.size() > 15 && original.size() == registries.size());
         QVERIFY2(shell.run(source, u"export >backup"_s) == 0, shell.transcript);
+        QVERIFY2(shell.run(source, u"diff backup now"_s) == 0, shell.transcript);
 
-        QVERIFY2(shell.run(target, u"import backup --write-only"_s) == 0, shell.transcript);
+        QVERIFY(target.enableAuth(Api::V3, u"app"_s, u"secret"_s)); // v2 stays open
+        QVERIFY2(shell.run(target, u"import backup --write-only -e root:root@$E"_s) == 0,
+                 shell.transcript);
         QCOMPARE(contentsOf(target), original);
         QVERIFY2(shell.run(onlyV3, u"import backup --write-only"_s) == 0, shell.transcript);
         QCOMPARE(contentsOf(onlyV3).size(), original.size());
@@ -159,14 +162,21 @@ private Q_SLOTS:
                          && shell.transcript.contains("The v3 store was not read"),
                      shell.transcript);
         }
-        commands << u"export"_s << u"probe pay"_s << u"drain pay --yes"_s << u"history pay"_s
-                 << u"wait pay"_s << u"wait pay --gone"_s << u"watch pay --until joined"_s;
+        if (hasV2Service) { // such a backup is incomplete
+            QVERIFY2(shell.run(etcd, u"export"_s) == 3 && shell.output.contains("web"_L1),
+                     shell.transcript);
+            QVERIFY2(shell.run(etcd, u"export --layout native"_s) == 0, shell.transcript);
+        }
+        commands << u"expect --print"_s << u"history"_s << u"export"_s << u"probe pay"_s
+                 << u"drain pay --yes"_s << u"history pay"_s << u"wait pay"_s
+                 << u"wait pay --gone"_s << u"watch pay --until joined"_s;
         for (const QString &command : std::as_const(commands)) {
             QVERIFY2(shell.run(etcd, command + " -e root:wrong@$E"_L1) == 3
                          && shell.transcript.contains("Authentication failed")
                          && !shell.transcript.contains("Nothing found"),
                      shell.transcript);
         }
+        QVERIFY2(shell.run(etcd, u"doctor -e root:wrong@$E?api=v3"_s) == 3, shell.transcript);
     }
 };
 

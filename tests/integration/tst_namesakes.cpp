@@ -209,11 +209,41 @@ private Q_SLOTS:
         QVERIFY(!join(u"Arith -p 11 --layout rpcx --root /prod -e $E?ttl=3600"_s).isEmpty());
         QVERIFY2(run(u"lookup Arith"_s) == 0, m_shell->transcript);
         QVERIFY2(run(u"wait Arith --gone --for 0"_s) == 1, m_shell->transcript);
+        QVERIFY2(run(u"drain Arith --dry-run"_s) == 0
+                     && m_shell->error.contains("Using 'rpcx (/prod)/Arith'."_L1),
+                 m_shell->transcript);
         QVERIFY(expect(uR"({"name":"Arith"})"_s));
         QVERIFY2(run(u"status --expect e.json"_s) == 0, m_shell->transcript);
         QVERIFY(!join(u"Arith -p 22 --layout rpcx --root /staging -e $E?ttl=3600"_s).isEmpty());
         QVERIFY2(run(u"lookup Arith"_s) == 1, m_shell->transcript);
         QVERIFY2(run(u"wait Arith --gone --for 0"_s) == 2, m_shell->transcript);
+    }
+
+    void aSavedLayoutNamesTheOwnRegistry()
+    {
+        const QStringList keys{u"/fleet/prod/svc/bill/i1"_s, u"/fleet/prod/svc/mail/i2"_s};
+        const QByteArray value = R"({"ip":"127.0.0.1","port":11})";
+        for (const QString &key : keys)
+            QVERIFY(m_etcd->put(Api::V3, key, value, 3600));
+        QVERIFY2(run(u"detect --save fleet"_s) == 0, m_shell->transcript);
+        for (QString key : keys) {
+            QVERIFY(m_etcd->remove(Api::V3, key));
+            QVERIFY(m_etcd->put(Api::V3, key.replace("prod"_L1, "staging"_L1), value, 3600));
+        }
+        QVERIFY2(run(u"lookup bill"_s) == 1, m_shell->transcript);
+        QCOMPARE(printedPath(), u"'inferred (/fleet/staging/svc)/bill'"_s);
+    }
+
+    void aPathNamesItsStore()
+    {
+        for (const QString &name : {u"订单"_s, u"x/y"_s}) {
+            for (const QString &api : {u"v2"_s, u"v3"_s})
+                QVERIFY(!join(uR"(%1 -p 22 -e "$E/staging?ttl=3600&api=%2")"_s.arg(name, api))
+                             .isEmpty());
+            QCOMPARE(run("lookup "_L1 + name), 1);
+            QCOMPARE(printedPath(),
+                     u"'native (v2)/staging/%1' or 'native (v3)/staging/%1'"_s.arg(name));
+        }
     }
 
     void aRunningCommandKeepsItsRegistry()

@@ -80,6 +80,8 @@ QFuture<void> Command::reportSkipped()
                  complainOnce(skippedText(found.others));
                  if (m_options.scope.isBackup && found.hasFailed)
                      complain(tr("Other registries could not be detected."));
+                 else if (m_options.scope.isBackup && !found.others.isEmpty())
+                     complain(tr("Add --layout all to include other frameworks."));
              });
 }
 

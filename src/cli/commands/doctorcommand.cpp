@@ -84,8 +84,9 @@ void DoctorCommand::start()
         examine({m_options.connection});
 }
 
-void DoctorCommand::surveyFailed(const Error &)
+void DoctorCommand::surveyFailed(const Error &error)
 {
+    m_isLockedOut = Detection::refusalIn(error).has_value();
     if (m_options.coversAll()) // the doctor explains the error
         examine({m_options.connection});
     partDone();
@@ -308,7 +309,8 @@ void DoctorCommand::partDone()
         for (const Finding &gap : std::as_const(gaps))
             complain(gap.what + u' ' + gap.advice);
     }
-    const bool isRead = m_report.isReached && !(hasWrongPassword() && m_session.rows().isEmpty());
+    const bool isRead =
+        m_report.isReached && !m_isLockedOut && !(hasWrongPassword() && m_session.rows().isEmpty());
     finish(!print(output) ? Failed : isHealthy ? Done : isRead ? SomethingFound : Failed);
 }
 

@@ -34,6 +34,7 @@ private:
 
     Doctor::Report m_report;
     std::optional<Error> m_refusal; ///< by v3
+    bool m_isLockedOut = false;     ///< of every store
     int m_openParts = 2; ///< the doctors and the leases; the search for registries may be added
 };
 

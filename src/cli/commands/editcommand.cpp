@@ -101,7 +101,9 @@ bool EditCommand::selectByName()
         finishWithoutMatch(!named.isEmpty());
         return false;
     }
-    return !refuse(ambiguity(servicesOf(m_request.instances), m_options));
+    const QList<ServiceId> services = servicesOf(m_request.instances);
+    complainOnce(choiceNote(services, m_options));
+    return !refuse(ambiguity(services, m_options));
 }
 
 bool EditCommand::checkAccess()

@@ -219,12 +219,14 @@ CommandFactory parseImport(CommandLine &line)
     if (imported->services.isEmpty())
         line.fail(Command::tr("%1 contains no instances.").arg(file));
     line.options.stores = imported->stores;
-    return [=, isOnce = writesOnly(line)](const Options &options) -> std::unique_ptr<Command> {
+    return [=, isOnce = writesOnly(line)](Options options) -> std::unique_ptr<Command> {
         const Result<ImportedServices> served =
             options.stores == imported->stores
                 ? imported
                 : importedServices(*text, preset, options.connection, options.stores);
         const QList<Service> &services = (served ? served : imported)->services;
+        if (std::ranges::all_of(services, [](const Service &each) { return each.api.has_value(); }))
+            options.connection.api = services.constFirst().api; // no StoreChoice is left to make
         return options.dryRun ? std::make_unique<ImportPlanCommand>(options, services, isOnce)
                               : factoryFor(isOnce, {services})(options);
     };

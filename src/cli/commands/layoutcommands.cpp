@@ -241,6 +241,8 @@ void DetectCommand::tell(const Detection::Found &found)
                     "--save NAME --writable."));
     if (const QString text = found.unrecognisedText(); !text.isEmpty())
         complain(text);
+    if (found.refusal)
+        complain(unreadStoreText(*found.refusal));
     if (found.isPartial)
         complain(tr("Only keys that this user may read were searched."));
     if (found.hasMoreRegistries)

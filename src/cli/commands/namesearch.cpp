@@ -23,6 +23,7 @@ NameSearch::NameSearch(Registry &client, Options options)
                          m_options.context.learn({}, withOwn(found.all));
                          return found;
                      });
+    m_options.namesLayout &= !m_options.coversAll();
     m_options.widen();
 }
 
@@ -189,7 +190,8 @@ QFuture<NearMisses> NameSearch::scan(const FoundRegistries &found)
                    if (registry.layout() == own.layout() && registry.api() != own.api()
                        && (m_options.connection.api || i >= knownToExist))
                        continue; // no name or option selects it
-                   scanned += servicesOf(all[i].services);
+                   for (const auto ids = servicesOf(all[i].services); const ServiceId &id : ids)
+                       scanned += withNameOfSlug(id, m_options.name());
                    candidates += readingsIn(registry);
                }
                return confirm(candidates + resembling(m_options.name(), scanned, m_options.context),

@@ -34,7 +34,7 @@ void SelectingCommand::start()
         if (!(own && m_options.coversAll()) && !(isMiss && searchesOthers(m_options)))
             return own ? selected(*own) : failListing(own.error());
         // Only a survey knows which keys a restricted user may read.
-        hasName &&own && !own->isPartial ? searchByName(own) : survey(own);
+        (hasName && own && !own->isPartial) ? searchByName(own) : survey(own);
     });
 }
 
@@ -184,7 +184,7 @@ void SelectingCommand::finishListing(const QSet<QString> &shownKeys, ExitStatus 
 {
     if (m_search) {
         const Detection::Found &found = m_search->session().registries().found();
-        const bool lacksKeys = found.hasMore || isWrongPassword(found.refusal, m_options);
+        const bool lacksKeys = found.hasMore || found.refusal;
         return finish(m_search->reportGaps() && !(lacksKeys && m_options.scope.isBackup) ? status
                                                                                          : Failed);
     }

@@ -5,13 +5,8 @@
 #include "base/ready.h"
 #include "cli/output/output.h"
 #include "cli/output/servicestatus.h"
-#include "layout/layouts.h"
-#include "layout/semantics.h"
-#include "layout/servicenames.h"
-#include "layout/titledlayout.h"
 #include "live/livecluster.h"
 #include "model/history/history.h"
-#include "model/rows/registrytitles.h"
 #include "model/session/settings.h"
 
 #include <algorithm>
@@ -172,7 +167,7 @@ bool SurveyCommand::reportGaps() const
         !text.isEmpty() && m_session.registries().isAutomatic()
         && (m_options.name().isEmpty() || selectedRows().isEmpty()))
         complainOnce(text);
-    return errors.isEmpty();
+    return errors.isEmpty() && !isWrongPassword(m_session.registries().refusal(), m_options);
 }
 
 void SurveyCommand::finishWithoutMatch(bool hasService)

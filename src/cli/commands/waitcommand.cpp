@@ -3,7 +3,6 @@
 
 #include "base/continuation.h"
 #include "base/plaintext.h"
-#include "cli/options/selection.h"
 #include "cli/options/waitresult.h"
 #include "cli/output/output.h"
 #include "cli/output/resulttable.h"
@@ -321,8 +320,7 @@ void WaitCommand::report(ExitStatus status)
     }
     if (!m_wasSeen && m_misses && namesakeText(m_misses->services, m_options).isEmpty())
         notes += suggestion(m_misses->services, m_options);
-    if (m_bestFit < NameFit::AnyLayout && !m_services.isEmpty())
-        notes += tr("Using %1.").arg(fullNames(m_services, m_options));
+    notes += choiceNote(m_services, m_options);
     if (m_matching == 0)
         notes += m_options.filter.hints(m_rows);
     for (const QString &note : std::as_const(notes))

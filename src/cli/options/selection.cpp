@@ -105,6 +105,15 @@ QString namesakeText(const QList<ServiceId> &services, const Options &options)
         .arg(options.name(), suggestion(services, options));
 }
 
+QString choiceNote(const QList<ServiceId> &services, const Options &options)
+{
+    const bool isOnlyRoot = services.size() == 1 && !options.hasPath() && !options.namesLayout
+                            && !services[0].registry.root().isEmpty();
+    return isOnlyRoot || (options.fit < NameFit::AnyLayout && !services.isEmpty())
+               ? SelectionText::tr("Using %1.").arg(fullNames(services, options))
+               : QString();
+}
+
 bool isWrongPassword(const std::optional<Error> &refusal, const Options &options)
 {
     return refusal && refusal->code == Error::Code::LoginRefused && options.connection.credentials

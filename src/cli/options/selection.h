@@ -32,6 +32,8 @@ struct NearMisses
 };
 /// A sentence with their paths if these services have the plain NAME; otherwise empty.
 QString namesakeText(const QList<ServiceId> &services, const Options &options);
+/// Names the services if NAME omits a part of their path that is not the usual one; else empty.
+QString choiceNote(const QList<ServiceId> &services, const Options &options);
 QString suggestion(const QList<ServiceId> &services, const Options &options); ///< empty for none
 /// Whether the user has given a password, and this is v3's refusal of it.
 bool isWrongPassword(const std::optional<Error> &refusal, const Options &options);

@@ -166,11 +166,9 @@ QList<CommandInfo> CommandTable::commands()
              "Select the instances with NAME, --url or both. Asks for confirmation unless --yes is "
              "given.\n"
              "A key that was registered again meanwhile, or has another address, is not deleted. "
-             "In "
-             "v2, neither is one that has changed in more than the noise fields of its layout.\n"
+             "In v2, neither is one that has changed in more than the noise fields of its layout.\n"
              "Whether a running instance re-registers depends on its framework. Keys with a TTL "
-             "are "
-             "watched for up to 5 s, and those that reappear are reported on stderr."),
+             "are watched for up to 5 s, and those that reappear are reported on stderr."),
          .most = 1,
          .options = QStringList{u"url"_s, u"dry-run"_s, u"yes"_s, u"verbose"_s} + output,
          .handler = LeaveCommand::parse,
@@ -179,20 +177,18 @@ QList<CommandInfo> CommandTable::commands()
         {.name = u"edit"_s,
          .arguments = u"NAME"_s,
          .summary = tr("change the document of a running instance"),
-         .text = tr(
-             "With --field, changes every instance of NAME, or the one that --url selects. "
-             "Otherwise opens the document of one instance in VISUAL or EDITOR. The key keeps its "
-             "lease. If the value has changed meanwhile in more than the noise fields of its "
-             "layout, that is a conflict.\n"
-             "A changed address moves a permanent entry: its other address fields and its key "
-             "follow, and writtenKey is the new key. For an instance with a TTL, the change is "
-             "refused if the key or another field would disagree.\n"
-             "Like weight, drain and undrain, it finds the service in any detected registry, shows "
-             "the "
-             "change and asks for confirmation. The exit status is 1 if an instance has gone, 2 if "
-             "the change is refused, and 3 on a conflict.\n"
-             "JSON fields: layout, namespace, name, url, key, action, result, message, writtenKey, "
-             "before and after."),
+         .text = tr("With --field, changes every instance of NAME, or the one that --url selects. "
+                    "Otherwise opens the document of one instance in VISUAL or EDITOR. The key "
+                    "keeps its lease. If the value has changed meanwhile in more than the noise "
+                    "fields of its layout, that is a conflict.\n"
+                    "A changed address moves a permanent entry: its other address fields and its "
+                    "key follow, and writtenKey is the new key. For an instance with a TTL, the "
+                    "change is refused if the key or another field would disagree.\n"
+                    "Like weight, drain and undrain, it finds the service in any detected "
+                    "registry, shows the change and asks for confirmation. The exit status is 1 if "
+                    "an instance has gone, 2 if the change is refused, and 3 on a conflict.\n"
+                    "JSON fields: layout, namespace, name, url, key, action, result, message, "
+                    "writtenKey, before and after."),
          .least = 1,
          .most = 1,
          .options = QStringList{u"field"_s} + edit,
@@ -216,8 +212,7 @@ QList<CommandInfo> CommandTable::commands()
          .text =
              tr("Without --url, drains all instances of NAME. The previous value is stored on this "
                 "machine first, for undrain and etcd-registry-browser. Output and exit statuses "
-                "are "
-                "those of edit.")
+                "are those of edit.")
              + u'\n'
              + tr("With --where, drains the matching instances that allow it. NAME is optional "
                   "beside an exact host, such as host=10.4.2.7. The exit status is 1 if nothing "
@@ -246,10 +241,9 @@ QList<CommandInfo> CommandTable::commands()
          .summary = tr("check whether a service's instances are reachable"),
          .text = tr(
              "Opens a TCP connection to each instance, or requests --path, through the "
-             "connection's "
-             "proxy or tunnel. Checks 20 at a time, for up to 3 s each, without following "
-             "redirects "
-             "or sending credentials. The exit status is 0 if all are reachable, else 1.\n"
+             "connection's proxy or tunnel. Checks 20 at a time, for up to 3 s each, without "
+             "following redirects or sending credentials. The exit status is 0 if all are "
+             "reachable, else 1.\n"
              "JSON fields: layout, namespace, name, url, key, reachable, status, ms and message."),
          .least = 1,
          .most = 1,
@@ -261,21 +255,18 @@ QList<CommandInfo> CommandTable::commands()
          .summary = tr("show the state of each service, worst first"),
          .text = tr(
              "Covers all detected registries, unless a layout or a namespace is given. A service "
-             "is "
-             "down if no instance is in traffic. It is degraded if it has lost instances, is "
+             "is down if no instance is in traffic. It is degraded if it has lost instances, is "
              "restarting, has late or broken instances, or has fewer than expected. It is unknown "
              "if some leases could not be checked.\n"
              "It finds earlier losses in the stored history and in etcd's past revisions, and "
              "stores nothing without --record. What they have in common, such as a host, is "
-             "printed "
-             "on stderr.\n"
+             "printed on stderr.\n"
              "The exit status is 0 if all services are healthy. It is 1 if a service is not "
              "healthy, none is found or the search for registries was incomplete, and 3 if the "
              "cluster can't be read.\n"
              "JSON fields: layout, namespace, name, state, instances, late (including expiring), "
-             "unchecked, broken, drained, versions (a count per version), root, expected, "
-             "reasons (an array) and confirmed (false if nothing shows that a change is a "
-             "failure)."),
+             "unchecked, broken, drained, versions (a count per version), root, expected, reasons "
+             "(an array) and confirmed (false if nothing shows that a change is a failure)."),
          .most = 1,
          .options = QStringList{u"expect"_s, u"record"_s, u"verbose"_s} + output,
          .handler = StatusCommand::parse,
@@ -404,14 +395,12 @@ QList<CommandInfo> CommandTable::commands()
         {.name = u"detect"_s,
          .arguments = u"[PREFIX]"_s,
          .summary = tr("detect the service registries in a cluster"),
-         .text =
-             tr("Samples keys from across the cluster. With --json, prints the values to pass to "
-                "--layout and --root.\n"
-                "--print and --save make a layout file for the inferred registry, or for the keys "
-                "under PREFIX.\n"
-                "With PREFIX, you can correct the guess. A SOURCE is the number of a key segment, "
-                "from "
-                "1, or the dotted path of a field, such as ports.tcp.0."),
+         .text = tr("Samples keys from across the cluster. With --json, prints the values to pass "
+                    "to --layout and --root.\n"
+                    "--print and --save make a layout file for the inferred registry, or for the "
+                    "keys under PREFIX.\n"
+                    "With PREFIX, you can correct the guess. A SOURCE is the number of a key "
+                    "segment, from 1, or the dotted path of a field, such as ports.tcp.0."),
          .most = 1,
          .options = QStringList{u"print"_s, u"save"_s, u"writable"_s, u"service-from"_s,
                                 u"host-from"_s, u"port-from"_s, u"split-at"_s, u"noise"_s, u"yes"_s}
@@ -474,19 +463,18 @@ QList<CommandInfo> CommandTable::commands()
         {.name = u"diff"_s,
          .arguments = u"A B"_s,
          .summary = tr("compare two clusters, export files or moments by service"),
-         .text = tr(
-             "A side is an export file (- for stdin), now for the current connection, profile:NAME "
-             "for a saved one, or a connection string. Begin that with http:// or https://, unless "
-             "it has an IP address and a port, or the port 2379.\n"
-             "A moment of the current connection is rev:N, an age (90m) or a time (18:02), as for "
-             "list --at. The history is only read.\n"
-             "Shows services that only one side has, and those whose instance counts, versions or "
-             "fields differ. A cluster is compared with all detected registries, unless a layout "
-             "is "
-             "given or its connection has a namespace.\n"
-             "The exit status is 0 if the sides are equal, 1 if they differ, and 3 if a cluster "
-             "can't be read or a side is incomplete or out of date.\n"
-             "JSON fields: layout, namespace, name, differences, a, b, fields and instances."),
+         .text =
+             tr("A side is an export file (- for stdin), now for the current connection, "
+                "profile:NAME for a saved one, or a connection string. Begin that with http:// or "
+                "https://, unless it has an IP address and a port, or the port 2379.\n"
+                "A moment of the current connection is rev:N, an age (90m) or a time (18:02), as "
+                "for list --at. The history is only read.\n"
+                "Shows services that only one side has, and those whose instance counts, versions "
+                "or fields differ. A cluster is compared with all detected registries, unless a "
+                "layout is given or its connection has a namespace.\n"
+                "The exit status is 0 if the sides are equal, 1 if they differ, and 3 if a cluster "
+                "can't be read or a side is incomplete or out of date.\n"
+                "JSON fields: layout, namespace, name, differences, a, b, fields and instances."),
          .least = 2,
          .most = 2,
          .options = QStringList{u"addresses"_s, u"namespace"_s, u"ignore"_s} + output,

@@ -60,10 +60,9 @@ Json::Fields usualTrafficRules()
 Json::Fields trafficRulesFor(const QByteArrayList &documents)
 {
     return trafficRules([&](const QString &path) {
-        return path == "status"_L1 || path == "draining"_L1
-               || std::ranges::any_of(documents, [&](const QByteArray &each) {
-                      return !Json::valueAt(each, path, Qt::CaseInsensitive).isNull();
-                  });
+        return !path.contains(u'.') || std::ranges::any_of(documents, [&](const QByteArray &each) {
+            return !Json::valueAt(each, path, Qt::CaseInsensitive).isNull();
+        });
     });
 }
 

@@ -10,8 +10,8 @@ namespace EtcdRegistry {
 
 Json::Fields usualTrafficRules();
 
-/// Those for the fields that some of the documents have, so that a file stays short. It always has
-/// those for `status` and `draining`, which a healthy instance often omits.
+/// Those for all top-level fields, which a healthy instance often omits, and for the nested ones
+/// that some of the documents have, so that a file stays readable.
 Json::Fields trafficRulesFor(const QByteArrayList &documents);
 
 } // namespace EtcdRegistry

@@ -48,10 +48,12 @@ void NameContext::learn(const QList<ServiceId> &services, QList<RegistryId> regi
         if (root.isEmpty() || !hasUsualPrefix(registry)
             || (about && about->formerRoots.contains(root)))
             roots[layout] += root;
-        // A registry still counts for the inferred layout from which its own was saved.
-        if (isInferred(registry) && std::ranges::any_of(registries, [&layout](RegistryId other) {
-                return wasSavedFrom(other, layout);
-            }))
+        // A layout that was saved from it names the user's own registry, even while that is empty.
+        const auto isSavedFromIt = [&](const LayoutDescription &each) {
+            const RegistryId source(each.api.value_or(registry.api()), layout, each.root);
+            return !each.isBuiltIn && successorOf(source).layout() == each.name;
+        };
+        if (isInferred(registry) && std::ranges::any_of(describedLayouts(), isSavedFromIt))
             roots[layout] += QString();
     }
     decide(m_roots, roots);
@@ -115,7 +117,8 @@ QStringList NameContext::paths(const QList<ServiceId> &services) const
         const LayoutDescription *about = descriptionOf(id.registry);
         registries += about && id.registry.root().isEmpty() && !hasRoot(id.registry)
                           ? RegistryId(id.registry.api(), about->name, about->root)
-                          : id.registry;
+                      : id.registry.isNull() ? RegistryId(Api::V3, u"native"_s) // in an old journal
+                                             : id.registry;
     }
     const RegistryTitles titles(registries);
     QStringList paths;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/rows/similarnames.h"
 
+#include "layout/layouts.h"
 #include "layout/servicenames.h"
 #include "layout/titledlayout.h"
 #include "model/rows/registrytitles.h"
@@ -24,6 +25,15 @@ bool fitsName(const QString &typed, const ServiceId &id, const NameContext &cont
 {
     return nameFit(typed, id, context) != NameFit::None
            || (!typed.contains(u'/') && mayBeNamed(sampleInstanceOf(id), typed));
+}
+
+ServiceId withNameOfSlug(ServiceId id, const QString &typed)
+{
+    const Layout &layout = layoutOf(id.registry);
+    if (const QString prefix = layout.prefix(id.nameSpace, typed);
+        prefix == layout.prefix(id.nameSpace, id.name) && prefix != layout.prefix(id.nameSpace))
+        id.name = typed;
+    return id;
 }
 
 QList<ServiceId> resembling(const QString &typed, QList<ServiceId> services,

@@ -12,6 +12,10 @@ bool isTypoOf(QStringView word, QStringView name);
 /// Whether the name fits the service at all, if only as a namesake or a partial path.
 bool fitsName(const QString &typed, const ServiceId &id, const NameContext &context);
 
+/// For a service that was decoded from its key alone: with the name `typed`, if that has the same
+/// key prefix.
+ServiceId withNameOfSlug(ServiceId id, const QString &typed);
+
 /// A few of these services that the name fits at all, or else those whose name differs by one
 /// typing mistake. Sorted.
 QList<ServiceId> resembling(const QString &typed, QList<ServiceId> services,

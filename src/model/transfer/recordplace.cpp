@@ -37,7 +37,7 @@ ConnectionString sourceOf(const ImportRecord &record, const ConnectionString &co
     ConnectionString from = connectionFor({.layout = layout}, connection);
     from.root = record.root;
     if (!record.key.isEmpty()) // only keys of v3 may begin with a slash, as most roots do
-        from.api = record.key.startsWith(u'/') ? Api::V3 : Api::V2;
+        from.api = record.api.value_or(record.key.startsWith(u'/') ? Api::V3 : Api::V2);
     return from;
 }
 
@@ -46,7 +46,8 @@ void followRegistry(ImportRecord &record, bool mayBeReadOnly)
     if (record.layout.isEmpty() || record.key.isEmpty() || isDump(record))
         return;
     const bool isV2 = record.root.startsWith(u'/') && !record.key.startsWith(u'/');
-    const RegistryId stored(isV2 ? Api::V2 : Api::V3, record.layout, record.root);
+    const RegistryId stored(record.api.value_or(isV2 ? Api::V2 : Api::V3), record.layout,
+                            record.root);
     const RegistryId current =
         detectedRegistry(stored, {.key = record.key,
                                   .value = Json::text(record.document).toUtf8(),
