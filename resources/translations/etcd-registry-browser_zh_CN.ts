@@ -762,6 +762,10 @@
         <source>Nothing found for %1 on %2. Check the name, or run status to see whether it has gone.</source>
         <translation>在 %2 上未找到 %1。请检查名称，或运行 status 查看它是否已消失。</translation>
     </message>
+    <message>
+        <source>Add --layout all to include other frameworks.</source>
+        <translation>添加 --layout all 可包含其他框架。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Cli::CopyAsCommand</name>
@@ -1580,10 +1584,6 @@
         <translation>%1因没有心跳而未计入：%2。</translation>
     </message>
     <message>
-        <source>Using %1.</source>
-        <translation>使用 %1。</translation>
-    </message>
-    <message>
         <source>v2 and v3 are counted separately, because no client sees both.</source>
         <translation>v2 和 v3 分别计数，因为没有客户端能同时看到两者。</translation>
     </message>
@@ -2318,6 +2318,10 @@
         <source>%1 is not registered here. %2</source>
         <translation>%1 未在此处注册。%2</translation>
     </message>
+    <message>
+        <source>Using %1.</source>
+        <translation>使用 %1。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::CommandTable</name>
@@ -2948,16 +2952,16 @@ JSON 字段：time、event、namespace、name、url、key 和 document。变更�
     <message>
         <source>Prints one line per finding. No data is changed: write access is tested with writes that cannot succeed.
 Examines all detected registries, unless a layout or a namespace is given.
-The exit status is 0 if no problem is found, 1 if there are warnings or errors, and 3 if no node is reachable, or if the password is refused and nothing was found.</source>
+The exit status is 0 if no problem is found, 1 if there are warnings or errors, and 3 if no node is reachable or a refused login leaves nothing to examine.</source>
         <translation>每条诊断结果输出一行。不会更改任何数据：写权限通过不可能成功的写入来测试。
 除非指定了布局或命名空间，否则涵盖所有检测到的注册中心。
-未发现问题时退出状态为 0，有警告或错误时为 1，没有可达节点、或密码被拒绝且未找到任何内容时为 3。</translation>
+未发现问题时退出状态为 0，有警告或错误时为 1，没有可达节点、或因登录被拒而没有可检查的内容时为 3。</translation>
     </message>
     <message>
         <source>Covers all detected registries, unless a layout or a namespace is given. Prints one JSON object per instance, with its API, key, TTL in seconds and document, and its layout unless that is native. The v2 API does not report the original TTL, so the remaining TTL or the connection&apos;s is used, whichever is longer. Invalid values, and keys that are not UTF-8, are skipped and counted on stderr.
 The exit status is 3 if the export may be incomplete or out of date, as without a leader.</source>
         <translation>除非指定了布局或命名空间，否则涵盖所有检测到的注册中心。每个实例输出一个 JSON 对象，包含 API、键、TTL（秒）和文档；非原生布局还包含布局。v2 API 不报告原始 TTL，因此取剩余 TTL 和连接的 TTL 中较长者。无效的值和非 UTF-8 的键会被跳过，其数量输出到 stderr。
-导出可能不完整或已过时（例如没有 leader）时，退出状态为 3。</translation>
+导出可能不完整或已过时（例如没有 Leader）时，退出状态为 3。</translation>
     </message>
     <message>
         <source>Reads FILE (- for stdin) and runs until SIGINT or SIGTERM, then deregisters the instances. Permanent keys stay permanent. An existing key is skipped if it is permanent or on another client&apos;s lease, and is not deleted on exit.

@@ -355,8 +355,8 @@ void TestDoctor::logins_data()
     for (const Api api : {Api::V2, Api::V3}) {
         const char *tag = api == Api::V2 ? "v2" : "v3";
         QTest::addRow("%s right", tag) << api << u"ops:hunter2"_s << false << u"0"_s;
-        QTest::addRow("%s wrong", tag) << api << u"ops:hunter3"_s << false << u"1 read"_s;
-        QTest::addRow("%s none", tag) << api << QString() << false << u"1 read"_s;
+        QTest::addRow("%s wrong", tag) << api << u"ops:hunter3"_s << false << u"3 read"_s;
+        QTest::addRow("%s none", tag) << api << QString() << false << u"3 read"_s;
         QTest::addRow("%s may only read", tag) << api << u"ops:hunter2"_s << true << u"1 write"_s;
     }
 }

@@ -417,12 +417,12 @@ QList<CommandInfo> CommandTable::commands()
          .handler = listLayouts},
         {.name = u"doctor"_s,
          .summary = tr("diagnose registry, cluster and connection problems"),
-         .text = tr(
-             "Prints one line per finding. No data is changed: write access is tested with writes "
-             "that cannot succeed.\n"
-             "Examines all detected registries, unless a layout or a namespace is given.\n"
-             "The exit status is 0 if no problem is found, 1 if there are warnings or errors, and "
-             "3 if no node is reachable, or if the password is refused and nothing was found."),
+         .text =
+             tr("Prints one line per finding. No data is changed: write access is tested with "
+                "writes that cannot succeed.\n"
+                "Examines all detected registries, unless a layout or a namespace is given.\n"
+                "The exit status is 0 if no problem is found, 1 if there are warnings or errors, "
+                "and 3 if no node is reachable or a refused login leaves nothing to examine."),
          .options = QStringList{u"expect"_s, u"verbose"_s} + output,
          .handler = DoctorCommand::parse,
          .scope = Scopes::diagnosis},
