@@ -19,8 +19,9 @@ struct CommandShell
     {
         using namespace Qt::StringLiterals;
         const QString line =
-            u"E=%1; XDG_DATA_HOME=$PWD ETCD_REGISTRY=$E '%2' --color never %3 2>stderr"_s.arg(
-                etcd.endpoints().constFirst().authority(), programPath("etcd-registry"), words);
+            u"E=%1; export XDG_DATA_HOME=$PWD ETCD_REGISTRY=$E; exec '%2' --color never %3 2>stderr"_s
+                .arg(etcd.endpoints().constFirst().authority(), programPath("etcd-registry"),
+                     words);
         const bool isPiped = stream == Stream::Pipe;
         Cli cli(isPiped
                     ? QStringList{u"-c"_s, line}

@@ -101,7 +101,7 @@ private Q_SLOTS:
         const QString writer = u" --layout %1 -e \"$E%2?ttl=3600&%3\""_s;
         const QString key = join(name + " -p 11"_L1 + writer.arg(layout, own, api));
         const QString namesake =
-            join(name + " -p 22"_L1
+            join(name + " -p 16"_L1
                  + (isBelowRoot ? QString(writer.arg(layout, own, api) + " --root /"_L1 + place)
                                 : writer.arg(layout, u'/' + place, api)));
         QVERIFY2(!key.isEmpty() && !namesake.isEmpty(), m_shell->transcript);
@@ -143,11 +143,11 @@ private Q_SLOTS:
                                                       {u"edit %1 --field a=b --yes"_s, 1},
                                                       {u"dismiss %1"_s, 1},
                                                       {u"expect --print %1"_s, 1},
-                                                      {u"drain %1 --where port=22 --yes"_s, 1}};
+                                                      {u"drain %1 --where port=16 --yes"_s, 1}};
         for (const auto &[command, status] : commands) {
             const Stream stream = random.bounded(2) == 0 ? Stream::Pipe : Stream::Terminal;
             QVERIFY2(run(command.arg(name) + options, stream) == status
-                         && !m_shell->output.contains(":22"_L1),
+                         && !m_shell->output.contains(":16"_L1),
                      m_shell->transcript);
             const QString hint =
                 capturesOf(m_shell->error, uR"(^(.*) is in a registry that was not)"_s).value(0);
@@ -155,7 +155,7 @@ private Q_SLOTS:
             paths += printedPath() + hint;
         }
         for (const QString &path : std::as_const(paths))
-            QCOMPARE(reaches(path + options), u"22"_s);
+            QCOMPARE(reaches(path + options), u"16"_s);
         QVERIFY2(run(u"watch %1 --until joined --for 1s"_s.arg(name) + options) == 1
                      && m_shell->output.isEmpty(),
                  m_shell->transcript);
@@ -167,7 +167,7 @@ private Q_SLOTS:
         if (own.isEmpty() && chosen.isEmpty()) // else the namesake is not among the rows
             QCOMPARE(reaches(capturesOf(m_shell->output, u"Same name elsewhere: (.*)$"_s).value(0)
                              + options),
-                     u"22"_s);
+                     u"16"_s);
 
         // The minimum is for the absent service, so the namesake stays healthy.
         QVERIFY2(run(u"expect %1 --min 2"_s.arg(name) + options) == 0, m_shell->transcript);
@@ -180,7 +180,7 @@ private Q_SLOTS:
 
     void aChangeStaysInTheConnectionsPlace()
     {
-        const QString key = join(u"db -p 22 -e $E/prod?ttl=3600"_s);
+        const QString key = join(u"db -p 16 -e $E/prod?ttl=3600"_s);
         QVERIFY(!join(u"web -p 11 --layout kratos -e $E?ttl=3600"_s).isEmpty());
         for (const QString &words :
              {u"leave native/prod/db -e $E/staging"_s,
@@ -196,7 +196,7 @@ private Q_SLOTS:
 
     void aDeadNamesakeIsSuggested()
     {
-        QVERIFY(!join(u"db -p 22 -e $E/shop?ttl=3600"_s).isEmpty());
+        QVERIFY(!join(u"db -p 16 -e $E/shop?ttl=3600"_s).isEmpty());
         QCOMPARE(run(u"expect shop/mail --min 1"_s), 0);
         for (const QString &command : {u"status"_s, u"dismiss"_s, u"history"_s}) {
             QVERIFY2(run(command + " mail"_L1) == 1, m_shell->transcript);
@@ -214,7 +214,7 @@ private Q_SLOTS:
                  m_shell->transcript);
         QVERIFY(expect(uR"({"name":"Arith"})"_s));
         QVERIFY2(run(u"status --expect e.json"_s) == 0, m_shell->transcript);
-        QVERIFY(!join(u"Arith -p 22 --layout rpcx --root /staging -e $E?ttl=3600"_s).isEmpty());
+        QVERIFY(!join(u"Arith -p 16 --layout rpcx --root /staging -e $E?ttl=3600"_s).isEmpty());
         QVERIFY2(run(u"lookup Arith"_s) == 1, m_shell->transcript);
         QVERIFY2(run(u"wait Arith --gone --for 0"_s) == 2, m_shell->transcript);
     }
@@ -238,7 +238,7 @@ private Q_SLOTS:
     {
         for (const QString &name : {u"订单"_s, u"x/y"_s}) {
             for (const QString &api : {u"v2"_s, u"v3"_s})
-                QVERIFY(!join(uR"(%1 -p 22 -e "$E/staging?ttl=3600&api=%2")"_s.arg(name, api))
+                QVERIFY(!join(uR"(%1 -p 16 -e "$E/staging?ttl=3600&api=%2")"_s.arg(name, api))
                              .isEmpty());
             QCOMPARE(run("lookup "_L1 + name), 1);
             QCOMPARE(printedPath(),
@@ -317,7 +317,7 @@ private Q_SLOTS:
             uR"({"name":"web","layout":"kratos","namespace":"","min":1})"_s)); // as from 1.5.0
         QVERIFY2(run(u"status --expect e.json"_s) == 0, m_shell->transcript);
 
-        QVERIFY(!join(u"web -p 22 --layout kratos --root /staging -e $E?ttl=3600"_s).isEmpty());
+        QVERIFY(!join(u"web -p 16 --layout kratos --root /staging -e $E?ttl=3600"_s).isEmpty());
         QVERIFY(m_etcd->remove(Api::V3, key));
         QVERIFY(RawKeys::put(*m_etcd, "/unrelated", "1") && RawKeys::compact(*m_etcd));
         QVERIFY2(run(u"status --expect printed.json"_s) == 1, m_shell->transcript);
@@ -326,7 +326,7 @@ private Q_SLOTS:
     void waitCountsOneStore()
     {
         QVERIFY(!join(u"web -p 11 --count 2 -e \"$E?ttl=3600&api=v3\""_s).isEmpty());
-        QVERIFY(!join(u"web -p 22 -e \"$E?ttl=3600&api=v2\""_s).isEmpty());
+        QVERIFY(!join(u"web -p 16 -e \"$E?ttl=3600&api=v2\""_s).isEmpty());
         QVERIFY2(run(u"wait web --min 2 --for 0"_s) == 0, m_shell->transcript);
         QVERIFY2(run(u"wait web --min 3 --for 0"_s) == 1
                      && m_shell->error.contains("counted separately"_L1),
