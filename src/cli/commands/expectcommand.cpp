@@ -5,7 +5,6 @@
 #include "base/plaintext.h"
 #include "base/ready.h"
 #include "cli/commands/historycommands.h"
-#include "cli/options/selection.h"
 #include "cli/output/output.h"
 #include "cli/output/resulttable.h"
 #include "layout/layouts.h"

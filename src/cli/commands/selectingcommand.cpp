@@ -99,6 +99,8 @@ void SelectingCommand::survey(const Result<Snapshot> &own)
     m_options.widen();
     m_search = new ServiceSearch(m_options, this);
     connect(m_search, &Command::finished, this, &SelectingCommand::finish);
+    if (m_options.scope.isBackup) // readTtls() queries the leases
+        m_search->session().setLeaseBudget(1);
     if (needsDrains() && StoredDrains::mayExist())
         m_search->session().storeServicesIn(ServiceFile::defaultFolder(),
                                             ServiceFile::Access::OnlyDrains);

@@ -71,12 +71,12 @@ const LayoutDescription *inferredLayout(const QString &name)
                             {u"title"_s, R"("Inferred")"},
                             {u"address"_s, R"("auto")"}};
     const Result<LayoutDescription> parsed = LayoutDescription::parse(
-        Json::object(head + layoutFieldsFor(whole.section(u'\n', 0, 0), whole.section(u'\n', 1))
-                     + usualTrafficRules()));
+        Json::object(head + layoutFieldsFor(whole.section(u'\n', 0, 0), whole.section(u'\n', 1))));
     if (!parsed)
         return nullptr;
     LayoutDescription &added = (*made)[name] = *parsed;
     added.isInferred = added.isMinimal = added.mayLackValue = true;
+    addUsualTrafficRules(added);
     return &added;
 }
 
