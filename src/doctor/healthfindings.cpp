@@ -79,7 +79,7 @@ std::optional<Finding> serviceFinding(const ServiceCounts &service)
                   .trimmed();
     return Finding{.check = isDown ? Finding::Check::Down : Finding::Check::Degraded,
                    .severity = isDown ? Finding::Severity::Error : Finding::Severity::Warning,
-                   .what = QString(what + u' ' + namesakesText(service)).trimmed(),
+                   .what = (QStringList{what} + namesakeNotes(service)).join(u' '),
                    .where = servicePath(service.id()),
                    .advice = serviceAdvice(service),
                    .nameSpace = service.nameSpace,

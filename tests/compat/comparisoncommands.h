@@ -108,6 +108,11 @@ struct Correction
 };
 
 /// Empty this list after each release.
-inline const QList<Correction> corrections{};
+inline const QList<Correction> corrections{
+    // In a pipe, these covered only the native registry.
+    {"1.5.0", "(mixed|home-made) [^:]+: export: "},
+    {"1.5.0", "(mixed|home-made) healthy: watch payment --until joined "},
+    {"1.5.0", "mixed dead[^:]*: doctor --json: output"},
+};
 
 } // namespace EtcdRegistry::Comparison

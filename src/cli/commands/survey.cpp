@@ -183,7 +183,7 @@ void SurveyCommand::finishWithoutMatch(bool hasService)
           });
 }
 
-QFuture<ExitStatus> SurveyCommand::reportNothingFound(std::optional<QString> headline)
+QFuture<ExitStatus> SurveyCommand::reportNothingFound(const std::optional<QString> &headline)
 {
     const QString where = m_options.connection.toString(), name = m_options.name();
     if (m_session.status().error) {

@@ -34,7 +34,7 @@ protected:
     /// Reports on stderr what is missing or out of date. Returns false if that is due to an error.
     bool reportGaps() const;
     /// See reportMiss(). `headline` replaces the usual one.
-    QFuture<ExitStatus> reportNothingFound(std::optional<QString> headline = {});
+    QFuture<ExitStatus> reportNothingFound(const std::optional<QString> &headline = {});
     void finishWithoutMatch(bool hasService); ///< for NAME, or else for --url
 
     Session m_session;

@@ -58,8 +58,8 @@ QString ServiceStatus::versionsText() const
 QString ServiceStatus::details() const
 {
     const InEnglish english;
-    QStringList parts =
-        shortageTexts(service).mid(0, 1) + stateCountTexts(service) + noteTexts(service);
+    QStringList parts = shortageTexts(service).mid(0, 1) + stateCountTexts(service)
+                        + noteTexts(service) + namesakeNotes(service);
     if (isQuestion(service))
         parts += u"not confirmed"_s;
     return parts.join(u", "_s);

@@ -136,10 +136,12 @@ QString answerText(const ServiceCounts &service)
         .arg(plainText(service.answeredOn, 64));
 }
 
-QString namesakesText(const ServiceCounts &service)
+QStringList namesakeNotes(const ServiceCounts &service)
 {
     const QString &paths = service.expectation.namesakes;
-    return paths.isEmpty() ? paths : ServiceStateText::tr("Same name elsewhere: %1").arg(paths);
+    if (paths.isEmpty())
+        return {};
+    return {ServiceStateText::tr("Same name elsewhere: %1").arg(paths)};
 }
 
 QStringList noteTexts(const ServiceCounts &service, const QDateTime &now)
@@ -155,8 +157,6 @@ QStringList noteTexts(const ServiceCounts &service, const QDateTime &now)
         notes += lossText(service, departed);
     if (!service.answeredOn.isEmpty())
         notes += answerText(service);
-    if (const QString namesakes = namesakesText(service); !namesakes.isEmpty())
-        notes += namesakes;
     if (service.unobservedRestarts > 0)
         notes +=
             ServiceStateText::tr("Restarted %L1 times unobserved").arg(service.unobservedRestarts);

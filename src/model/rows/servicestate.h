@@ -29,7 +29,8 @@ QStringList reasonWords(Reasons reasons); ///< for scripts: "lost", "below-minim
 
 /// "Dismissed on ops-1", a plain line; empty: no recorder's answer applies.
 QString answerText(const ServiceCounts &service);
-QString namesakesText(const ServiceCounts &service); ///< see Expectation::namesakes; may be empty
+/// None or one, for Expectation::namesakes. It is too long for the cells of the window.
+QStringList namesakeNotes(const ServiceCounts &service);
 /// Facts that raise no alarm: "8 up, was 9", "Rollout at 3 of 10 for 20 min".
 QStringList noteTexts(const ServiceCounts &service,
                       const QDateTime &now = QDateTime::currentDateTimeUtc());
