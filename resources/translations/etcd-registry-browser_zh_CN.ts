@@ -2322,6 +2322,10 @@
         <source>Using %1.</source>
         <translation>使用 %1。</translation>
     </message>
+    <message>
+        <source>With --yes, name the registry too: %1</source>
+        <translation>使用 --yes 时，请同时指明注册中心：%1</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::CommandTable</name>

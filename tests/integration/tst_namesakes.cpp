@@ -2,6 +2,7 @@
 #include "commandshell.h"
 #include "docpage.h"
 #include "model/base/savefile.h"
+#include "model/connections/profiles.h"
 #include "model/rows/namecontext.h"
 #include "rawkeys.h"
 #include "testmain.h"
@@ -217,6 +218,79 @@ private Q_SLOTS:
         QVERIFY(!join(u"Arith -p 16 --layout rpcx --root /staging -e $E?ttl=3600"_s).isEmpty());
         QVERIFY2(run(u"lookup Arith"_s) == 1, m_shell->transcript);
         QVERIFY2(run(u"wait Arith --gone --for 0"_s) == 2, m_shell->transcript);
+    }
+
+    void anUnconfirmedChangeNeedsTheRegistry()
+    {
+        const QString key = join(u"Arith -p 16 --layout rpcx --root /staging -e $E?ttl=3600"_s);
+        const qint64 revision = RawKeys::revision(*m_etcd);
+        for (const QString &words :
+             {u"drain Arith"_s, u"undrain Arith"_s, u"weight Arith 5"_s,
+              u"edit Arith --field a=b"_s, u"drain Arith --where port=16"_s}) {
+            QVERIFY2(run(words + " --yes"_L1) == 2
+                         && m_shell->error.contains("'rpcx (/staging)/Arith'"_L1),
+                     m_shell->transcript);
+        }
+        QCOMPARE(RawKeys::revision(*m_etcd), revision);
+        const QByteArray value = R"({"service-addr":"127.0.0.1:3379"})";
+        QVERIFY(m_etcd->put(Api::V3, u"/ms/8000/tso/registry/a"_s, value));
+        QVERIFY2(run(u"edit tso --field a=b --yes"_s) == 2
+                     && m_shell->error.contains("too: pd-ms/8000/tso"_L1),
+                 m_shell->transcript);
+        int weight = 1;
+        for (const QString &service :
+             {u"'rpcx (/staging)/Arith'"_s, u"--layout rpcx --root /staging Arith"_s,
+              u"--url 127.0.0.1:16 Arith"_s}) {
+            const QString number = QString::number(++weight);
+            QVERIFY2(run(u"weight %1 %2 --yes"_s.arg(service, number)) == 0, m_shell->transcript);
+            QVERIFY(m_etcd->get(Api::V3, key).value_or("").contains("weight=" + number.toUtf8()));
+        }
+    }
+
+    void expectationsCoverEveryLayoutOfANamespace()
+    {
+        const QString key = join(u"cart -p 11 --layout go-zero -e $E/prod?ttl=3600"_s);
+        QVERIFY(!join(u"cart -p 16 --layout go-zero -e $E/staging?ttl=3600"_s).isEmpty());
+        QVERIFY(!join(u"web -p 12 -e $E/prod?ttl=3600"_s).isEmpty());
+        QVERIFY(!join(u"web -p 13 --layout go-zero -e $E/prod?ttl=3600"_s).isEmpty());
+        const auto check = [this](int status) {
+            // The last three are outside the namespace.
+            const QString others = uR"(,{"name":"web"},{"name":"pay","layout":"kratos"},)"_s
+                                   + uR"({"name":"kratos/pay"},{"name":"go-zero/staging/mail"})"_s;
+            for (const QString &entry :
+                 {uR"({"name":"cart"})"_s, uR"({"name":"go-zero/prod/cart"})"_s,
+                  uR"({"name":"cart","layout":"go-zero","namespace":"prod"})"_s}) {
+                QVERIFY(expect(entry + others));
+                QVERIFY2(run(u"status --expect e.json -e $E/prod"_s) == status
+                             && m_shell->output.contains("cart"_L1)
+                             && !m_shell->output.contains(" staging "_L1)
+                             && m_shell->error.contains("Skipped 3 "_L1),
+                         m_shell->transcript);
+            }
+        };
+        check(0);
+        QVERIFY(m_etcd->remove(Api::V3, key));
+        QVERIFY(RawKeys::put(*m_etcd, "/unrelated", "1") && RawKeys::compact(*m_etcd));
+        check(1);
+        QVERIFY2(run(u"doctor --expect e.json -e $E/prod"_s) == 1
+                     && m_shell->output.contains("cart"_L1),
+                 m_shell->transcript);
+        QVERIFY2(run(u"watch --expect e.json --for 1s --metrics m.prom -e $E/prod"_s) == 0,
+                 m_shell->transcript);
+        QFile metrics(m_shell->folder.filePath(u"m.prom"_s));
+        QVERIFY(metrics.open(QIODevice::ReadOnly) && metrics.readAll().contains("\"cart\""));
+
+        // Neither a change nor a shared history reaches further because of the file.
+        QCOMPARE(Profiles().save({.name = u"prod"_s,
+                                  .connection = m_etcd->connectionString(u"/prod"_s),
+                                  .expectations = m_shell->folder.filePath(u"e.json"_s)}),
+                 QString());
+        run(u"drain --where host=127.0.0.1 --dry-run --profile prod"_s);
+        QVERIFY2(m_shell->transcript.contains(":12") && !m_shell->transcript.contains(":13"),
+                 m_shell->transcript);
+        QVERIFY2(run(u"watch --record --share --for 1s --profile prod"_s) == 0
+                     && m_shell->error.contains("Skipped go-zero"_L1),
+                 m_shell->transcript);
     }
 
     void aSavedLayoutNamesTheOwnRegistry()

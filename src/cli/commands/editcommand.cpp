@@ -102,8 +102,9 @@ bool EditCommand::selectByName()
         return false;
     }
     const QList<ServiceId> services = servicesOf(m_request.instances);
-    complainOnce(choiceNote(services, m_options));
-    return !refuse(ambiguity(services, m_options));
+    if (!refuse(ambiguity(services, m_options)))
+        complainOnce(choiceNote(services, m_options));
+    return !isEnding();
 }
 
 bool EditCommand::checkAccess()

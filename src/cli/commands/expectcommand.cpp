@@ -64,13 +64,9 @@ ExpectCommand::ExpectCommand(const Options &options, const Request &request)
 QList<ServiceId> ExpectCommand::namedServices() const
 {
     QList<ServiceId> named;
-    QList<ServiceId> possible; // for a service that is not known yet
     for (const ServiceCounts &service : m_session.services()) {
         if (isSelected(service.id(), m_options) && (m_request.expectation || canDismiss(service)))
             named += service.id();
-        if (const ServiceId id{service.registry, service.nameSpace, m_options.name()};
-            !possible.contains(id))
-            possible += id;
     }
     for (const ServiceCounts &service : m_session.update()->unlisted) {
         if (named.isEmpty() && isSelected(service.id(), m_options))
@@ -90,12 +86,11 @@ QList<ServiceId> ExpectCommand::namedServices() const
         if (isSelected(id, m_options))
             named += id;
     }
-    if (named.isEmpty() && m_options.hasPath())
-        named = placesFor(m_options.name(), possible);
-    // Such a path is no name for a new service.
-    if (named.isEmpty() && m_options.hasPath()
-        && resolveName(knownServices(), m_options) != NameFit::None)
-        return {};
+    if (named.isEmpty() && m_options.hasPath()) {
+        named = placesFor(m_options.name(), knownServices());
+        if (named.isEmpty() && resolveName(knownServices(), m_options) != NameFit::None)
+            return {}; // a part of another service's path is no name for a new one
+    }
     const ServiceId own = m_options.context.meaning(m_options.name(), m_session.registries().own());
     if (named.size() > 1 && !m_session.registries().isAutomatic() && named.contains(own))
         return {own};

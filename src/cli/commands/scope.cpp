@@ -38,8 +38,7 @@ static QFuture<qsizetype> countInStore(ConnectionString connection, Api api, QOb
 {
     connection.api = api;
     // The command itself reports an unreachable cluster, after its own deadline.
-    connection.deadline =
-        std::min<std::chrono::milliseconds>(connection.deadline, std::chrono::seconds(2));
+    connection.deadline = std::min<std::chrono::milliseconds>(connection.deadline, 2s);
     auto *registry = new Registry(connection, context);
     return registry->list()
            | then(context, [registry](const Result<Snapshot> &snapshot) -> qsizetype {
@@ -61,19 +60,21 @@ static QFuture<bool> isOnlyInV2(const ConnectionString &connection, QObject *con
              });
 }
 
-/// A namespace selects the native registry, unless only others have something there.
-static QFuture<Options> withNamespaceScope(const Options &options, QObject *context)
+/// A namespace selects the native registry, unless only others have NAME, or a file needs them.
+static QFuture<Options> withNamespaceScope(const Options &options, LayoutNeed need,
+                                           QObject *context)
 {
     const bool isAwaited = options.scope.name == CommandScope::Name::Awaited;
-    const auto widen = [isAwaited, options](const FoundRegistries &found) {
+    const auto widen = [=](const FoundRegistries &found) {
         Options widened = options;
-        if (!found.others.isEmpty() || (isAwaited && !found.isRestricted))
+        if (need == LayoutNeed::Others || !found.others.isEmpty()
+            || (isAwaited && !found.isRestricted))
             widened.widen();
         return widened;
     };
     return hasKeysOf(options.name(), options.connection, context)
            | then(context, [=](const std::optional<bool> &hasKeys) {
-                 if (hasKeys.value_or(!isAwaited))
+                 if (need == LayoutNeed::Native && hasKeys.value_or(!isAwaited))
                      return ready(options);
                  return findRegistries(options.connection, options.connection.deadline, context)
                         | then(context, widen);
@@ -121,11 +122,12 @@ static QFuture<Options> withCoverage(Options options, QObject *context)
         options.coverage = Options::Coverage::All;
     if (isResolvedFirst && options.hasPath())
         return withResolvedPath(options, context);
+    const LayoutNeed need =
+        options.scope.changesInstances ? LayoutNeed::Native : options.expectations.layoutNeed();
     const bool maySelectOthers =
         isResolvedFirst ? !options.name().isEmpty() : options.detectsRegistries();
-    if (!options.namesLayout && hasNamespace && options.expectations.path.isEmpty()
-        && maySelectOthers)
-        return withNamespaceScope(options, context);
+    if (!options.namesLayout && hasNamespace && (maySelectOthers || need != LayoutNeed::Native))
+        return withNamespaceScope(options, need, context);
     return ready(options);
 }
 

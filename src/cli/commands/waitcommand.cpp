@@ -236,10 +236,10 @@ QString WaitCommand::goneDoubt() const
     if (const QString namesakes = namesakeText(m_misses.value_or(NearMisses()).services, m_options);
         !namesakes.isEmpty())
         return namesakes;
-    if (m_options.namesLayout && !m_options.coversAll()
-        && namesOtherLayout(name, m_options.connection.layout))
+    if (const QString own = m_options.connection.layout;
+        m_options.namesLayout && !m_options.coversAll() && layoutInPath(name).value_or(own) != own)
         return tr("%1 is not in the layout %2. Remove the layout from the name or the connection.")
-            .arg(name, m_options.connection.layout);
+            .arg(name, own);
     const QList<ServiceId> similar =
         mistakenFor(name, runningServices(m_session), m_options.connection.nameSpace);
     return similar.isEmpty()

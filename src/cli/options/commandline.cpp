@@ -170,7 +170,7 @@ bool CommandLine::openExpectations()
     if (file.path.isEmpty())
         return true;
     file.connection = options.connection;
-    if (options.coversAll())
+    if (options.coversAll() || (!options.namesLayout && !isSet(u"share"_s)))
         file.connection.layout = u"all"_s;
     file.read();
     if (file.skipped > 0)

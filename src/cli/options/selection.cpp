@@ -107,9 +107,8 @@ QString namesakeText(const QList<ServiceId> &services, const Options &options)
 
 QString choiceNote(const QList<ServiceId> &services, const Options &options)
 {
-    const bool isOnlyRoot = services.size() == 1 && !options.hasPath() && !options.namesLayout
-                            && !services[0].registry.root().isEmpty();
-    return isOnlyRoot || (options.fit < NameFit::AnyLayout && !services.isEmpty())
+    return reliesOnOnlyRegistry(options.name(), services, options.context)
+                   || (options.fit < NameFit::AnyLayout && !services.isEmpty())
                ? SelectionText::tr("Using %1.").arg(fullNames(services, options))
                : QString();
 }
@@ -124,6 +123,10 @@ QString ambiguity(const QList<ServiceId> &services, const Options &options)
 {
     // Reading may cover both stores, but a change must name one.
     const bool writes = options.scope.changesInstances;
+    if (writes && options.yes && options.url.isEmpty()
+        && reliesOnOnlyRegistry(options.name(), services, options.context))
+        return SelectionText::tr("With --yes, name the registry too: %1")
+            .arg(fullNames(services, options));
     const auto isFirst = [&](const ServiceId &id) {
         return isSamePlace(id, services.first())
                && (!writes || id.registry == services.first().registry);

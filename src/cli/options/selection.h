@@ -19,7 +19,7 @@ ConnectionString connectionAlong(const QString &path, const Options &options);
 NameFit resolveName(const QList<ServiceId> &services, const Options &options);
 /// What to type to select each of them, as one line.
 QString fullNames(const QList<ServiceId> &services, const Options &options);
-/// A sentence with the candidates if these are different services; otherwise empty.
+/// A sentence with the paths if NAME leaves open which of these services is meant; otherwise empty.
 QString ambiguity(const QList<ServiceId> &services, const Options &options);
 QList<ServiceId> servicesOf(const QList<Instance> &instances); ///< each once, if they are sorted
 

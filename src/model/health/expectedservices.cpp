@@ -154,6 +154,10 @@ ResolvedExpectations resolveExpectations(const ExpectedServices &entries,
         const auto isGuessed = [](const Candidate &each) { return isInferred(each.id.registry); };
         if (!std::ranges::all_of(found, isGuessed))
             std::erase_if(found, isGuessed);
+        // As for a command, a namespace prefers the native registry.
+        const auto isForeign = [](const Candidate &each) { return !isNative(each.id.registry); };
+        if (!entry.scope.isEmpty() && !std::ranges::all_of(found, isForeign))
+            std::erase_if(found, isForeign);
         if (std::ranges::any_of(found, &Candidate::isRegistered))
             std::erase_if(found, std::not_fn(&Candidate::isRegistered));
         if (found.empty() && !entry.expectation.isOptional) {

@@ -20,8 +20,15 @@ static bool hasUsualPrefix(RegistryId registry)
     return !about || !(about->hasAnyPrefix || about->root.isEmpty());
 }
 
+static bool hasUsualRoot(RegistryId registry)
+{
+    const LayoutDescription *about = descriptionOf(registry);
+    return registry.root().isEmpty() || (about && about->formerRoots.contains(registry.root()));
+}
+
 NameContext::NameContext(QString nameSpace, RegistryId own)
     : m_nameSpace(std::move(nameSpace))
+    , m_layout(own.layout())
     , m_roots{{own.layout(), own.root()}}
 {}
 
@@ -44,9 +51,7 @@ void NameContext::learn(const QList<ServiceId> &services, QList<RegistryId> regi
     QHash<QString, QSet<QString>> roots;
     for (const RegistryId registry : std::as_const(registries)) {
         const QString layout = registry.layout(), root = registry.root();
-        const LayoutDescription *about = descriptionOf(registry);
-        if (root.isEmpty() || !hasUsualPrefix(registry)
-            || (about && about->formerRoots.contains(root)))
+        if (hasUsualRoot(registry) || !hasUsualPrefix(registry))
             roots[layout] += root;
         // A layout that was saved from it names the user's own registry, even while that is empty.
         const auto isSavedFromIt = [&](const LayoutDescription &each) {
@@ -72,6 +77,15 @@ bool NameContext::hasRoot(RegistryId registry) const
     // v2 spells every root with a leading slash.
     return registry.root() == own
            || (registry.api() == Api::V2 && !own.isEmpty() && registry.root() == u'/' + own);
+}
+
+bool NameContext::isOnlyRegistry(const ServiceId &service) const
+{
+    const RegistryId registry = service.registry;
+    const bool hasLearntRoot =
+        registry.layout() != m_layout && !hasUsualRoot(registry) && registry.root() != u'/';
+    return contains(service)
+           && (hasLearntRoot || (needsServices(registry) && !service.nameSpace.isEmpty()));
 }
 
 bool NameContext::hasNameSpace(const ServiceId &service) const

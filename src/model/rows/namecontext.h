@@ -23,6 +23,9 @@ public:
 
     const QString &nameSpace() const { return m_nameSpace; }
     bool hasRoot(RegistryId registry) const;
+    /// Whether the service's root or namespace counts only because learn() found no other in its
+    /// layout. It may be another environment's, if all keys of the user's own have gone.
+    bool isOnlyRegistry(const ServiceId &service) const;
     bool hasNameSpace(const ServiceId &service) const;
     bool contains(const ServiceId &id) const { return hasRoot(id.registry) && hasNameSpace(id); }
     /// The service that `name` means in the layout and store of `like`. It need not exist.
@@ -38,6 +41,7 @@ public:
 
 private:
     QString m_nameSpace;
+    QString m_layout;                     ///< the connection's
     QHash<QString, QString> m_roots;      ///< by layout; as in RegistryId
     QHash<QString, QString> m_nameSpaces; ///< by layout; see needsServices()
 };

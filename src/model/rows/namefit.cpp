@@ -121,6 +121,13 @@ NameFit bestFit(const QList<ServiceId> &services,
     return best;
 }
 
+bool reliesOnOnlyRegistry(const QString &typed, const QList<ServiceId> &selected,
+                          const NameContext &context)
+{
+    return !typed.isEmpty() && selected.size() == 1 && context.isOnlyRegistry(selected[0])
+           && nameFit(typed, selected[0]) < NameFit::AnyLayout;
+}
+
 QList<ServiceId> placesFor(const QString &path, const QList<ServiceId> &known)
 {
     QList<ServiceId> places;
@@ -173,11 +180,10 @@ std::optional<QString> layoutNamed(const QString &text)
     return {};
 }
 
-bool namesOtherLayout(const QString &path, const QString &layout)
+std::optional<QString> layoutInPath(const QString &path)
 {
-    return path.indexOf(u'/') > 0
-           && layoutNamed(path.section(u'/', 0, 0).section(" ("_L1, 0, 0)).value_or(layout)
-                  != layout;
+    return path.indexOf(u'/') > 0 ? layoutNamed(path.section(u'/', 0, 0).section(" ("_L1, 0, 0))
+                                  : std::nullopt;
 }
 
 } // namespace EtcdRegistry

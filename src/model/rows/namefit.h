@@ -31,6 +31,9 @@ Instance sampleInstanceOf(const ServiceId &service); ///< with its key prefix as
 /// The strongest fit. AnyRoot counts only if that layout has no service at its default root.
 NameFit bestFit(const QList<ServiceId> &services,
                 const std::function<NameFit(const ServiceId &)> &fitOf);
+/// Whether `typed` has selected its one service only through NameContext::isOnlyRegistry().
+bool reliesOnOnlyRegistry(const QString &typed, const QList<ServiceId> &selected,
+                          const NameContext &context);
 /// The absent services that a path would name in the registries and namespaces of `known`.
 QList<ServiceId> placesFor(const QString &path, const QList<ServiceId> &known);
 
@@ -44,7 +47,6 @@ QString typeablePaths(const QList<ServiceId> &services, const NameContext &conte
 
 /// The name of the layout that has this name or title, in any letter case.
 std::optional<QString> layoutNamed(const QString &text);
-/// Whether a path begins with a layout other than this one.
-bool namesOtherLayout(const QString &path, const QString &layout);
+std::optional<QString> layoutInPath(const QString &path); ///< the one with which it begins
 
 } // namespace EtcdRegistry

@@ -164,6 +164,21 @@ QDateTime lastChangeOf(const QFileInfo &file)
     return std::max(file.lastModified(), file.metadataChangeTime());
 }
 
+/// The layout that the entry names, by its field or its path; empty for any.
+QString namedLayout(const ExpectedService &entry)
+{
+    return entry.layout.isEmpty() ? layoutInPath(entry.name).value_or(QString()) : entry.layout;
+}
+
+bool isOutside(const ExpectedService &entry, const QString &scope)
+{
+    if (entry.nameSpace)
+        return !isBelow(*entry.nameSpace, scope);
+    const ConnectionString inScope{.nameSpace = scope, .layout = namedLayout(entry)};
+    return descriptionOf(inScope)
+           && (!checkLayout(inScope) || connectionForPath(entry.name, inScope).nameSpace.isEmpty());
+}
+
 } // namespace
 
 void ExpectationsFile::read()
@@ -181,10 +196,11 @@ void ExpectationsFile::read()
         connection.layout != "all"_L1
         && (connection.layout != "native"_L1 || connection.isNativeOnly || !scope.isEmpty());
     skipped = entries.removeIf([&](const ExpectedService &each) {
-        return (hasOneLayout && !each.fits(namedRegistry(connection)))
-               || (hasOneLayout && each.layout.isEmpty()
-                   && namesOtherLayout(each.name, connection.layout))
-               || (each.nameSpace && !scope.isEmpty() && !isBelow(*each.nameSpace, scope));
+        const bool hasOtherPath =
+            each.layout.isEmpty()
+            && layoutInPath(each.name).value_or(connection.layout) != connection.layout;
+        return (hasOneLayout && (hasOtherPath || !each.fits(namedRegistry(connection))))
+               || (!scope.isEmpty() && isOutside(each, scope));
     });
     for (ExpectedService &each : entries) {
         each.scope = scope;
@@ -194,6 +210,17 @@ void ExpectationsFile::read()
         return std::tuple(each.isPattern, !each.nameSpace, -each.name.count(u'/'), !each.root,
                           each.layout.isEmpty());
     });
+}
+
+LayoutNeed ExpectationsFile::layoutNeed() const
+{
+    LayoutNeed need = LayoutNeed::Native;
+    for (const ExpectedService &each : entries) {
+        if (const QString layout = namedLayout(each);
+            connection.layout == "all"_L1 && !each.expectation.isOptional && layout != "native"_L1)
+            need = std::max(need, layout.isEmpty() ? LayoutNeed::Any : LayoutNeed::Others);
+    }
+    return need;
 }
 
 bool ExpectationsFile::isOutdated() const

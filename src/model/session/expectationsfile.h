@@ -8,6 +8,13 @@
 
 namespace EtcdRegistry {
 
+/// Where the required services of a file can be.
+enum class LayoutNeed : quint8 {
+    Native, ///< every entry names that layout
+    Any,    ///< some entry names no layout
+    Others, ///< some entry names another layout
+};
+
 /// The services that a team expects, as read from its JSON file. A value; any thread.
 struct ExpectationsFile
 {
@@ -18,7 +25,8 @@ struct ExpectationsFile
     /// Reads the entries that the connection's layout and namespace cover. After an error, the
     /// former entries stay. Blocks.
     void read();
-    bool isOutdated() const; ///< never for a pipe, which can be read only once
+    LayoutNeed layoutNeed() const; ///< Native unless the connection's layout is "all"
+    bool isOutdated() const;       ///< never for a pipe, which can be read only once
 
     /// A file that expects today's services and counts, keeping any minimums. `dormant`: see
     /// RowsUpdate.
