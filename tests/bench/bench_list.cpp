@@ -207,7 +207,7 @@ int compareScripts(Api api, const QString &cli, EtcdCluster &cluster)
             std::vector<Contender> all{
                 {u"etcd-registry"_s, cli, words},
                 {u"BASELINE_COMMAND"_s, baseline().isEmpty() ? cli : baseline(), words}};
-            if (!measureAll(all, cluster, count == 200 || name == "lookup"_L1 ? 5 * runs : 11))
+            if (!measureAll(all, cluster, count > 200 && name == "export"_L1 ? 11 : 5 * runs))
                 return 1;
             Line(u"scripts-%1-%2-%3"_s.arg(name, QString::number(count), store))
                 .value(median(all[0].seconds), "s", all[1].name, median(all[1].seconds))

@@ -68,6 +68,9 @@ FoundAddress advertisedOr(const FoundAddress &found, const Json::Fields &fields)
     FoundAddress address;
     Json::Field port;
     for (const Json::Field &field : fields) {
+        // The first match compiles the expression, which a short command would notice.
+        if (!field.name.contains("advertise"_L1, Qt::CaseInsensitive))
+            continue;
         const QRegularExpressionMatch match = name.match(field.name);
         if (!match.hasMatch())
             continue;
