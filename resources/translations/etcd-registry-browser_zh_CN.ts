@@ -2207,10 +2207,6 @@
         <translation>--min 必须是 1 到 %1 的整数。对于不存在的服务，请使用 %2。</translation>
     </message>
     <message>
-        <source>Skipped %1 of the entries in %2, which are for another layout or namespace.</source>
-        <translation>已跳过 %2 中的 %1 个条目，它们属于其他布局或命名空间。</translation>
-    </message>
-    <message>
         <source>Use either --path or --grpc, not both.</source>
         <translation>--path 和 --grpc 不能同时使用。</translation>
     </message>
@@ -2323,8 +2319,8 @@
         <translation>使用 %1。</translation>
     </message>
     <message>
-        <source>With --yes, name the registry too: %1</source>
-        <translation>使用 --yes 时，请同时指明注册中心：%1</translation>
+        <source>%1 is only at %2, which may be another environment. With --yes, write the path that you mean.</source>
+        <translation>%1 仅存在于 %2，那可能是另一个环境。使用 --yes 时，请写出你所指的路径。</translation>
     </message>
 </context>
 <context>
@@ -5899,6 +5895,10 @@ FILE 是 export、list --json、watch --json 或 etcdctl get -w json 的输出�
     <message>
         <source>more than %1 services and patterns. Use a file for each namespace, or a pattern for optional services</source>
         <translation>服务和模式超过 %1 个。请为每个命名空间使用单独的文件，或对可选服务使用模式</translation>
+    </message>
+    <message>
+        <source>Skipped %1 of the entries in %2, which are for another layout or namespace: %3. To check them, connect without one.</source>
+        <translation>已跳过 %2 中的 %1 个条目，它们属于其他布局或命名空间：%3。要检查它们，请在连接时不指定布局或命名空间。</translation>
     </message>
 </context>
 <context>

@@ -235,7 +235,7 @@ private Q_SLOTS:
         const QByteArray value = R"({"service-addr":"127.0.0.1:3379"})";
         QVERIFY(m_etcd->put(Api::V3, u"/ms/8000/tso/registry/a"_s, value));
         QVERIFY2(run(u"edit tso --field a=b --yes"_s) == 2
-                     && m_shell->error.contains("too: pd-ms/8000/tso"_L1),
+                     && m_shell->error.contains("only at pd-ms/8000/tso"_L1),
                  m_shell->transcript);
         int weight = 1;
         for (const QString &service :
@@ -254,9 +254,10 @@ private Q_SLOTS:
         QVERIFY(!join(u"web -p 12 -e $E/prod?ttl=3600"_s).isEmpty());
         QVERIFY(!join(u"web -p 13 --layout go-zero -e $E/prod?ttl=3600"_s).isEmpty());
         const auto check = [this](int status) {
-            // The last three are outside the namespace.
+            // The last four are outside the namespace.
             const QString others = uR"(,{"name":"web"},{"name":"pay","layout":"kratos"},)"_s
-                                   + uR"({"name":"kratos/pay"},{"name":"go-zero/staging/mail"})"_s;
+                                   + uR"({"name":"kratos/pay"},{"name":"go-zero/staging/mail"},)"_s
+                                   + uR"({"name":"native/staging/db"})"_s;
             for (const QString &entry :
                  {uR"({"name":"cart"})"_s, uR"({"name":"go-zero/prod/cart"})"_s,
                   uR"({"name":"cart","layout":"go-zero","namespace":"prod"})"_s}) {
@@ -264,11 +265,15 @@ private Q_SLOTS:
                 QVERIFY2(run(u"status --expect e.json -e $E/prod"_s) == status
                              && m_shell->output.contains("cart"_L1)
                              && !m_shell->output.contains(" staging "_L1)
-                             && m_shell->error.contains("Skipped 3 "_L1),
+                             && m_shell->error.contains(
+                                 ": pay, kratos/pay, go-zero/staging/mail, native/staging/db."_L1),
                          m_shell->transcript);
             }
         };
         check(0);
+        QVERIFY2(run(u"expect --print -e $E/prod"_s) == 0
+                     && m_shell->error.contains("Skipped go-zero"_L1),
+                 m_shell->transcript);
         QVERIFY(m_etcd->remove(Api::V3, key));
         QVERIFY(RawKeys::put(*m_etcd, "/unrelated", "1") && RawKeys::compact(*m_etcd));
         check(1);

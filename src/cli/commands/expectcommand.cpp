@@ -3,7 +3,6 @@
 
 #include "base/continuation.h"
 #include "base/plaintext.h"
-#include "base/ready.h"
 #include "cli/commands/historycommands.h"
 #include "cli/output/output.h"
 #include "cli/output/resulttable.h"
@@ -407,7 +406,8 @@ void ExpectCommand::printFile()
                 tr("Check the entry of %1, which is not healthy now.").arg(servicePath(each.id())));
     }
     const bool isPrinted = print(ExpectationsFile::describe(services, dormant));
-    (services.isEmpty() && dormant.isEmpty() ? reportNothingFound() : ready(Done))
+    (services.isEmpty() && dormant.isEmpty() ? reportNothingFound()
+                                             : reportSkipped() | then(this, [] { return Done; }))
         | then(this, [this, isPrinted](ExitStatus status) { finish(isPrinted ? status : Failed); });
 }
 

@@ -173,10 +173,8 @@ bool CommandLine::openExpectations()
     if (options.coversAll() || (!options.namesLayout && !isSet(u"share"_s)))
         file.connection.layout = u"all"_s;
     file.read();
-    if (file.skipped > 0)
-        options.warnings +=
-            tr("Skipped %1 of the entries in %2, which are for another layout or namespace.")
-                .arg(QString::number(file.skipped), file.path);
+    if (!file.skippedNote.isEmpty())
+        options.warnings += file.skippedNote;
     return file.error.isEmpty() || fail(file.error);
 }
 

@@ -125,8 +125,9 @@ QString ambiguity(const QList<ServiceId> &services, const Options &options)
     const bool writes = options.scope.changesInstances;
     if (writes && options.yes && options.url.isEmpty()
         && reliesOnOnlyRegistry(options.name(), services, options.context))
-        return SelectionText::tr("With --yes, name the registry too: %1")
-            .arg(fullNames(services, options));
+        return SelectionText::tr("%1 is only at %2, which may be another environment. With --yes, "
+                                 "write the path that you mean.")
+            .arg(options.name(), fullNames(services, options));
     const auto isFirst = [&](const ServiceId &id) {
         return isSamePlace(id, services.first())
                && (!writes || id.registry == services.first().registry);

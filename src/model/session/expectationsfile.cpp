@@ -175,8 +175,22 @@ bool isOutside(const ExpectedService &entry, const QString &scope)
     if (entry.nameSpace)
         return !isBelow(*entry.nameSpace, scope);
     const ConnectionString inScope{.nameSpace = scope, .layout = namedLayout(entry)};
-    return descriptionOf(inScope)
+    return !inScope.layout.isEmpty()
            && (!checkLayout(inScope) || connectionForPath(entry.name, inScope).nameSpace.isEmpty());
+}
+
+QString skippedEntriesText(const QStringList &names, const QString &path)
+{
+    constexpr qsizetype maxNames = 10;
+    if (names.isEmpty())
+        return {};
+    const QString list =
+        names.mid(0, maxNames).join(u", ") + (names.size() > maxNames ? u", ..."_s : QString());
+    return QCoreApplication::translate(
+               "EtcdRegistry::ExpectationsFile",
+               "Skipped %1 of the entries in %2, which are for another layout or namespace: %3. "
+               "To check them, connect without one.")
+        .arg(QString::number(names.size()), path, plainLine(list));
 }
 
 } // namespace
@@ -195,13 +209,19 @@ void ExpectationsFile::read()
     const bool hasOneLayout =
         connection.layout != "all"_L1
         && (connection.layout != "native"_L1 || connection.isNativeOnly || !scope.isEmpty());
-    skipped = entries.removeIf([&](const ExpectedService &each) {
+    QStringList skipped;
+    entries.removeIf([&](const ExpectedService &each) {
         const bool hasOtherPath =
             each.layout.isEmpty()
             && layoutInPath(each.name).value_or(connection.layout) != connection.layout;
-        return (hasOneLayout && (hasOtherPath || !each.fits(namedRegistry(connection))))
-               || (!scope.isEmpty() && isOutside(each, scope));
+        const bool isSkipped =
+            (hasOneLayout && (hasOtherPath || !each.fits(namedRegistry(connection))))
+            || (!scope.isEmpty() && isOutside(each, scope));
+        if (isSkipped)
+            skipped += each.name;
+        return isSkipped;
     });
+    skippedNote = skippedEntriesText(skipped, path);
     for (ExpectedService &each : entries) {
         each.scope = scope;
         each.own = namedRegistry(connection);

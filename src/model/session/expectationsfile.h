@@ -35,7 +35,7 @@ struct ExpectationsFile
     QString path{};                       ///< empty: there is no file
     ConnectionString connection{};        ///< its layout may be "all"
     ExpectedServices entries{};           ///< the most specific first
-    qsizetype skipped = 0;                ///< entries that the connection does not cover
+    QString skippedNote{};                ///< names the entries that the connection does not cover
     QString error{};                      ///< in sentences, with the position
     std::optional<QDateTime> changedAt{}; ///< as of the last read()
 };
