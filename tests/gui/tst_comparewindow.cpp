@@ -113,6 +113,9 @@ void TestCompareWindow::comparesTwoTabs()
     QVERIFY(window.open(reference.connectionString(), {.name = u"prod"_s}));
     CompareWindow &compare = openCompare(window);
     QVERIFY(!compare.isModal());
+    // Only Kratos's services have other addresses, so addresses count at first.
+    QTRY_COMPARE(summary(compare), u"8 of 18 services differ."_s);
+    child<QCheckBox>(compare, u"ignoresAddresses"_s)->click();
     QTRY_COMPARE(summary(compare), u"3 of 18 services differ."_s);
     const QString services = u"differingServices"_s;
     QCOMPARE(cells(compare, services, 0), u"mail.rpc|go-zero|only in A|10|0||"_s);

@@ -129,7 +129,7 @@ void TestGoPeer::followsADrain()
             .constLast();
     };
     const auto run = [&](const QString &command) {
-        return Cli({u"-e"_s, etcd, u"--layout"_s, u"etcd-naming"_s, command, u"hello"_s, u"--url"_s,
+        return Cli({u"-e"_s, etcd, u"--layout"_s, u"etcd-naming"_s, command, target, u"--url"_s,
                     u"127.0.0.1:1"_s, u"--yes"_s})
             .run()
             .status();

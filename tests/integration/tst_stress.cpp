@@ -175,8 +175,7 @@ void TestStress::command()
     };
     for (const Case &each : found) {
         add(each);
-        const bool isFinding = each.arguments == "doctor"_L1;
-        add({m_refused, each.arguments, {isFinding ? 1 : 3}, each.input});
+        add({m_refused, each.arguments, {3}, each.input});
         add({m_unreachable, each.arguments, {3}, each.input});
     }
     add({m_found, u"watch orders --until joined --for 3m"_s, {0}});
