@@ -304,6 +304,10 @@ private Q_SLOTS:
         const QByteArray value = R"({"ip":"127.0.0.1","port":11})";
         for (const QString &key : keys)
             QVERIFY(m_etcd->put(Api::V3, key, value, 3600));
+        // A path would not help.
+        QVERIFY2(run(u"edit bill --field zone=b --yes"_s) == 3
+                     && m_shell->error.contains("read-only"_L1),
+                 m_shell->transcript);
         QVERIFY2(run(u"detect --save fleet"_s) == 0, m_shell->transcript);
         for (QString key : keys) {
             QVERIFY(m_etcd->remove(Api::V3, key));

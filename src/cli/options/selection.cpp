@@ -121,9 +121,9 @@ bool isWrongPassword(const std::optional<Error> &refusal, const Options &options
 
 QString ambiguity(const QList<ServiceId> &services, const Options &options)
 {
-    // Reading may cover both stores, but a change must name one.
+    // Reading may cover both stores, but a change must name one. Inferred layouts are read-only.
     const bool writes = options.scope.changesInstances;
-    if (writes && options.yes && options.url.isEmpty()
+    if (writes && options.yes && options.url.isEmpty() && !isInferred(services.value(0).registry)
         && reliesOnOnlyRegistry(options.name(), services, options.context))
         return SelectionText::tr("%1 is only at %2, which may be another environment. With --yes, "
                                  "write the path that you mean.")
