@@ -186,6 +186,7 @@ void TestAuthChanges::listsTheReadableNamespaces()
     Cli backup({u"-e"_s, text, u"export"_s}); // a script must not take it for complete
     QCOMPARE(backup.run().status(), 3);
     QCOMPARE(backup.output.count('\n'), 2);
+    QVERIFY2(backup.error.contains(warning), backup.error);
 
     Cli watch({u"-e"_s, text, u"watch"_s});
     watch.start();
@@ -203,9 +204,18 @@ void TestAuthChanges::listsTheReadableNamespaces()
     // Status 1 would say that nothing is registered.
     QVERIFY(etcd.remove(Api::V3, u"services/a/web/1"_s));
     QVERIFY(etcd.remove(Api::V3, u"services/c/web/1"_s));
-    Cli nothing({u"-e"_s, text, u"list"_s});
-    QCOMPARE(nothing.run().status(), 3);
-    QVERIFY2(nothing.error.contains("Nothing found in the keys that you may"), nothing.error);
+    for (const QString &line : {u"list"_s, u"export"_s, u"export web"_s, u"list --layout all"_s,
+                                u"lookup web --layout all"_s}) {
+        Cli nothing(QStringList{u"-e"_s, text} + line.split(u' '));
+        QVERIFY2(nothing.run().status() == 3, qPrintable(line));
+        QVERIFY2(nothing.error.contains("Nothing found in the keys that you may"), nothing.error);
+    }
+
+    // The whole registry is enough, although other keys are hidden.
+    QVERIFY(etcd.permit(Access::Read, u"services/"_s));
+    Cli whole({u"-e"_s, text, u"export"_s});
+    QVERIFY2(whole.run().status() == 0, whole.error);
+    QCOMPARE(whole.output.count('\n'), 1);
 }
 
 void TestAuthChanges::readsTheRolesOfACertificate()

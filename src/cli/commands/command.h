@@ -78,13 +78,13 @@ protected:
     Options m_options;
     Registry m_registry;
     std::unique_ptr<RegistrySearch> m_registrySearch; ///< null: reportSkipped() starts it
+    bool m_isPartial = false;                         ///< see Snapshot::isPartial
 
 private:
     QFuture<NearMisses> searchNearMisses();
     QFuture<void> warnIfNotNative();
 
     std::unique_ptr<NameSearch> m_nameSearch;
-    bool m_isPartial = false; ///< see Snapshot::isPartial
     bool m_isEnding = false;
 };
 

@@ -112,11 +112,12 @@ void SelectingCommand::survey(const Result<Snapshot> &own)
 void SelectingCommand::surveyed(const Result<Snapshot> &own)
 {
     m_options = m_search->options();
-    Snapshot found{.hasLeader = !m_search->session().status().error};
+    const Session &session = m_search->session();
+    Snapshot found{.hasLeader = !session.status().error, .isPartial = own && own->isPartial};
+    found.isPartial |= m_options.name().isEmpty() && session.registries().isPartial();
     for (const Rows rows = m_search->selectedRows(); const Row &row : rows) {
         Instance instance = *row.instance;
-        if (instance.ttl
-            && row.ttlAtLeast.count() > 0) // as listed, instead of the live view's guess
+        if (instance.ttl && row.ttlAtLeast.count() > 0) // as listed, not the live view's guess
             instance.ttl = row.ttlAtLeast;
         found.instances += instance;
     }
@@ -173,7 +174,8 @@ void SelectingCommand::readTtls(const Snapshot &snapshot,
 
 void SelectingCommand::finishWithoutMatch(const QList<Instance> &others)
 {
-    if (!m_search)
+    m_isPartial |= m_search && m_search->session().registries().isPartial();
+    if (!m_search || m_isPartial)
         return finishEmpty(others);
     m_search->reportNothingFound(tellBroken(others) ? std::optional(QString()) : std::nullopt)
         | then(this, [this](ExitStatus status) {
@@ -186,9 +188,8 @@ void SelectingCommand::finishListing(const QSet<QString> &shownKeys, ExitStatus 
 {
     if (m_search) {
         const Detection::Found &found = m_search->session().registries().found();
-        const bool lacksKeys = found.hasMore || found.refusal;
-        return finish(m_search->reportGaps() && !(lacksKeys && m_options.scope.isBackup) ? status
-                                                                                         : Failed);
+        const bool lacksKeys = m_options.scope.isBackup && (found.hasMore || found.refusal);
+        return finish(m_search->reportGaps() && !lacksKeys ? status : Failed);
     }
     reportSkipped() | then(this, [this, shownKeys, status] {
         m_isOwnListing &&mentionsOtherStore() ? finishBeside(shownKeys, status) : finish(status);

@@ -73,12 +73,12 @@ void ExportCommand::selected(const Snapshot &listed)
         for (const auto &[registry, part] : parts)
             lines += exportLines(part, registryOf(registry).connection());
         // A script must not take it for a complete and current backup.
-        if (!print(lines) || snapshot.isPartial || (!snapshot.hasLeader && !m_search))
-            finish(Failed);
-        else if (parts.empty())
-            finishWithoutMatch({});
-        else
-            finishListing(keysOf(snapshot.instances), lines.isEmpty() ? NothingFound : Done);
+        if (!print(lines) || (!snapshot.hasLeader && !m_search))
+            return finish(Failed);
+        if (parts.empty())
+            return finishWithoutMatch({});
+        const ExitStatus status = lines.isEmpty() ? NothingFound : Done;
+        finishListing(keysOf(snapshot.instances), snapshot.isPartial ? Failed : status);
     });
 }
 

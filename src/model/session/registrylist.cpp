@@ -408,11 +408,14 @@ std::optional<Error> RegistryList::refusal() const
                                                    : m_found.refusal;
 }
 
+bool RegistryList::isPartial() const
+{
+    return std::ranges::any_of(m_statuses, &LiveStatus::isPartial);
+}
+
 QStringList RegistryList::limits() const
 {
-    const bool isPartial = std::any_of(m_statuses.cbegin(), m_statuses.cend(),
-                                       [](const LiveStatus &status) { return status.isPartial; });
-    return isPartial && m_search == Search::Done && !m_found.isPartial
+    return isPartial() && m_search == Search::Done && !m_found.isPartial
                ? QStringList{partialViewNote()}
                : QStringList();
 }

@@ -39,6 +39,7 @@ public:
     QList<RegistryId> shown() const { return m_statuses.keys(); }
     /// Those that are shown and have not failed, and whether the user may read only some keys.
     QMap<RegistryId, bool> readable() const;
+    bool isPartial() const; ///< whether permissions hide some keys of one that is shown
     /// Where an instance can join: the detected registries, the other shown ones, and then every
     /// other writable framework at its default root.
     QList<RegistryId> joinable() const;
