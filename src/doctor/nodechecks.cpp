@@ -365,7 +365,7 @@ Findings versions(const Observations &seen)
         if (version.isNull()) {
             add(Severity::Error, where, NodeChecksText::tr("The server responds, but is not etcd."),
                 NodeChecksText::tr("Check that this is an etcd client URL."));
-        } else if (seen.opened->api == Api::V3 && version < QVersionNumber(3, 3)) {
+        } else if (seen.opened->api == Api::V3 && version < QVersionNumber(3, 1)) {
             add(Severity::Error, where,
                 NodeChecksText::tr("The v3 API of etcd %1 is not supported.").arg(it.key()),
                 NodeChecksText::tr("Upgrade etcd to 3.4 or later, or use api=v2."));

@@ -97,6 +97,7 @@ etcd_registry_tests(integration
         writeguard
         restore
         otherskeys
+        oldetcd
         sharedstore
         replay
         textrecords

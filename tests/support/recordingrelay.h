@@ -8,6 +8,7 @@
 #include <QUrl>
 
 #include <array>
+#include <functional>
 #include <memory>
 
 namespace EtcdRegistry {
@@ -42,6 +43,8 @@ public:
         m_delayedRequest = text;
         m_delay = delay;
     }
+    /// Changes what clients send from now on; null: nothing. The length must stay the same.
+    void rewrite(std::function<void(QByteArray &)> change) { m_rewrite = std::move(change); }
     QUrl url() const { return QUrl(QStringLiteral("http://127.0.0.1:%1").arg(serverPort())); }
     const QByteArray &sent() const { return m_sent; }
 
@@ -54,8 +57,10 @@ private:
         server->setProxy(QNetworkProxy::NoProxy);
         server->connectToHost(QHostAddress::LocalHost, m_target);
         connect(client, &QTcpSocket::readyRead, server, [=, this] {
-            const QByteArray bytes = client->readAll();
+            QByteArray bytes = client->readAll();
             m_sent += bytes;
+            if (m_rewrite)
+                m_rewrite(bytes);
             if (!m_dropAt.isEmpty() && bytes.contains(m_dropAt)) {
                 m_dropAt.clear();
                 return client->deleteLater();
@@ -92,6 +97,7 @@ private:
     QByteArray m_alwaysDropAt;
     QByteArray m_delayedRequest;
     std::chrono::milliseconds m_delay{0};
+    std::function<void(QByteArray &)> m_rewrite;
     QByteArray m_sent;
 };
 

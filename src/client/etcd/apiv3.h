@@ -5,6 +5,8 @@
 #include "etcd/message.h"
 #include "http/http.h"
 
+#include <limits>
+
 namespace EtcdRegistry::ApiV3 {
 
 struct Method
@@ -110,6 +112,17 @@ constexpr int byVersion = 0;
 constexpr int byModRevision = 2;
 constexpr int byLease = 4;
 } // namespace Compare
+
+/// A comparison that holds from etcd 3.3 on, and fails before. Older versions silently ignore what
+/// they do not know: they take any lease for equal, compare only the first key of a range, and in
+/// 3.1 also drop ignore_value and ignore_lease. It needs the right to read the key.
+inline Message isAtLeast33(const QByteArray &key)
+{
+    return {{Compare::key, key},
+            {Compare::target, Compare::byLease},
+            {Compare::result, Compare::greater},
+            {Compare::lease, std::numeric_limits<qint64>::min()}};
+}
 
 /// The requests of leases have the ID in another place than their answers.
 namespace Lease {

@@ -76,6 +76,8 @@ public:
     QFuture<Result<LeaseList>> leases(const QUrl &endpoint);
 
 private:
+    /// `lease`: of the new value; no value: the one that the key has.
+    QFuture<Result<Swapped>> sendSwap(const Swap &swap, std::optional<qint64> lease);
     template <typename T>
     QFuture<Result<T>> askMember(const QUrl &endpoint, const HttpRequest &request,
                                  Result<T> (*decode)(const Result<HttpReply> &));

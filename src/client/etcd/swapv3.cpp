@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "base/continuation.h"
+#include "base/ready.h"
 #include "etcd/answer.h"
 #include "etcd/entriesv3.h"
 #include "etcd/gatewayjson.h"
@@ -8,13 +9,13 @@
 
 namespace EtcdRegistry {
 
-static Message operationOf(const Swap &swap)
+static Message operationOf(const Swap &swap, std::optional<qint64> namedLease)
 {
     const QByteArray key = GatewayJson::bytesOf(swap.seen.key);
     if (!swap.value)
         return {{ApiV3::Txn::deleteRange, Message{{ApiV3::DeleteRange::key, key}}}};
-    const Message lease = swap.seen.modRevision == 0 ? Message(ApiV3::Put::lease, swap.seen.lease)
-                                                     : Message(ApiV3::Put::ignoreLease, true);
+    const Message lease = namedLease ? Message(ApiV3::Put::lease, *namedLease)
+                                     : Message(ApiV3::Put::ignoreLease, true);
     return {{ApiV3::Txn::put,
              Message{{ApiV3::Put::key, key}, {ApiV3::Put::value, *swap.value}, lease}}};
 }
@@ -43,7 +44,20 @@ static Result<Swapped> outcomeOf(const Swap &swap, const Result<HttpReply> &repl
     return Swapped::after(swap, current);
 }
 
+/// Later versions of etcd let a put name a lease only if the user may write all of its keys. So an
+/// edit names it only after an attempt with ignore_lease has failed although the key is unchanged.
 QFuture<Result<Swapped>> StoreV3::swap(const Swap &swap)
+{
+    if (!swap.value || swap.seen.modRevision == 0)
+        return sendSwap(swap, swap.seen.lease);
+    return sendSwap(swap, std::nullopt) | then(this, [this, swap](const Result<Swapped> &first) {
+               const bool isUnchanged =
+                   first && first->current && first->current->modRevision == swap.seen.modRevision;
+               return isUnchanged ? sendSwap(swap, first->current->lease) : ready(first);
+           });
+}
+
+QFuture<Result<Swapped>> StoreV3::sendSwap(const Swap &swap, std::optional<qint64> lease)
 {
     QList<Message> comparisons, reads;
     for (const Entry &entry : swap.anchor ? QList{swap.seen, *swap.anchor} : QList{swap.seen}) {
@@ -53,9 +67,11 @@ QFuture<Result<Swapped>> StoreV3::swap(const Swap &swap)
                                    {ApiV3::Compare::modRevision, entry.modRevision}});
         reads.append(Message{{ApiV3::Txn::range, Message{{ApiV3::Range::key, key}}}});
     }
+    if (!lease)
+        comparisons.append(ApiV3::isAtLeast33(GatewayJson::bytesOf(swap.seen.key)));
     HttpRequest request =
         m_calls.requestOf(ApiV3::txn, {{ApiV3::Txn::compare, comparisons},
-                                       {ApiV3::Txn::success, QList{operationOf(swap)}},
+                                       {ApiV3::Txn::success, QList{operationOf(swap, lease)}},
                                        {ApiV3::Txn::failure, reads}});
     request.onlyHere = true;
     return resendIfDropped([this, request] { return m_calls.call(request); }, this)

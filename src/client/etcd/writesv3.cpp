@@ -2,6 +2,7 @@
 #include "etcd/writesv3.h"
 
 #include "base/continuation.h"
+#include "base/ready.h"
 #include "etcd/answer.h"
 #include "etcd/entriesv3.h"
 #include "etcd/leaseid.h"
@@ -27,17 +28,24 @@ struct WritesV3::Write
     Written written{};
     int rounds = 0;
     bool keepsValue = false; ///< the put changes only the lease
+    QByteArray seenValue{};  ///< at own.revision, once the key was read
 
     qsizetype size() const { return 2 * key.size() + own.value.size(); }
+
+    /// Whether it saves a read by comparing the lease, or by ignore_value. Once the key was read,
+    /// it needs only what every version of etcd has.
+    bool needs33() const { return rounds == 0 && (!puts || keepsValue); }
+    bool isGuardedByLease() const { return !puts && needs33(); }
 
     /// The condition under which to put or delete: the key still has the revision that we know, or
     /// it is on our lease.
     Message guard() const
     {
-        return {
-            {V3::Compare::key, key.toUtf8()},
-            {V3::Compare::target, puts ? V3::Compare::byModRevision : V3::Compare::byLease},
-            {puts ? V3::Compare::modRevision : V3::Compare::lease, puts ? own.revision : lease.id}};
+        const bool byLease = isGuardedByLease();
+        return {{V3::Compare::key, key.toUtf8()},
+                {V3::Compare::target, byLease ? V3::Compare::byLease : V3::Compare::byModRevision},
+                byLease ? Message(V3::Compare::lease, lease.id)
+                        : Message(V3::Compare::modRevision, own.revision)};
     }
 
     /// Without a guard the key may be missing, and then has no value to keep.
@@ -45,8 +53,9 @@ struct WritesV3::Write
     {
         if (!puts)
             return {{V3::Txn::deleteRange, Message{{V3::DeleteRange::key, key.toUtf8()}}}};
-        const Message value = keepsValue && guarded ? Message(V3::Put::ignoreValue, true)
-                                                    : Message(V3::Put::value, own.value);
+        const Message value = !keepsValue || !guarded ? Message(V3::Put::value, own.value)
+                              : needs33()             ? Message(V3::Put::ignoreValue, true)
+                                                      : Message(V3::Put::value, seenValue);
         return {{V3::Txn::put,
                  Message{{V3::Put::key, key.toUtf8()}, value, {V3::Put::lease, lease.id}}}};
     }
@@ -83,11 +92,12 @@ struct WritesV3::Write
     /// Takes note of what is at the key. Returns whether there is still something to do.
     bool saw(const std::optional<Entry> &entry)
     {
+        own.revision = entry ? entry->modRevision : 0;
         if (!puts) {
             written.refused = !entry || entry->lease != lease.id;
             return !written.refused;
         }
-        own.revision = entry ? entry->modRevision : 0;
+        seenValue = entry ? entry->value : QByteArray();
         keepsValue = entry && isMove() && isOnOurLease(*entry) && !own.isOurs(entry->value);
         written.displaced = entry && hasOwner(*entry) ? entry : std::nullopt;
         const bool isFirst = own.yields && !own.wasWritten();
@@ -173,11 +183,13 @@ void WritesV3::sendTogether(const Writes &writes, bool guarded)
             guards.append(write.guard());
         operations.append(write.operation(guarded));
     }
+    if (guarded && std::ranges::any_of(*writes, &Write::needs33))
+        guards.append(V3::isAtLeast33(writes->front().key.toUtf8()));
     HttpRequest request =
         m_calls.requestOf(V3::txn, {{V3::Txn::compare, guards}, {V3::Txn::success, operations}});
     // A guarded write that names a lease fails on another cluster, which does not have that.
     request.onlyHere = !guarded || std::ranges::any_of(*writes, [](const Write &write) {
-        return write.lease.id == 0;
+        return write.puts ? write.lease.id == 0 : !write.isGuardedByLease();
     });
     m_calls.call(request) | then(this, [this, writes, guarded](const Result<HttpReply> &reply) {
         const Result<Answer> answer = Answer::of(reply);
@@ -238,29 +250,48 @@ void WritesV3::sendIfStillOurs(const Writes &one, qint64 lease)
                   return write.puts ? sendIfMissing(one) : write.finish(Written{.refused = true});
               Error error = lost.error();
               if (error.code == Error::Code::PermissionDenied)
-                  error.detail = tr(
-                      "read and write permission are needed, to leave other clients' keys alone");
+                  error = needsReadPermission(error);
               write.finish(error);
           });
 }
 
+Error WritesV3::needsReadPermission(Error error)
+{
+    error.code = Error::Code::PermissionDenied;
+    error.detail = tr("read and write permission are needed, to leave other clients' keys alone");
+    return error;
+}
+
 /// A put that keeps both value and lease needs no right to read, and fails if the key is missing.
+/// etcd 3.1 would empty the key instead. So a first put also names an unknown lease: 3.1 does not
+/// find that, and later versions refuse it together with ignore_lease.
 void WritesV3::sendIfMissing(const Writes &one)
 {
-    const Message touch{{V3::Txn::put, Message{{V3::Put::key, one->front().key.toUtf8()},
-                                               {V3::Put::ignoreValue, true},
-                                               {V3::Put::ignoreLease, true}}}};
-    HttpRequest request = m_calls.requestOf(V3::txn, {{V3::Txn::success, QList{touch}}});
-    request.onlyHere = true;
-    m_calls.call(request) | then(this, [this, one](const Result<HttpReply> &reply) {
+    const auto touch = [this, one](qint64 lease) {
+        const Message put{{V3::Txn::put, Message{{V3::Put::key, one->front().key.toUtf8()},
+                                                 {V3::Put::lease, lease},
+                                                 {V3::Put::ignoreValue, true},
+                                                 {V3::Put::ignoreLease, true}}}};
+        HttpRequest request = m_calls.requestOf(V3::txn, {{V3::Txn::success, QList{put}}});
+        request.onlyHere = true;
+        return m_calls.call(request);
+    };
+    const auto decide = [this, one](const Result<HttpReply> &reply) {
         Write &write = one->front();
         if (const Result<Answer> answer = Answer::of(reply))
             write.finish(Written{.found = Entry{.key = write.key}, .refused = true});
         else if (answer.error().detail.contains("key not found"_L1))
             sendTogether(one, false);
+        else if (answer.error().code == Error::Code::NotFound)
+            write.finish(needsReadPermission(answer.error()));
         else
             write.finish(answer.error());
-    });
+    };
+    touch(newLeaseId({})) | then(this, [touch](const Result<HttpReply> &reply) {
+        const Result<Answer> answer = Answer::of(reply);
+        return !answer && answer.error().detail.contains("lease is provided"_L1) ? touch(0)
+                                                                                 : ready(reply);
+    }) | then(this, decide);
 }
 
 /// A guard has failed: reads all the keys, and sends again what is still to do.

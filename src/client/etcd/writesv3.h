@@ -44,6 +44,7 @@ private:
     void sendTogether(const Writes &writes, bool guarded);
     void failed(const Writes &writes, const Error &error, bool guarded);
     void sendIfStillOurs(const Writes &one, qint64 lease);
+    static Error needsReadPermission(Error error);
     void sendIfMissing(const Writes &one);
     void lookAndSend(const Writes &writes, bool uncertain);
 

@@ -10,6 +10,9 @@
 #include "etcd/listingv3.h"
 #include "keys/pagerv3.h"
 
+#include <QCoreApplication>
+#include <QVersionNumber>
+
 namespace EtcdRegistry {
 
 namespace V3 = ApiV3;
@@ -169,7 +172,7 @@ QFuture<Result<qint64>> KeyspaceV3::removePrefix(const QString &prefix, qint64 r
                               {V3::Compare::modRevision, revision + 1}};
     const Message remove{V3::Txn::deleteRange, Message{{V3::DeleteRange::key, keys.begin},
                                                        {V3::DeleteRange::end, keys.end}}};
-    const Message message{{V3::Txn::compare, QList{isUnchanged}},
+    const Message message{{V3::Txn::compare, QList{isUnchanged, V3::isAtLeast33(keys.begin)}},
                           {V3::Txn::success, QList{remove}}};
     const auto send = [this, message] {
         HttpRequest request = m_connection.calls()->requestOf(V3::txn, message);
@@ -177,11 +180,18 @@ QFuture<Result<qint64>> KeyspaceV3::removePrefix(const QString &prefix, qint64 r
         return m_connection.calls()->call(request);
     };
     return write<HttpReply>(send)
-           | then(this, [](const Result<HttpReply> &reply) -> Result<qint64> {
+           | then(this, [this](const Result<HttpReply> &reply) -> Result<qint64> {
                  const Result<Answer> answer = Answer::of(reply);
                  if (!answer)
                      return answer.error();
                  const QList<Answer> responses = answer->messages(V3::Txn::responses);
+                 const auto version = QVersionNumber::fromString(m_connection.cluster().version);
+                 if (responses.isEmpty() && version.segmentCount() > 1
+                     && version < QVersionNumber(3, 3))
+                     return Error{.code = Error::Code::InvalidArgument,
+                                  .detail = QCoreApplication::translate(
+                                      "Error", "Deleting a prefix safely needs etcd 3.3 or later. "
+                                               "Delete its keys one by one.")};
                  if (answer->integer(V3::Txn::succeeded) == 0 || responses.isEmpty())
                      return Error{.code = Error::Code::Conflict,
                                   .endpoint = reply->endpoint.toString()};

@@ -111,7 +111,8 @@ void HistorySharer::step()
     const auto proceed = [this](const Result<std::optional<Entry>> &held) {
         if (!held)
             return sharingDone(held.error());
-        return *held && (*held)->lease == m_lease.id ? check() : acquire();
+        m_lock = held->value_or(Entry());
+        return *held && m_lock.lease == m_lease.id ? check() : acquire();
     };
     (!isReady             ? sharingDone()
      : !problem.isEmpty() ? sharingDone(sharingProblem(problem))
@@ -227,7 +228,8 @@ HistorySharer::Step HistorySharer::acquire()
 HistorySharer::Step HistorySharer::lock()
 {
     const auto confirm = [this](const Result<std::optional<Entry>> &held) {
-        m_hasLock = held && *held && (*held)->lease == m_lease.id;
+        m_lock = held ? held->value_or(Entry()) : Entry();
+        m_hasLock = m_lock.lease == m_lease.id;
         return m_hasLock ? resume()
                          : sharingDone(held ? Error{.code = Error::Code::Conflict} : held.error());
     };
@@ -347,7 +349,7 @@ HistorySharer::Step HistorySharer::publish()
             warnings += tr("%1 is not shared, because it needs a login in v2, and v3 needs none. "
                            "Enable authentication in v3.")
                             .arg(RegistryTitles().registry(registry));
-        return m_keys.write(planned->write, m_lease.id, planned->anchor)
+        return m_keys.write(planned->write, m_lock, planned->anchor)
                | andThen(this, [this, warnings, hasMore = planned->hasMore] {
                      if (hasMore)
                          return publish();

@@ -55,6 +55,7 @@ private:
     QString m_news;
     QStringList m_warnings;
     Lease m_lease;
+    Entry m_lock; ///< as it was last read
     bool m_hasLock = false;
     bool m_hasWorked = false;
     bool m_isBusy = false;

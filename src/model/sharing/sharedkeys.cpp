@@ -157,15 +157,19 @@ QFuture<Result<bool>> SharedKeys::wouldExpose(const QString &prefix)
              });
 }
 
-QFuture<Result<void>> SharedKeys::write(SharedWrite write, qint64 lease, const QString &anchor)
+QFuture<Result<void>> SharedKeys::write(SharedWrite write, const Entry &lock, const QString &anchor)
 {
     constexpr qsizetype maxOperations = 120; // etcd's default limits are 128 and 1.5 MiB
     constexpr qsizetype maxRequestBytes = 1 << 20;
     if (write.isEmpty())
         return ready(Result<void>());
+    // A restored cluster reuses revisions, and before 3.3 etcd takes any lease for equal.
     QList<Message> conditions{Message{{ApiV3::Compare::key, lockKey().toUtf8()},
                                       {ApiV3::Compare::target, ApiV3::Compare::byLease},
-                                      {ApiV3::Compare::lease, lease}}};
+                                      {ApiV3::Compare::lease, lock.lease}},
+                              Message{{ApiV3::Compare::key, lockKey().toUtf8()},
+                                      {ApiV3::Compare::target, ApiV3::Compare::byModRevision},
+                                      {ApiV3::Compare::modRevision, lock.modRevision}}};
     // A restored snapshot can have our lock, but then lacks what we wrote last.
     if (!anchor.isEmpty())
         conditions += hasVersion(anchor, true);
@@ -197,7 +201,7 @@ QFuture<Result<void>> SharedKeys::write(SharedWrite write, qint64 lease, const Q
            | then(this, [=, this](const Result<HttpReply> &reply) {
                  const Result<Answer> answer = Answer::of(reply);
                  if (answer && answer->integer(ApiV3::Txn::succeeded) != 0)
-                     return this->write(write, lease, last);
+                     return this->write(write, lock, last);
                  return ready(
                      Result<void>(answer ? Error{.code = Error::Code::Conflict} : answer.error()));
              });

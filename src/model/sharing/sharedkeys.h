@@ -32,9 +32,9 @@ public:
     QFuture<Result<qint64>> compaction(); ///< the oldest revision that etcd has
     /// Whether the keys with this prefix need a login in v2, while v3 needs none.
     QFuture<Result<bool>> wouldExpose(const QString &prefix);
-    /// In transactions that need the lock on this lease and the anchor, if that is not empty.
+    /// In transactions that need the lock as it was read, and the anchor, if that is not empty.
     /// Conflict: one of them has gone. After any error, a part may have been written.
-    QFuture<Result<void>> write(SharedWrite write, qint64 lease, const QString &anchor);
+    QFuture<Result<void>> write(SharedWrite write, const Entry &lock, const QString &anchor);
 
 private:
     QFuture<Result<QList<Entry>>> listRanges(const QList<KeyRange> &ranges);
