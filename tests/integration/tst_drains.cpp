@@ -133,14 +133,17 @@ void TestDrains::listHasOneAnswer()
             QVERIFY2(name == "web" || !drained.contains(" min"),
                      choice + drained); // no key expires
             QCOMPARE(outputOf(" --where state:drained").trimmed(), name);
+            const int present = name == "web" ? count : count - 1; // the others' key is deleted
+            for (const char *filter : {"", " --where !state:late"})
+                QVERIFY2(outputOf(filter).count('\n') == present, name + choice + filter);
             const QByteArray table = outputOf(" --output table");
             QVERIFY2(table.count('\n') == 1 + count && table.contains("127.0.0.1:1 ")
                          && table.toLower().count("drained") == 1,
                      choice + table);
         }
     }
-    QCOMPARE(m_cli->run("list geo --json"), 0);
-    QVERIFY2(!m_cli->printed.contains("127.0.0.1:1"), m_cli->printed); // its key is deleted
+    for (const char *line : {"list geo --json", "list geo --json --where !state:late"})
+        QVERIFY2(m_cli->run(line) == 0 && !m_cli->printed.contains("127.0.0.1:1"), m_cli->printed);
 }
 
 void TestDrains::refusesWithoutSpace()

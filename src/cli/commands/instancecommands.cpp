@@ -19,6 +19,7 @@
 #include "model/health/review.h"
 #include "model/rows/countdown.h"
 #include "model/rows/registrytitles.h"
+#include "model/session/sessionedits.h"
 #include "process/terminal.h"
 #include "registryaccess.h"
 
@@ -127,6 +128,8 @@ bool ListCommand::hasMatch(const Snapshot &own) const
 void ListCommand::selected(const Snapshot &snapshot)
 {
     constexpr qsizetype maxLeases = 1000; // the user waits, and each is a request to the leader
+    if (m_search)
+        noteDeletedKeys(m_search->session().edits().drained(), snapshot.instances);
     const auto printAll = [this](Snapshot timed) {
         for (Instance &each : timed.instances) {
             if (m_deletedKeys.contains(each.key)) // only its former lease has a time left
@@ -163,9 +166,13 @@ void ListCommand::printPages()
 
 void ListCommand::printInstances(const QList<Instance> &all)
 {
+    // Without its state, a key that a drain has deleted would seem to be registered.
+    const bool showsDeleted =
+        showsStates(m_options) || m_options.filter.asksFor(InstanceState::Drained);
     QList<Instance> shown = all;
-    shown.removeIf([this](const Instance &each) {
-        return each.problem == Instance::Problem::NotAnObject || !matchesFilter(each, m_options);
+    shown.removeIf([&](const Instance &each) {
+        return each.problem == Instance::Problem::NotAnObject || !matchesFilter(each, m_options)
+               || (!showsDeleted && m_deletedKeys.contains(each.key));
     });
     if (refuse(m_options.filter.fault()))
         return;
@@ -203,6 +210,19 @@ void ListCommand::finishUnlisted(const QList<Instance> &all)
     finishListing(keysOf(all), NothingFound);
 }
 
+void ListCommand::noteDeletedKeys(const QList<DrainedInstance> &drains,
+                                  const QList<Instance> &listed)
+{
+    for (const DrainedInstance &each : drains) {
+        if (each.isDeleted)
+            m_deletedKeys.insert(each.original->key);
+    }
+    for (const Instance &each : listed) {
+        if (!each.isDrained) // its owner has registered it again
+            m_deletedKeys.remove(each.key);
+    }
+}
+
 /// Some frameworks are drained by removing the address or the key, which are then only stored here.
 QFuture<Result<Snapshot>> ListCommand::withDrains(const Result<Snapshot> &snapshot)
 {
@@ -222,12 +242,7 @@ QFuture<Result<Snapshot>> ListCommand::withDrains(const Result<Snapshot> &snapsh
                    return drained.registry != own || !drained.key.startsWith(prefix)
                           || !(m_options.name().isEmpty() || hasName(drained, m_options.name()));
                });
-               for (const DrainedInstance &each : std::as_const(overlay.drained)) {
-                   if (each.isDeleted)
-                       m_deletedKeys.insert(each.original->key);
-               }
-               for (const Instance &each : std::as_const(all.instances))
-                   m_deletedKeys.remove(each.key);
+               noteDeletedKeys(overlay.drained, all.instances);
                if (!overlay.drained.isEmpty())
                    all.instances = instancesOf(overlay.over(sortedRows(all.instances), {own}));
                return Result<Snapshot>(all);

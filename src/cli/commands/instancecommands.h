@@ -27,6 +27,7 @@ private:
     void printInstances(const QList<Instance> &all);
     void printRows(const QList<ServiceId> &services);
     void finishUnlisted(const QList<Instance> &all);
+    void noteDeletedKeys(const QList<DrainedInstance> &drains, const QList<Instance> &listed);
     QFuture<Result<Snapshot>> withDrains(const Result<Snapshot> &snapshot);
 
     std::unique_ptr<StoredDrains> m_drains;

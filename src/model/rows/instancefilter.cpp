@@ -512,6 +512,13 @@ bool InstanceFilter::dependsOnState() const
     return std::ranges::any_of(m_terms, [](const Term &term) { return term.isAbout(u"state"); });
 }
 
+bool InstanceFilter::asksFor(InstanceState state) const
+{
+    return std::ranges::any_of(m_terms, [state](const Term &term) {
+        return !term.negated && term.isAbout(u"state") && term.isIn(stateWord(state));
+    });
+}
+
 QString InstanceFilter::Term::hint(const Rows &rows) const
 {
     const QString word = halfWidth(typed).toUpper();

@@ -30,6 +30,7 @@ public:
     QFuture<void>
     open(const Result<QList<Node>> &members); ///< finishes when overlay() has the drains
     void notice(const QList<Change> &changes) { m_watch.notice(changes); }
+    QList<DrainedInstance> drained() const { return m_watch.drained(); }
     const QString &error() const { return m_watch.error(); }
 
     /// Why the action is not available for any of the rows, for the user; empty: it is.
