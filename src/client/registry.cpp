@@ -442,6 +442,11 @@ void RegistryAccess::allowReadsWithoutStoreChoice(Registry &client)
     client.d->connection.storeChoice().setNeed(StoreChoice::Need::ToWrite);
 }
 
+Nodes &RegistryAccess::nodesOf(Registry &client)
+{
+    return *client.d->nodes;
+}
+
 void RegistryAccess::learnSpares(Registry &client)
 {
     client.d->nodes->learnSpares();

@@ -9,6 +9,7 @@
 namespace EtcdRegistry {
 
 class Connection;
+class Nodes;
 struct Entry;
 
 /// What our own programs need of a Registry beyond its public interface. Not installed.
@@ -19,6 +20,7 @@ struct RegistryAccess
     static Connection &connectionTo(Registry &client, RegistryId registry);
     /// For a client that shows both stores: see StoreChoice::Need::ToWrite. Call it first.
     static void allowReadsWithoutStoreChoice(Registry &client);
+    static Nodes &nodesOf(Registry &client);
     /// Learns spare members now, instead of with the first registration.
     static void learnSpares(Registry &client);
     /// Polls the nodes once, besides Registry::setNodesInterval().
