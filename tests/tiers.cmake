@@ -66,7 +66,8 @@ set(long_tst_deadservices FIRST recordsUntilItReturns answersPatterns historyJud
 set(long_tst_demopanel FIRST presentsAnIncidentOnTheWall leavesNothingBehind asksForEtcd)
 set(long_tst_heartbeatwindow WHOLE)
 set(long_tst_editwindow FIRST editsThroughAConflict drainsAndReportsItsEnd readOnlyChangesNothing)
-set(long_tst_excuses FIRST aLeaveExcusesOnlyItsOwnDeletion:v3 aPatternIsNamed)
+set(long_tst_excuses FIRST aLeaveExcusesOnlyItsOwnDeletion:v3 aPatternIsNamed
+    aLeaveThroughABalancerCountsAtItsMembers:v2)
 set(long_tst_gate FIRST judgesRolloutsAsDocumented)
 set(long_tst_history FIRST marksGaps v2HasOnlyTheNetEffectOfAGap)
 set(long_tst_historyview FIRST showsAnUnwatchedIncident showsWhatARecorderSaw

@@ -5,6 +5,7 @@
 #include "layout/layouts.h"
 #include "model/session/servicefile.h"
 #include "rawkeys.h"
+#include "recordingrelay.h"
 #include "seededrandom.h"
 #include "standingplots.h"
 #include "testmain.h"
@@ -182,6 +183,36 @@ private Q_SLOTS:
         Cli leave({u"-e"_s, other.connectionString(m_api == Api::V2 ? u"?api=v2"_s : u"?api=v3"_s),
                    u"leave"_s, u"db"_s, u"--yes"_s});
         QCOMPARE(leave.run().status(), 0);
+        QVERIFY(remove(u"db"_s));
+        QCOMPARE(down(), u"db 1"_s);
+    }
+
+    void aLeaveThroughABalancerCountsAtItsMembers_data() { addStoreRows(); }
+    void aLeaveThroughABalancerCountsAtItsMembers()
+    {
+        useStoreOfRow();
+        RecordingRelay peer, balancer;
+        const auto route = [&peer](quint16) { return peer.serverPort(); }; // gives both one ID
+        QVERIFY(m_etcd.emplace(EtcdClusterOptions{.peerRoute = route}).start());
+        const auto port = quint16(m_etcd->endpoints().constFirst().port());
+        EtcdCluster twin({.peerRoute = route, .clientRoute = [port](quint16) { return port; }});
+        QVERIFY2(twin.start(), qPrintable(twin.error()));
+        const Layout::Record db = record(u"db"_s, 1);
+        QVERIFY(put(u"db"_s, 1, 0) && put(u"web"_s) && put(u"old"_s, 1, 0));
+        QVERIFY(twin.put(m_api, db.key, db.value));
+        for (int i = 0; i < 10; ++i)
+            QVERIFY(twin.put(m_api, u"other"_s, "1"));
+        QCOMPARE(down(u"status --record"_s), u"0"_s);
+        const auto leave = [&](const EtcdCluster &behind, const QString &name) {
+            balancer.setTarget(behind.endpoints().constFirst().port());
+            const QString options = m_api == Api::V2 ? u"?api=v2"_s : u"?api=v3"_s;
+            return Cli({u"-e"_s, balancer.url().toString() + options, u"leave"_s, name, u"--yes"_s})
+                .runAside()
+                .status();
+        };
+        QCOMPARE(leave(*m_etcd, u"old"_s), 0);
+        QCOMPARE(down(), u"0"_s);
+        QCOMPARE(leave(twin, u"db"_s), 0); // which advertises the other cluster's address
         QVERIFY(remove(u"db"_s));
         QCOMPARE(down(), u"db 1"_s);
     }

@@ -187,12 +187,13 @@ void Command::finishEmpty(const QList<Instance> &others)
     });
 }
 
-void Command::noteOwnExits(const OwnExits &exits, Registry &client)
+void Command::noteOwnExits(const OwnExits &exits, Registry &client, const QList<QUrl> &members)
 {
+    ConnectionString all = client.connection();
+    all.endpoints += members;
     // Without a writable home folder they become questions, which is no reason to fail or warn.
-    std::ignore =
-        addOwnExits(ServiceFile::defaultFolder(), exits,
-                    {RegistryAccess::clusterId(client), addressesOf(client.connection())});
+    std::ignore = addOwnExits(ServiceFile::defaultFolder(), exits,
+                              {RegistryAccess::clusterId(client), addressesOf(all)});
 }
 
 void Command::noteClaims(KeyClaim::Kind kind) const

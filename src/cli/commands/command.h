@@ -68,7 +68,9 @@ protected:
     bool isEnding() const { return m_isEnding; }
 
     /// Call it once etcd has confirmed them to `client`, so that they raise no alarm here.
-    static void noteOwnExits(const OwnExits &exits, Registry &client);
+    /// `members`: further addresses of its cluster.
+    static void noteOwnExits(const OwnExits &exits, Registry &client,
+                             const QList<QUrl> &members = {});
     /// RegistrationReporter::shutDown(), which also notes the exits.
     QFuture<bool> shutDownAndNote(RegistrationReporter &reporter);
     void noteClaims(KeyClaim::Kind kind) const; ///< of the registrations that it holds

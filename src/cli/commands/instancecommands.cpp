@@ -11,6 +11,7 @@
 #include "cli/output/output.h"
 #include "cli/output/resulttable.h"
 #include "cluster/connection.h"
+#include "cluster/nodes.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
 #include "layout/servicenames.h"
@@ -447,13 +448,28 @@ void LeaveCommand::leaveNext()
               if (!m_error && m_next < m_instances.size())
                   leaveNext();
               else if (m_pending == 0)
-                  tellWhatIsGone();
+                  noteExits();
+          });
+}
+
+/// Without a lease, only the addresses tell a deletion from one in a cluster with the same ID.
+void LeaveCommand::noteExits()
+{
+    Registry &client = registryOf(m_instances.constFirst().registry);
+    noteOwnExits(m_exits, client);
+    if (m_error || std::ranges::all_of(m_exits, &OwnExit::lease))
+        return tellWhatIsGone();
+    RegistryAccess::nodesOf(client).addressesBehindBalancer()
+        | then(this, [this, &client](const QList<QUrl> &members) {
+              m_members = members;
+              if (!members.isEmpty())
+                  noteOwnExits(m_exits, client, members);
+              tellWhatIsGone();
           });
 }
 
 void LeaveCommand::tellWhatIsGone()
 {
-    noteOwnExits(m_exits, registryOf(m_instances.constFirst().registry));
     QList<Instance> gone;
     for (qsizetype i = 0; i < m_instances.size(); ++i) {
         if (m_isGone[i])
@@ -512,7 +528,7 @@ void LeaveCommand::lookForOwners()
             }
             return isBack;
         });
-        noteOwnExits(overtaken, client);
+        noteOwnExits(overtaken, client, m_members);
         QTimer::singleShot(pause, this, &LeaveCommand::lookForOwners);
     });
 }

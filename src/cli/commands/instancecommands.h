@@ -73,12 +73,14 @@ private:
     bool confirm(const QList<Instance> &instances) const;
     void leave(QList<Instance> instances);
     void leaveNext();
+    void noteExits();
     void tellWhatIsGone();
     void lookForOwners();
 
     QList<Instance> m_instances; ///< to be deleted; later those whose owners may put them back
     QList<bool> m_isGone;        ///< whether each of them was deleted
     OwnExits m_exits;            ///< the deletions that etcd has confirmed
+    QList<QUrl> m_members;       ///< further addresses at which those count
     qsizetype m_next = 0;
     qsizetype m_pending = 0; ///< deletions that have not been answered
     std::optional<Error> m_error;

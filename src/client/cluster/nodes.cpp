@@ -68,6 +68,28 @@ void Nodes::learnSpares()
         followMembership();
 }
 
+QFuture<QList<QUrl>> Nodes::addressesBehindBalancer()
+{
+    if (m_connection.text().namedHostsOnly || m_connection.text().usesKubernetes())
+        return m_transport.later(QList<QUrl>());
+    return listMembers() | then(this, [this](const Result<QList<Member>> &members) {
+               if (!members || namesAnyOf(*members))
+                   return ready(QList<QUrl>());
+               auto *candidates = new Spares(m_connection); // which must not become spares
+               candidates->setParent(this);
+               return m_connection.isBehindGrpcProxy() | then(this, [=](bool isBehindProxy) {
+                          return candidates->verify(isBehindProxy ? QList<Member>() : *members);
+                      });
+           });
+}
+
+bool Nodes::namesAnyOf(const QList<Member> &members) const
+{
+    const QList<QUrl> named = m_connection.text().possibleEndpoints();
+    return std::ranges::any_of(endpointsOf(members),
+                               [&named](const QUrl &each) { return named.contains(each); });
+}
+
 Node &Nodes::node(const QUrl &endpoint)
 {
     const auto known = std::ranges::find(m_nodes, endpoint, &Node::endpoint);

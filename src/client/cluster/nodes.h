@@ -43,6 +43,9 @@ public:
 
     /// For a client that stays connected. Does nothing if the connection allows no spares.
     void learnSpares();
+    /// The members' addresses that provably lead to this cluster, as those of Spares do. Empty if
+    /// the connection names a member itself, or allows no other hosts.
+    QFuture<QList<QUrl>> addressesBehindBalancer();
     bool followsMembership() const { return m_membershipTimer.isActive(); }
     void followMembership(); ///< lists the members now
     void setMembershipInterval(std::chrono::milliseconds interval) { m_calmInterval = interval; }
@@ -58,6 +61,7 @@ private:
     void refreshLimits(const Node &answer);
     void followLeader(const Node &leader, bool asksFormer);
     QFuture<Result<QList<Member>>> listMembers();
+    bool namesAnyOf(const QList<Member> &members) const;
     void askNames();
     void useMembers(const QList<Member> &members);
     void adopt(const QList<Member> &members);

@@ -34,13 +34,13 @@ bool Spares::areAllowed(const ConnectionString &connection)
 }
 
 QMap<QUrl, QString> Spares::candidatesAmong(const QList<Member> &members,
-                                            const QList<QUrl> &namedHosts)
+                                            const QList<QUrl> &namedHosts, int minVoters)
 {
     const auto isLocal = [](const QUrl &address) { return isLoopbackHost(address.host()); };
     const bool allowsLoopback = std::ranges::any_of(namedHosts, isLocal);
     const bool needsTls = std::ranges::any_of(namedHosts, usesTls);
     QMap<QUrl, QString> candidates;
-    if (std::ranges::count(members, false, &Member::learner) < 2)
+    if (std::ranges::count(members, false, &Member::learner) < minVoters)
         return candidates;
     for (const Member &member : members) {
         for (const QUrl &address : member.endpoints) {
@@ -59,7 +59,7 @@ void Spares::update(const QList<Member> &members)
         const QMap<QUrl, Candidate> known = std::exchange(m_candidates, {});
         m_members = members;
         const QMap<QUrl, QString> listed =
-            candidatesAmong(members, m_connection.transport().pool().namedHosts());
+            candidatesAmong(members, m_connection.transport().pool().namedHosts(), m_minVoters);
         for (const auto &[address, memberId] : listed.asKeyValueRange()) {
             Candidate candidate = known.value(address);
             if (candidate.memberId != memberId)
@@ -71,6 +71,21 @@ void Spares::update(const QList<Member> &members)
             Q_EMIT changed();
     }
     checkDue();
+}
+
+QFuture<QList<QUrl>> Spares::verify(const QList<Member> &members)
+{
+    return m_verifying.wait([&] {
+        m_minVoters = 1;
+        update(members);
+        endVerifying();
+    });
+}
+
+void Spares::endVerifying()
+{
+    if (std::ranges::none_of(m_candidates, &Candidate::isBeingChecked))
+        m_verifying.tell(accepted().keys());
 }
 
 void Spares::retryRejected()
@@ -159,6 +174,7 @@ void Spares::conclude(const QUrl &address, Verdict verdict)
     if (candidate == m_candidates.end())
         return;
     candidate->isBeingChecked = false;
+    QMetaObject::invokeMethod(this, &Spares::endVerifying, Qt::QueuedConnection);
     if (verdict == Verdict::Unknown) // the next member list repeats the check
         return;
     // A spare that is only down stays one: it is checked again before it is used.

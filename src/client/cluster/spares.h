@@ -2,6 +2,7 @@
 #pragma once
 
 #include "base/connectionstring.h"
+#include "base/waiters.h"
 #include "cluster/nodeanswers.h"
 #include "cluster/raftstatus.h"
 
@@ -29,10 +30,13 @@ public:
     static bool areAllowed(const ConnectionString &connection);
     /// The advertised addresses that are worth checking, with the IDs of their members.
     static QMap<QUrl, QString> candidatesAmong(const QList<Member> &members,
-                                               const QList<QUrl> &namedHosts);
+                                               const QList<QUrl> &namedHosts, int minVoters = 2);
 
     /// Takes a member list that a host in use has just reported. A change checks all spares again.
     void update(const QList<Member> &members);
+    /// For a caller that needs no failover, so a single member counts too. Returns the accepted
+    /// addresses when each was checked once.
+    QFuture<QList<QUrl>> verify(const QList<Member> &members);
     void retryRejected();             ///< with the next update()
     void reject(const QUrl &address); ///< it no longer leads to its member
     void clear();
@@ -63,8 +67,11 @@ private:
     void check(const QUrl &address, const QFuture<Result<RaftStatus>> &trusted,
                const std::optional<Sample> &earlier);
     void conclude(const QUrl &address, Verdict verdict);
+    void endVerifying();
 
     Connection &m_connection;
+    int m_minVoters = 2;
+    Waiters<QList<QUrl>> m_verifying;
     QList<Member> m_members;
     QMap<QUrl, Candidate> m_candidates;
 };
