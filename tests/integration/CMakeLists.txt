@@ -72,6 +72,7 @@ etcd_registry_tests(integration
         goodguest
         leasechecks
         clistatus
+        spacealarm
         deadservices
         excuses
         clifindings

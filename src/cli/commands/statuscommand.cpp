@@ -10,6 +10,7 @@
 #include "cli/output/output.h"
 #include "cli/output/prometheus.h"
 #include "cli/output/resulttable.h"
+#include "model/facts/statustext.h"
 #include "model/health/rules.h"
 #include "model/history/history.h"
 #include "model/rows/registrytitles.h"
@@ -170,6 +171,12 @@ void StatusCommand::report()
     }
     explain(all);
     bool isWhole = reportGaps();
+    if (const QString alarm =
+            alarmText(m_session.status(), m_session.firstMembers(), m_session.usesBothApis());
+        !alarm.isEmpty()) {
+        complain(alarm);
+        isWhole = false;
+    }
     if (!isSearchComplete(m_session)) {
         complain(tr("Services in undetected registries may be unhealthy. Use --layout NAME to "
                     "check a single registry."));

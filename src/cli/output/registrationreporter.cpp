@@ -128,6 +128,10 @@ void RegistrationReporter::tell(const Registration &registration)
         m_skipped.remove(registration.key);
     if (registration.state == State::Alive)
         return tellAlive(registration, told);
+    // After an outage, the state stays Lost while etcd refuses the key, as for a space alarm.
+    if (const std::optional<Error> &error = registration.lastError;
+        error && !error->retryable() && std::exchange(told.refusal, error->code) != error->code)
+        told.states.remove(State::Lost);
     const bool isFought = told.contested && registration.state == State::Rejoining;
     if (isFought || (told.waits && registration.state == State::Rejoining)
         || told.states.contains(registration.state))
@@ -195,6 +199,7 @@ void RegistrationReporter::tellAlive(const Registration &registration, Told &tol
 {
     using State = Registration::State;
     const QSet<State> before = std::exchange(told.states, {});
+    told.refusal.reset();
     const auto name = [&] { return nameOf(registration, m_registry.connection()); };
     QStringList sentences;
     if (std::exchange(told.waits, false))

@@ -45,7 +45,8 @@ Q_SIGNALS:
 private:
     struct Told
     {
-        QSet<Registration::State> states; ///< that were told since it was last alive
+        QSet<Registration::State> states;   ///< that were told since it was last alive
+        std::optional<Error::Code> refusal; ///< the last one that was told in that time
         bool contested = false;
         bool takenLease = false;
         bool waits = false;

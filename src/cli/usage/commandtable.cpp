@@ -262,8 +262,8 @@ QList<CommandInfo> CommandTable::commands()
              "stores nothing without --record. What they have in common, such as a host, is "
              "printed on stderr.\n"
              "The exit status is 0 if all services are healthy. It is 1 if a service is not "
-             "healthy, none is found or the search for registries was incomplete, and 3 if the "
-             "cluster can't be read.\n"
+             "healthy, none is found, etcd has an alarm or the search for registries was "
+             "incomplete, and 3 if the cluster can't be read.\n"
              "JSON fields: layout, namespace, name, state, instances, late (including expiring), "
              "unchecked, broken, drained, versions (a count per version), root, expected, reasons "
              "(an array) and confirmed (false if nothing shows that a change is a failure)."),

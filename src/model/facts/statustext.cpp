@@ -204,21 +204,27 @@ static QString awayText(const LiveStatus &status, const QList<Node> &nodes)
                      .arg(names.join(StatusTexts::tr(", ")));
 }
 
-QString troubleText(const LiveStatus &status, const QList<Node> &nodes, bool usesBothApis)
+QString alarmText(const LiveStatus &status, const QList<Node> &nodes, bool usesBothApis)
 {
-    if (lacksQuorum(status, nodes))
-        return StatusTexts::tr("Quorum lost: the cluster has no leader. Instances cannot join, "
-                               "leave or expire until quorum is restored. Showing data from %1.")
-            .arg(recentTimeText(status.heardAt));
     const auto [node, alarm] = alarmOf(status, nodes, usesBothApis);
     if (!node)
-        return awayText(status, nodes);
+        return {};
     return tellsNoSpace(alarm)
                ? StatusTexts::tr("Storage quota exceeded on %1: new instances cannot join. Compact "
                                  "and defragment etcd, then disarm the alarm.")
                      .arg(node->endpoint.authority())
                : StatusTexts::tr("%1 has raised an alarm: %2. See etcdctl alarm list.")
                      .arg(node->endpoint.authority(), plainLine(alarm));
+}
+
+QString troubleText(const LiveStatus &status, const QList<Node> &nodes, bool usesBothApis)
+{
+    if (lacksQuorum(status, nodes))
+        return StatusTexts::tr("Quorum lost: the cluster has no leader. Instances cannot join, "
+                               "leave or expire until quorum is restored. Showing data from %1.")
+            .arg(recentTimeText(status.heardAt));
+    const QString alarm = alarmText(status, nodes, usesBothApis);
+    return alarm.isEmpty() ? awayText(status, nodes) : alarm;
 }
 
 ClusterTrouble troubleOf(const LiveStatus &status, const QList<Node> &nodes,

@@ -39,6 +39,8 @@ QString nodeCountText(const QList<Node> &nodes); ///< "3 nodes", or "3 nodes, 1 
 /// Whether all nodes that were asked are away, but for those of other clusters. Pure.
 bool isNoneThere(const QList<Node> &nodes);
 
+/// The first alarm of etcd that affects the APIs in use, and what to do; empty: none. Pure.
+QString alarmText(const LiveStatus &status, const QList<Node> &nodes, bool usesBothApis);
 /// The lasting trouble of the cluster and what to do about it: it has no leader, a node has
 /// raised an alarm, or does not answer. Empty: there is none. Pure. `usesBothApis`: see Session.
 QString troubleText(const LiveStatus &status, const QList<Node> &nodes, bool usesBothApis = false);
