@@ -59,6 +59,7 @@ QString adviceOn(Kind kind)
     switch (kind) {
     case Kind::Etcd:
     case Kind::Foreign:
+    case Kind::Removed:
         return {};
     case Kind::PeerPort:
         return NodeChecksText::tr("Use the client port instead.");
@@ -209,7 +210,7 @@ Findings reach(const Observations &seen)
     for (const Node &node : seen.nodes) {
         if (node.reachable || node.isOutOfReach || node.endpoint.isEmpty()
             || node.lastError->code == Code::Tls || isMisleading(node, seen)
-            || node.kind == Kind::WantsHttp)
+            || node.kind == Kind::WantsHttp || node.kind == Kind::Removed)
             continue;
         if (const QString advice = adviceOn(node.kind); !advice.isEmpty()) {
             found += Finding{.check = Check::Reach,
@@ -322,6 +323,11 @@ Findings membership(const Observations &seen)
                     .arg(node.name),
                 NodeChecksText::tr(
                     "Set --advertise-client-urls to an address that clients can reach."));
+        } else if (node.kind == Kind::Removed) {
+            add(endpoint,
+                NodeChecksText::tr("Member %1 was removed from the cluster.").arg(node.name),
+                NodeChecksText::tr(
+                    "Replace its address in the connection with that of a current member."));
         } else if (node.reachable && node.lastError) {
             add(endpoint, NodeChecksText::tr("The node %1.").arg(node.lastError->reason()),
                 node.name.isEmpty()

@@ -131,6 +131,16 @@ private Q_SLOTS:
         QTRY_VERIFY(session.rows().size() == 2 && session.freshness() == Session::Freshness::Live);
         QCOMPARE(session.registry().registrations().constFirst().rejoins, 0);
         QTRY_COMPARE(std::ranges::count(session.nodes(), true, &Node::reachable), 3);
+
+        window.trigger("showNodes");
+        const auto shown = [&window] { return textIn(&window.page()); };
+        QTRY_VERIFY2(shown().contains(u"3 of 3 reachable") && shown().contains(u"next start"),
+                     qPrintable(shown()));
+        const auto removed = std::ranges::find(session.nodes(), nodes[0], &Node::endpoint);
+        QCOMPARE(removed->lastError->reason(), u"was removed from the cluster"_s);
+        QCOMPARE(nodeCountText(session.nodes()), u"3 nodes"_s);
+        QCOMPARE(troubleIn(window), QString());
+        QVERIFY2(!shown().contains(u"another cluster"), qPrintable(shown()));
     }
 };
 

@@ -488,6 +488,39 @@ private Q_SLOTS:
         QCOMPARE(await(named.registry.list()).error().code, Error::Code::Unreachable);
     }
 
+    void commandsReportThatTheNamedHostsHaveGone()
+    {
+        EtcdCluster etcd({.members = 3});
+        QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+        const QList<QUrl> first = etcd.endpoints();
+        const QStringList named{
+            u"-e"_s, u"%1,localhost:%2?api=v3"_s.arg(first[0].authority()).arg(first[1].port())};
+        Cli join(named + u"join web -p 1"_s.split(u' '));
+        Cli recorder(named + u"watch --record"_s.split(u' '));
+        startWithSpareLog(join);
+        startWithSpareLog(recorder);
+        const auto bothUse = [&](int member) {
+            const QByteArray text = etcd.endpoints().at(member).toEncoded() + "\") is a spare";
+            return join.errorSoFar().contains(text) && recorder.errorSoFar().contains(text);
+        };
+        const QByteArray warning = "next start";
+        QTRY_VERIFY(bothUse(2));
+        QVERIFY(etcd.replace(0) && etcd.areAllHealthy());
+        QTRY_VERIFY(bothUse(0));
+        QVERIFY(!join.errorSoFar().contains(warning) && !recorder.errorSoFar().contains(warning));
+        for (const int member : {1, 2}) {
+            QVERIFY(etcd.replace(member) && etcd.areAllHealthy());
+            QTRY_VERIFY(bothUse(member));
+        }
+        for (Cli *each : {&join, &recorder}) {
+            const QStringList lines = QString::fromUtf8(each->errorSoFar())
+                                          .split(u'\n')
+                                          .filter(QLatin1StringView(warning));
+            QVERIFY2(lines.size() == 1 && lines[0].contains(etcd.endpoints().at(0).authority()),
+                     each->errorSoFar());
+        }
+    }
+
     void serveTheCommands_data() { stores(); }
     void serveTheCommands()
     {

@@ -9,6 +9,7 @@
 #include "cli/output/output.h"
 #include "cli/output/registrationreporter.h"
 #include "cluster/elsewhere.h"
+#include "cluster/nodes.h"
 #include "cluster/servicescan.h"
 #include "cluster/v2shutdown.h"
 #include "holding/registrationtexts.h"
@@ -41,6 +42,9 @@ Command::Command(Options options)
         RegistryAccess::allowReadsWithoutStoreChoice(m_registry);
     connect(&RegistryAccess::connectionTo(m_registry, {}).storeChoice(), &StoreChoice::warned, this,
             [](const QString &text) { complain(text); });
+    connect(
+        &RegistryAccess::nodesOf(m_registry), &Nodes::namedHostsGone, this,
+        [](const QString &text) { complain(text); }, Qt::SingleShotConnection);
     connect(&m_registry, &Registry::strangerFound, this,
             [](const Error &error) { complain(error.message()); });
     connect(&m_registry, &Registry::clusterReplaced, this, [] {

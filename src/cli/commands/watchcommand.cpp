@@ -11,6 +11,7 @@
 #include "cli/output/eventoutput.h"
 #include "cli/output/output.h"
 #include "cli/output/table.h"
+#include "cluster/nodes.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
 #include "live/changekinds.h"
@@ -22,6 +23,7 @@
 #include "model/session/clusteridentity.h"
 #include "model/session/sessionedits.h"
 #include "platform/terminationsignals.h"
+#include "registryaccess.h"
 
 #include <QDateTime>
 #include <QFileInfo>
@@ -129,6 +131,9 @@ void WatchCommand::start()
     m_session ? m_session->learnSpares() : m_live.learnSpares();
     if (!m_session)
         return m_registries.start({});
+    connect(
+        &RegistryAccess::nodesOf(m_session->registry()), &Nodes::namedHostsGone, this,
+        [](const QString &text) { complain(text); }, Qt::SingleShotConnection);
     if (m_request.records) {
         recordHistory(*m_session);
         connect(&m_session->history(), &History::statusChanged, this, &WatchCommand::checkRecorder);

@@ -44,6 +44,7 @@ struct Node
         WantsHttp,  ///< it speaks no TLS, and the endpoint says https
         WebServer,  ///< a web server, or a proxy that answers by itself
         Foreign,    ///< etcd, but of another cluster
+        Removed,    ///< it was a member until it was removed. Since 2.0.0.
     };
 
     QUrl endpoint;      ///< empty: a member that has not started yet

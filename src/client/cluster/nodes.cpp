@@ -19,6 +19,19 @@ constexpr auto membershipTrouble = 30s; ///< how long trouble lasts after its la
 constexpr auto doubtInterval = 500ms;
 constexpr auto limitsInterval = 10min;
 
+static bool isOutsider(const Node &node)
+{
+    return node.kind == Node::Kind::Foreign || node.kind == Node::Kind::Removed;
+}
+
+static void beRemoved(Node &node)
+{
+    node.kind = Node::Kind::Removed;
+    node.lastError = Error{.code = Error::Code::Unreachable,
+                           .endpoint = node.endpoint.toString(),
+                           .detail = Nodes::tr("was removed from the cluster")};
+}
+
 Nodes::Nodes(Connection &connection, QObject *parent)
     : QObject(parent)
     , m_connection(connection)
@@ -110,6 +123,8 @@ void Nodes::failed(Node &node, const Error &error)
         m_limitsDue.remove(node.endpoint);
     if (error.code != Error::Code::Unavailable && error.code != Error::Code::NoLeader)
         node.reachable = node.leader = false;
+    if (node.kind == Node::Kind::Removed) // that remains the reason
+        return;
     node.lastError = error;
     node.lastErrorAt = now;
     if (isNews)
@@ -220,7 +235,7 @@ void Nodes::askNode(const QUrl &endpoint, bool asksFormerLeader)
             }
             answer.lastError = asked.lastError;
             answer.lastErrorAt = asked.lastErrorAt;
-            if (asked.kind == Node::Kind::Foreign && asked.id == answer.id)
+            if (isOutsider(asked) && asked.id == answer.id)
                 answer.kind = asked.kind; // until the membership says otherwise
             if (answer.appliedIndex > 0 && answer.kind == Node::Kind::Etcd)
                 answer.raftLag = std::max({committed, answer.committedIndex, answer.appliedIndex})
@@ -240,7 +255,8 @@ void Nodes::askNode(const QUrl &endpoint, bool asksFormerLeader)
             if (answer.leader)
                 followLeader(answer, asksFormerLeader);
         } else {
-            asked.kind = answer.kind;
+            if (asked.kind != Node::Kind::Removed)
+                asked.kind = answer.kind;
             asked.server = answer.server;
             failed(asked, *answer.lastError);
         }
@@ -297,14 +313,16 @@ void Nodes::askNames()
             if (known.id.isEmpty())
                 continue;
             const auto member = std::ranges::find(*members, known.id, &Member::id);
-            if (member == members->end() || m_members.isForeign(known)) {
-                Members::beForeign(known);
+            const bool isForeign = m_members.isForeign(known);
+            if (member == members->end() || isForeign) {
+                // Only the membership gives a node its name.
+                (isForeign || known.name.isEmpty()) ? Members::beForeign(known) : beRemoved(known);
                 known.lastErrorAt = QDateTime::currentDateTime();
                 continue;
             }
             known.name = member->name;
             known.advertised = member->endpoints;
-            if (known.kind == Node::Kind::Foreign)
+            if (isOutsider(known))
                 known.kind = Node::Kind::Etcd;
         }
         publish();
@@ -336,12 +354,35 @@ void Nodes::followMembership()
 void Nodes::useMembers(const QList<Member> &members)
 {
     const QList<Member> before = std::exchange(m_membership, members);
-    if (!before.isEmpty() && before != m_membership)
+    if (!before.isEmpty() && before != m_membership) {
         expectChange();
+        checkNamedHosts();
+    }
     if (!m_learnsSpares)
         return adopt(members);
     m_following = false;
     m_spares.update(members);
+}
+
+/// A host that no member advertises may still be a balancer, or another name of a member.
+void Nodes::checkNamedHosts()
+{
+    const QList<QUrl> named = m_connection.text().possibleEndpoints();
+    if (named.isEmpty() || namesAnyOf(m_membership))
+        return;
+    m_members.askAll(named) | then(this, [this](const QList<Node> &hosts) {
+        const auto leadsToMember = [this](const Node &host) {
+            return host.reachable
+                   && (host.id.isEmpty()
+                       || std::ranges::count(m_membership, host.id, &Member::id) > 0);
+        };
+        if (std::ranges::any_of(hosts, leadsToMember))
+            return;
+        Q_EMIT namedHostsGone(
+            tr("The cluster's members have changed, and no host of this connection leads to one. "
+               "The next start will fail unless you name the current members: %1")
+                .arg(QUrl::toStringList(endpointsOf(m_membership)).join(u',')));
+    });
 }
 
 /// Tells the pool which members to use. Advertised addresses may be out of reach from here, speak

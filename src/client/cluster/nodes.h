@@ -52,6 +52,8 @@ public:
 
 Q_SIGNALS:
     void changed();
+    /// No named host leads to a member any more. Repeated when the members change again.
+    void namedHostsGone(const QString &warning);
 
 private:
     void askPool();
@@ -64,6 +66,7 @@ private:
     bool namesAnyOf(const QList<Member> &members) const;
     void askNames();
     void useMembers(const QList<Member> &members);
+    void checkNamedHosts();
     void adopt(const QList<Member> &members);
     Node &node(const QUrl &endpoint);
     void failed(Node &node, const Error &error);

@@ -7,6 +7,7 @@
 #include "gui/style/painting.h"
 #include "gui/widgets/rowdelegate.h"
 #include "gui/widgets/tableview.h"
+#include "model/facts/statustext.h"
 #include "model/session/session.h"
 
 #include <QAction>
@@ -155,13 +156,14 @@ void NodesPanel::showNodes()
     m_changes.setNodes(nodes);
     if (!isVisible())
         return;
+    const QList<Node> members = withoutRemoved(nodes);
     m_title->setSummary(std::ranges::none_of(nodes, &Node::asked)
                             ? tr("Checking...")
                             : (std::ranges::any_of(nodes, &Node::isOutOfReach)
                                    ? tr("%1 of %2 reachable from here")
                                    : tr("%1 of %2 reachable"))
-                                  .arg(std::ranges::count(nodes, true, &Node::reachable))
-                                  .arg(nodes.size()));
+                                  .arg(std::ranges::count(members, true, &Node::reachable))
+                                  .arg(members.size()));
     m_table->setMaximumHeight(Measures::headerHeight() + m_model.rowCount() * Measures::rowHeight()
                               + Measures::units(24));
     if (m_model.hasOutage())

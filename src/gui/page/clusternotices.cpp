@@ -2,6 +2,7 @@
 #include "gui/page/clusternotices.h"
 
 #include "base/plaintext.h"
+#include "cluster/nodes.h"
 #include "cluster/v2shutdown.h"
 #include "layout/layouts.h"
 #include "model/facts/statustext.h"
@@ -32,6 +33,10 @@ ClusterNotices::ClusterNotices(Session &session, NoticeBar *bar, QObject *parent
     });
     connect(&RegistryAccess::connectionTo(session.registry(), {}).storeChoice(),
             &StoreChoice::warned, this, [this](const QString &text) { m_bar->show(text, {}, {}); });
+    connect(&RegistryAccess::nodesOf(session.registry()), &Nodes::namedHostsGone, this,
+            [this](const QString &text) {
+                m_bar->show(text, tr("Sho&w the nodes"), [this] { Q_EMIT nodesRequested(); });
+            });
     lookAtNodes();
 }
 

@@ -94,8 +94,15 @@ QString pausedText(int waiting)
                           : StatusTexts::tr("Paused: %Ln pending changes.", nullptr, waiting);
 }
 
-QString nodeCountText(const QList<Node> &nodes)
+QList<Node> withoutRemoved(QList<Node> nodes)
 {
+    nodes.removeIf([](const Node &node) { return node.kind == Node::Kind::Removed; });
+    return nodes;
+}
+
+QString nodeCountText(const QList<Node> &all)
+{
+    const QList<Node> nodes = withoutRemoved(all);
     const auto unreachable = std::ranges::count_if(
         nodes, [](const Node &node) { return node.asked && !node.reachable; });
     const QString count = nodes.size() == 1
@@ -187,12 +194,12 @@ static QString failureText(const QList<Node> &away)
 /// known as soon.
 static QString awayText(const LiveStatus &status, const QList<Node> &nodes)
 {
-    const QList<Node> away = awayOf(nodes);
-    if (away.isEmpty())
-        return {};
     if (isNoneThere(nodes))
         return StatusTexts::tr("No node is reachable. %1 Showing data from %2.")
-            .arg(failureText(away), recentTimeText(status.heardAt));
+            .arg(failureText(awayOf(nodes)), recentTimeText(status.heardAt));
+    const QList<Node> away = awayOf(withoutRemoved(nodes));
+    if (away.isEmpty())
+        return {};
     QStringList names;
     for (const Node &node : away)
         names.append(node.endpoint.authority());
@@ -261,15 +268,15 @@ StatusText farText(const LiveStatus &status, const QList<Node> &nodes, bool isPa
         return {InstanceState::Paused, pausedText(waiting)};
     if (status.freshness != LiveStatus::Freshness::Live)
         return {InstanceState::Expiring, StatusTexts::tr("Catching up...")};
-    const auto answering =
-        std::ranges::count_if(nodes, [](const Node &node) { return node.reachable; });
-    if (answering < nodes.size())
+    const QList<Node> members = withoutRemoved(nodes);
+    const auto answering = std::ranges::count(members, true, &Node::reachable);
+    if (answering < members.size())
         return {InstanceState::Late,
-                StatusTexts::tr("%1/%2 members healthy").arg(answering).arg(nodes.size())};
-    return {InstanceState::Alive,
-            nodes.size() == 1
-                ? StatusTexts::tr("Connected, 1/1 members healthy")
-                : StatusTexts::tr("Connected, %n/%n members healthy", nullptr, int(nodes.size()))};
+                StatusTexts::tr("%1/%2 members healthy").arg(answering).arg(members.size())};
+    return {InstanceState::Alive, members.size() == 1
+                                      ? StatusTexts::tr("Connected, 1/1 members healthy")
+                                      : StatusTexts::tr("Connected, %n/%n members healthy", nullptr,
+                                                        int(members.size()))};
 }
 
 } // namespace EtcdRegistry

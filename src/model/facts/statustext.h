@@ -34,6 +34,7 @@ QString pausedText(int waiting);
 /// nodes · etcd 3.5.9 · v3 store". Pure.
 QString clusterText(const LiveStatus &status, const QList<Node> &nodes,
                     Instance::Clock::time_point now, bool usesBothApis = false);
+QList<Node> withoutRemoved(QList<Node> nodes);   ///< former members, which no count includes
 QString nodeCountText(const QList<Node> &nodes); ///< "3 nodes", or "3 nodes, 1 unreachable"
 
 /// Whether all nodes that were asked are away, but for those of other clusters. Pure.

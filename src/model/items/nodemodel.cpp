@@ -66,6 +66,8 @@ QString nodeStatus(const Node &node)
     if (node.isOutOfReach || !node.asked)
         return node.isOutOfReach ? NodeModel::tr("Not reachable from here")
                                  : NodeModel::tr("Checking...");
+    if (node.kind == Node::Kind::Removed)
+        return NodeModel::tr("Removed");
     if (!node.reachable || node.kind != Node::Kind::Etcd)
         return node.reachable ? NodeModel::tr("Other cluster") : NodeModel::tr("Unreachable");
     if (const QString warning = nodeWarning(node); !warning.isEmpty())
@@ -273,7 +275,7 @@ bool NodeModel::hasOutage() const
 
 InstanceState NodeModel::signOf(const Node &node)
 {
-    if (node.isOutOfReach || !node.asked)
+    if (node.isOutOfReach || !node.asked || node.kind == Node::Kind::Removed)
         return InstanceState::Unchecked;
     if (!node.reachable || node.kind != Node::Kind::Etcd)
         return node.reachable ? InstanceState::Broken : InstanceState::Down;
@@ -286,6 +288,8 @@ QString NodeModel::troubleOf(const Node &node) const
 {
     if (node.isOutOfReach)
         return tr("State unknown: not reachable from here");
+    if (node.kind == Node::Kind::Removed)
+        return tr("Removed from the cluster");
     if (!node.asked || (node.reachable && node.kind != Node::Kind::Etcd))
         return nodeStatus(node);
     const Phase phase = m_phases.value(node.endpoint);
