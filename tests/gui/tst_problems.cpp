@@ -10,6 +10,7 @@
 #include "model/session/session.h"
 #include "referencecluster.h"
 #include "testmain.h"
+#include "testwindow.h"
 #include "waiting.h"
 #include "widgets.h"
 
@@ -39,6 +40,7 @@ private Q_SLOTS:
     void restsWhenIdleOrHidden();
     void omitsAcceptedKeys();
     void warnsBeforeTheQuota();
+    void explainsARebuildWithTheSameId();
     void listsMembersBehindForwardedPort();
 };
 
@@ -302,6 +304,29 @@ void TestProblems::warnsBeforeTheQuota()
     TRY_SHOWS(view, u"of its 1.0 MiB quota");
     TRY_SHOWS(nodes, u"Low space");
     QCOMPARE(session.nodes().first().raftLag, 0);
+}
+
+void TestProblems::explainsARebuildWithTheSameId()
+{
+    EtcdCluster etcd({.v2 = false});
+    QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+    const auto put = [&etcd](const QString &name, int port) {
+        const QString value =
+            uR"({"name":"%1","hostname":"127.0.0.1","port":%2,"url":"http://127.0.0.1:%2"})"_s;
+        return etcd.put(Api::V3, u"services/%1/%2"_s.arg(name).arg(port),
+                        value.arg(name).arg(port).toUtf8(), 900);
+    };
+    QVERIFY(put(u"web"_s, 1) && put(u"web"_s, 2) && put(u"pay"_s, 3));
+    const TestWindow window;
+    QVERIFY(window.open(etcd.connectionString()));
+    window.trigger("showProblems");
+    etcd.wipe(0, u"new"_s);
+    QVERIFY(etcd.restart(0));
+    QTRY_COMPARE(window->session()->counts().questions, 2);
+    const QWidget &page = window.page();
+    TRY_SHOWS(page, u"The cluster was rebuilt or restored");
+    TRY_SHOWS(page, u"Missing since the cluster was rebuilt");
+    QVERIFY2(!textOf(page).contains(u"Was this intended?"), qPrintable(textOf(page)));
 }
 
 QTEST_MAIN(TestProblems)

@@ -22,9 +22,9 @@ ClusterNotices::ClusterNotices(Session &session, NoticeBar *bar, QObject *parent
     connect(&session, &Session::freshnessChanged, this, [this] { showErrors(); });
     connect(&session.registry(), &Registry::registrationsChanged, this,
             &ClusterNotices::lookAtOurs);
-    connect(&session.registry(), &Registry::clusterReplaced, this, [this] {
-        m_bar->show(tr("The cluster was rebuilt: its nodes report a new cluster ID. Your instances "
-                       "are re-registered automatically."),
+    connect(&session, &Session::rebuilt, this, [this] {
+        m_bar->show(tr("The cluster was rebuilt or restored. Your instances are re-registered "
+                       "automatically, but other services may need a restart."),
                     tr("Show the &journal"), [this] { Q_EMIT journalRequested(); });
     });
     connect(&session.registry(), &Registry::movedToV3, this, [this] {

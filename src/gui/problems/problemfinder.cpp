@@ -65,7 +65,10 @@ Problem headingOf(const std::vector<const Problem *> &group)
             heading.answered += problem->answered;
     }
     heading.section = group.front()->section;
-    if (heading.section == Problem::Section::Questions)
+    heading.followsRebuild = group.front()->followsRebuild;
+    if (heading.followsRebuild)
+        heading.subject = ProblemFinder::tr("Missing since the cluster was rebuilt");
+    else if (heading.section == Problem::Section::Questions)
         heading.subject = ProblemFinder::tr("Was this intended?");
     else if (heading.section == Problem::Section::Notes)
         heading.subject = ProblemFinder::tr("Notes");
@@ -94,7 +97,7 @@ int Problem::group() const
     constexpr int perSeverity = 100;
     const int base = -perSeverity * int(finding.severity);
     if (section != Section::Findings) // before and after what was not checked
-        return section == Section::Questions ? base - 1 : base + 1;
+        return section == Section::Questions ? base - 1 - int(followsRebuild) : base + 1;
     if (finding.severity == Finding::Severity::Unknown)
         return base;
     // Without quorum or a connection, even the causes are out of date.
@@ -118,6 +121,7 @@ std::vector<Problem> ProblemFinder::find(const Input &input)
         checkInstances(*input.rows, input.connection);
         checkServices(*input.rows);
         addChanges(*input.rows);
+        explainByRebuilds(input);
     }
     std::vector<Problem> all = m_inRows;
     for (const Finding &finding : input.cluster)
@@ -143,6 +147,25 @@ std::vector<Problem> ProblemFinder::find(const Input &input)
             lines.push_back(*problem);
     }
     return lines;
+}
+
+/// The services are still missing, so they remain questions, but their reason is known.
+void ProblemFinder::explainByRebuilds(const Input &input)
+{
+    constexpr EpochMs slack = 2000; // two threads take these times
+    const auto wentInRebuild = [&input](const ServiceId &id) {
+        const ServiceCounts *service = findService(input.rows->services, id);
+        const EpochMs rebuilt = input.rebuilds.value(id.registry);
+        return service && rebuilt != 0 && service->lastDeparture.earliest <= rebuilt + slack
+               && rebuilt <= service->lastDeparture.latest + slack;
+    };
+    for (Problem &problem : m_inRows) {
+        problem.followsRebuild = problem.section == Problem::Section::Questions
+                                 && std::ranges::all_of(problem.answered, wentInRebuild);
+        if (problem.followsRebuild)
+            problem.finding.advice =
+                tr("Restart the services that do not register again, or use \"Accept as normal\".");
+    }
 }
 
 void ProblemFinder::checkInstances(const RowsUpdate &update, const ConnectionString &connection)

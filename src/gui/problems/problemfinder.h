@@ -30,6 +30,7 @@ struct Problem
     QString place{};             ///< of a service, as the window spells it
     QString evidence{};          ///< the rule that judged the service
     bool isCounted = true;       ///< false: another finding has the reason
+    bool followsRebuild = false; ///< a question about what a rebuilt cluster lacks
     std::array<int, size_t(Finding::Severity::Error) + 1> counts{}; ///< of a heading, by severity
 
     bool isHeading() const { return groupSize > 0; }
@@ -53,6 +54,7 @@ public:
         RowsUpdatePtr rows{}; ///< null: unchanged since the last call
         Findings cluster{};
         QList<InstanceId> contested{};
+        QHash<RegistryId, EpochMs> rebuilds{}; ///< see Session
     };
 
     std::vector<Problem> find(const Input &input); ///< sorted, with headings
@@ -61,6 +63,7 @@ private:
     void checkInstances(const RowsUpdate &update, const ConnectionString &connection);
     void checkServices(const RowsUpdate &update);
     void addChanges(const RowsUpdate &update);
+    void explainByRebuilds(const Input &input);
 
     QHash<RegistryId, AddressCheck> m_addressChecks;
     std::vector<Problem> m_inRows;

@@ -54,7 +54,8 @@ void ProblemMonitor::schedule()
 void ProblemMonitor::run()
 {
     ProblemFinder::Input input{.connection = m_session.connection(),
-                               .cluster = clusterFindings(m_session)};
+                               .cluster = clusterFindings(m_session),
+                               .rebuilds = m_session.rebuilds()};
     if (std::ranges::any_of(m_session.registry().registrations(), &Registration::contested)) {
         const QList<Registration> ours =
             m_session.model().registrations(); // slower, but has the IDs

@@ -126,6 +126,13 @@ void Session::startLiveThread()
             [this](RegistryId registry, const LiveEvent &event) {
                 m_journal->recordEvent(event, registry);
             });
+    connect(m_live, &LiveCluster::happened, this,
+            [this](RegistryId registry, const LiveEvent &event) {
+                if (event.kind != LiveEvent::Kind::Replaced)
+                    return;
+                m_rebuilds.insert(registry, QDateTime::currentMSecsSinceEpoch());
+                Q_EMIT rebuilt();
+            });
     m_journalThread.start();
     m_thread.start();
 }

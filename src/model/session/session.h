@@ -78,6 +78,9 @@ public:
     std::optional<QDateTime> silentSince() const;
     bool isSilent() const { return m_isSilent; } ///< whether it had a value when it last ticked
 
+    /// When each registry was last found in a cluster that had been rebuilt or restored.
+    const QHash<RegistryId, EpochMs> &rebuilds() const { return m_rebuilds; }
+
     /// If nothing is registered here: sentences that say where else something is.
     const QString &elsewhere() const { return m_elsewhere; }
 
@@ -117,6 +120,7 @@ Q_SIGNALS:
     void servicesAssessed(const EtcdRegistry::RowsUpdatePtr &update);
     void freshnessChanged();            ///< or the registries, the pause or health()
     void silenceChanged(bool isSilent); ///< see isSilent()
+    void rebuilt();                     ///< see rebuilds(); the cluster ID may be the same
     void nodesChanged();
     void nodeSeen(const EtcdRegistry::Node &node); ///< for each node, when one has changed
 
@@ -156,6 +160,7 @@ private:
     bool m_learnsSpares = false;
     bool m_hasError = false; ///< status() had one
 
+    QHash<RegistryId, EpochMs> m_rebuilds;
     QString m_elsewhere;
     bool m_lookedElsewhere = false;
     Clock::time_point m_pausedAt;
