@@ -101,7 +101,7 @@ set(long_tst_resolver FIRST followsNpmClients followsWeightsAndDrains agreesWith
 set(long_tst_manyresolvers FIRST shareOneConnection startWithAMissingPermission neverBorrowALogin:gateway)
 set(long_tst_upgrade FIRST "movesRunningClients:v2, the first member" isNotAnOutageBehindAProxy)
 set(long_tst_spares FIRST surviveTheOnlyHost excludeATwinCluster:v2 areNotContactedWithoutNeed
-    neverBypassAGrpcProxy:spares)
+    neverBypassAGrpcProxy:spares areFoundAfterTheMembersWereNotServed)
 set(long_tst_sparewindow FIRST staysLive:v3)
 set(long_tst_tabs FIRST actsOnTheVisibleClusterOnly notifiesOfLostQuorumAndRegistrations
     savesTheOpenConnection closesOntoATabThatWasNeverShown closesUnderAContextMenu)

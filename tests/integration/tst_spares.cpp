@@ -2,6 +2,8 @@
 #include "apitest.h"
 #include "await.h"
 #include "cli.h"
+#include "cluster/connection.h"
+#include "cluster/nodes.h"
 #include "conditions.h"
 #include "etcdcluster.h"
 #include "grpcproxy.h"
@@ -17,6 +19,7 @@
 #include "wirerows.h"
 
 #include <QJsonArray>
+#include <QScopeGuard>
 #include <QSignalSpy>
 #include <QTest>
 
@@ -486,6 +489,35 @@ private Q_SLOTS:
         QVERIFY(std::ranges::none_of(advertised, wasContacted));
         QVERIFY(etcd.kill(0));
         QCOMPARE(await(named.registry.list()).error().code, Error::Code::Unreachable);
+    }
+
+    void areFoundAfterTheMembersWereNotServed()
+    {
+        EtcdCluster etcd({.members = 3});
+        QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+        RecordingRelay proxy;
+        proxy.setTarget(etcd.endpoints().constFirst().port());
+        const SpareLog log;
+        Connection connection(
+            *ConnectionString::parse(proxy.url().toString() + "?api=v2&wire=gateway"_L1));
+        Nodes nodes(connection);
+        const auto close = qScopeGuard([&connection] { connection.close(); });
+        QVERIFY(await(connection.open()));
+        proxy.rewrite([](QByteArray &sent) { sent.replace(" /v", " /x"); }); // a 404 for both APIs
+        nodes.learnSpares();
+        QTRY_VERIFY(!nodes.followsMembership());
+        const auto listings = [&proxy] { return proxy.sent().count("/v2/members"); };
+        const qsizetype before = listings();
+        advanceClock(std::chrono::seconds(30));
+        QVERIFY(!nodes.followsMembership() && listings() == before);
+        advanceClock(std::chrono::seconds(35));
+        QTRY_VERIFY(listings() > before && !nodes.followsMembership());
+        QCOMPARE(listings(), before + 1);
+
+        proxy.rewrite({});
+        advanceClock(std::chrono::seconds(65));
+        QTRY_COMPARE(log.accepted(etcd.endpoints().at(1)), 1);
+        QVERIFY(nodes.followsMembership());
     }
 
     void commandsReportThatTheNamedHostsHaveGone()

@@ -16,6 +16,8 @@ namespace EtcdRegistry {
 constexpr auto membershipFirst = 1s; ///< a client that ends before needs no further nodes
 constexpr auto membershipIntervalInTrouble = 1s;
 constexpr auto membershipTrouble = 30s; ///< how long trouble lasts after its latest sign
+/// etcd's gRPC proxy may never list the members, but another proxy's 404 passes.
+constexpr auto membershipIntervalUnserved = 1min;
 constexpr auto doubtInterval = 500ms;
 constexpr auto limitsInterval = 10min;
 
@@ -338,8 +340,10 @@ void Nodes::followMembership()
     listMembers() | then(this, [this](const Result<QList<Member>> &members) {
         if (!members) {
             m_following = false;
-            if (m_learnsSpares && members.error().code == Error::Code::NotServed)
-                m_membershipTimer.stop(); // as behind etcd's gRPC proxy
+            if (m_learnsSpares && members.error().code == Error::Code::NotServed) {
+                m_membershipTimer.stop(); // so that no failure brings the retry forward
+                QTimer::singleShot(membershipIntervalUnserved, this, &Nodes::followMembership);
+            }
             return;
         }
         m_connection.isBehindGrpcProxy() | then(this, [this, members](bool isBehindProxy) {

@@ -21,11 +21,12 @@ class Transport;
 /// members, and after learnSpares() to keep them as Spares.
 ///
 /// The members are listed every 10 s, and every second for a while after a node has failed or the
-/// membership has changed, as nodes are replaced one after the other. With refresh=true, new nodes
-/// are adopted only if they respond and belong to this cluster, and only over https if all known
-/// nodes use that. The hosts of the connection string stay as a fallback. Behind etcd's gRPC proxy
-/// no other address is used, because the proxy may add a key prefix.
-/// Transport::cancelAll() has to be called before this object is destroyed.
+/// membership has changed, as nodes are replaced one after the other. For spares, a list that is
+/// not served is retried every minute. With refresh=true, new nodes are adopted only if they
+/// respond and belong to this cluster, and only over https if all known nodes use that. The hosts
+/// of the connection string stay as a fallback. Behind etcd's gRPC proxy no other address is used,
+/// because the proxy may add a key prefix. Transport::cancelAll() has to be called before this
+/// object is destroyed.
 class Nodes : public QObject
 {
     Q_OBJECT
