@@ -4,6 +4,8 @@
 #include "cluster/connection.h"
 #include "cluster/members.h"
 #include "conditions.h"
+#include "etcd/apiv3.h"
+#include "etcd/callsv3.h"
 #include "etcdcluster.h"
 #include "grpcproxy.h"
 #include "isolatedtest.h"
@@ -42,6 +44,7 @@ private Q_SLOTS:
     void behindEtcdsGrpcProxy();
     void grpcProxyReturns_data();
     void grpcProxyReturns();
+    void aMissingMethodIsNoMissingApi();
     void gatewayIsOff();
     void gatewayIsElsewhere();
 
@@ -209,6 +212,19 @@ void TestWires::returnsDuringARequest(int port)
     Registry registry(balancer.url().toString() + "?api=v3&timeout=10000"_L1);
     const auto listed = await(registry.list());
     QVERIFY2(listed, qPrintable(listed ? QString() : listed.error().message()));
+}
+
+/// As etcd before 3.3 cannot list leases.
+void TestWires::aMissingMethodIsNoMissingApi()
+{
+    Connection connection(
+        *ConnectionString::parse(m_etcd.endpoints().at(0).authority() + "?api=v3"_L1));
+    QVERIFY(await(connection.open()));
+    constexpr ApiV3::Method later{"/etcdserverpb.Lease/Later", "/lease/later", Effect::Read};
+    const Result<HttpReply> reply = await(connection.calls()->call(ApiV3::requestOf(later)));
+    QVERIFY(reply);
+    QCOMPARE(reply->grpcStatus, 12);
+    QVERIFY(connection.transport().grpc().isSpokenBy(m_etcd.endpoints().at(0)));
 }
 
 void TestWires::gatewayIsOff()

@@ -27,6 +27,7 @@ int httpStatus(int status)
     case 3:  // invalid argument
     case 9:  // failed precondition
     case 11: // out of range
+    case 12: // unimplemented: unlike the 501 of a gateway, this is not retried
         return 400;
     case 16:
         return 401;
@@ -39,8 +40,6 @@ int httpStatus(int status)
         return 409;
     case 8:
         return 429;
-    case 12:
-        return 501;
     case 1:
     case 14:
         return 503;

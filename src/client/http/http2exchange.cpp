@@ -74,13 +74,15 @@ bool Http2Exchange::hasItsMessage() const
     return m_answer == Http2Connection::Answer::Stream || (m_length > 0 && m_total >= m_length);
 }
 
-/// A web server may speak HTTP/2, and some gRPC server may not be etcd's.
+/// A web server may speak HTTP/2, and some gRPC server may not be etcd's. An old etcd lacks only
+/// single methods, such as the list of leases.
 bool Http2Exchange::isNoGrpc() const
 {
     constexpr int unimplemented = 12;
     return header(":status").toInt() != 0
            && (!header("content-type").startsWith("application/grpc")
-               || grpcStatus() == unimplemented);
+               || (grpcStatus() == unimplemented
+                   && !header("grpc-message").contains("unknown method")));
 }
 
 void Http2Exchange::finish(const QString &why, bool untouched)
