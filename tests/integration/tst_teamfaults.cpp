@@ -175,14 +175,7 @@ private Q_SLOTS:
         TeamMachine returning(server.connection);
         server.startRecorder();
         QVERIFY(server.awaitLog(sharingLog));
-        const QString snapshot = server.home.filePath(u"snapshot"_s);
-        const auto etcdctl = [](const QStringList &arguments) {
-            QProcess process;
-            process.start(u"etcdctl"_s, arguments);
-            return process.waitForFinished() && process.exitCode() == 0;
-        };
-        QVERIFY(etcdctl({u"--endpoints"_s, etcd.endpoints().constFirst().toString(), u"snapshot"_s,
-                         u"save"_s, snapshot}));
+        QVERIFY(etcd.saveSnapshot());
         // If the job ended before the recorder checked its lease, it might as well have expired.
         const qint64 job = joinElsewhere(etcd, u"job"_s, 2);
         QTRY_COMPARE(server.metric("service_state", {R"(service="job")", R"(state="healthy")"}), 1);
@@ -190,14 +183,7 @@ private Q_SLOTS:
         QTRY_VERIFY(sharedEventsIn(etcd, nativeLayout().id(Api::V3)).size() >= 4);
         QVERIFY2(returning.run(u"status"_s) == 0, returning.printed.constData());
 
-        const QString data = etcd.member(0).folder() + "/data"_L1;
-        const QString peer = etcd.member(0).peerUrl().toString();
-        QVERIFY(etcd.kill(0) && QDir(data).removeRecursively());
-        QVERIFY(
-            etcdctl({u"snapshot"_s, u"restore"_s, snapshot, u"--name=node1"_s, u"--data-dir"_s,
-                     data, "--initial-cluster=node1="_L1 + peer, u"--initial-advertise-peer-urls"_s,
-                     peer, u"--initial-cluster-token"_s, token}));
-        QVERIFY(etcd.restart(0) && beat());
+        QVERIFY(etcd.restoreSnapshot(token) && beat());
         QVERIFY2(returning.run(u"status"_s) == 0, returning.printed.constData());
         for (int host = 5; host < 12; ++host) // past the revisions that were lost
             QVERIFY(joinElsewhere(etcd, u"mail"_s, host));

@@ -9,6 +9,7 @@
 #include <QJsonDocument>
 #include <QNetworkProxy>
 #include <QNetworkReply>
+#include <QProcess>
 #include <QSignalSpy>
 #include <QTest>
 #include <QThread>
@@ -29,6 +30,13 @@ QString base64(const QString &text)
 QByteArray basic(const QString &user, const QString &password)
 {
     return "Basic " + QString(user + u':' + password).toUtf8().toBase64();
+}
+
+bool runEtcdctl(const QStringList &arguments)
+{
+    QProcess process;
+    process.start(u"etcdctl"_s, arguments);
+    return process.waitForFinished(hangLimit) && process.exitCode() == 0;
 }
 
 } // namespace
@@ -246,6 +254,41 @@ bool EtcdCluster::takeTheirPlace(int index, const QUrl &formerPeer)
     return QTest::qWaitFor(removed, 20000) && QTest::qWaitFor(added, 20000) && restart(index);
 }
 
+bool EtcdCluster::replaceCertificates()
+{
+    const QString data = m_snapshot.emplace().filePath(u"data"_s);
+    if (!kill(0) || !QDir().rename(member(0).folder() + "/data"_L1, data)
+        || !m_certificates.create())
+        return false;
+    m_memberOptions[0].tls = m_certificates.clientConfiguration();
+    m_memberOptions[0].arguments += {u"--data-dir"_s, data};
+    m_network.clearConnectionCache();
+    wipe(0);
+    return restart(0);
+}
+
+bool EtcdCluster::saveSnapshot()
+{
+    QStringList arguments{u"--endpoints"_s, endpoints().constFirst().toString(), u"snapshot"_s,
+                          u"save"_s, m_snapshot.emplace().filePath(u"db"_s)};
+    if (!m_authorizationV3.isEmpty())
+        arguments += u"--user=root:root"_s;
+    return runEtcdctl(arguments);
+}
+
+bool EtcdCluster::restoreSnapshot(const QString &clusterToken)
+{
+    const QString data = member(0).folder() + "/data"_L1;
+    const QString peer = member(0).peerUrl().toString();
+    m_authorizationV2.clear();
+    return m_snapshot && kill(0) && QDir(data).removeRecursively()
+           && runEtcdctl({u"snapshot"_s, u"restore"_s, m_snapshot->filePath(u"db"_s),
+                          u"--name=node1"_s, u"--data-dir"_s, data,
+                          "--initial-cluster=node1="_L1 + peer, u"--initial-advertise-peer-urls"_s,
+                          peer, u"--initial-cluster-token"_s, clusterToken})
+           && restart(0) && (m_authorizationV3.isEmpty() || authenticateAsRoot(0));
+}
+
 void EtcdCluster::suspend(int index)
 {
     member(index).suspend();
@@ -309,6 +352,7 @@ int EtcdCluster::waitForLeader(int other)
 
 bool EtcdCluster::enableAuth(Api api, const QString &user, const QString &password, bool readOnly)
 {
+    (api == Api::V2 ? m_authorizationV2 : m_authorizationV3).clear(); // from before a wipe()
     return api == Api::V2 ? enableAuthV2(user, password, readOnly)
                           : enableAuthV3(user, password, readOnly);
 }
@@ -350,6 +394,16 @@ bool EtcdCluster::enableAuthV3(const QString &user, const QString &password, boo
            && done(u"user/add"_s, {{u"name"_s, user}, {u"password"_s, password}})
            && done(u"user/grant"_s, {{u"user"_s, user}, {u"role"_s, u"services"_s}})
            && done(u"enable"_s, {}) && authenticateAsRoot(0);
+}
+
+bool EtcdCluster::changePassword(Api api, const QString &user, const QString &password)
+{
+    const QJsonObject login{{api == Api::V2 ? u"user"_s : u"name"_s, user},
+                            {u"password"_s, password}};
+    const Reply reply = api == Api::V2 ? request(api, "PUT", "/v2/auth/users/"_L1 + user,
+                                                 QJsonDocument(login).toJson())
+                                       : post(u"/v3/auth/user/changepw"_s, login);
+    return reply.status == 200;
 }
 
 bool EtcdCluster::setAuthEnabled(bool isEnabled)

@@ -6,6 +6,7 @@
 #include "process/localetcd.h"
 
 #include <QJsonObject>
+#include <QTemporaryDir>
 
 #include <functional>
 #include <memory>
@@ -74,6 +75,14 @@ public:
     void suspend(int index); ///< returns when all of its threads have stopped
     void resume(int index) { member(index).resumeProcess(); }
 
+    /// Makes a new CA and new certificates at the same paths, and restarts the only member.
+    bool replaceCertificates();
+    /// Saves the v3 store of a single member with etcdctl. Not with TLS.
+    bool saveSnapshot();
+    /// Replaces its data by that snapshot, and returns when it answers. v2 is then empty and open,
+    /// and another token gives the cluster another ID.
+    bool restoreSnapshot(const QString &clusterToken = QStringLiteral("etcd-cluster"));
+
     int leaderIndex(); ///< -1: none of those that answer leads
     /// Until one of the members that answer leads, and is not `other`; -1: none did in time.
     int waitForLeader(int other = -1);
@@ -85,6 +94,7 @@ public:
     /// Logins are required from now on. The user may read and, unless readOnly, write below
     /// services/; root's password is "root". The helpers below use root.
     bool enableAuth(Api api, const QString &user, const QString &password, bool readOnly = false);
+    bool changePassword(Api api, const QString &user, const QString &password);
     bool setAuthEnabled(bool isEnabled);          ///< in v3, after enableAuth()
     enum class Access { Read, Write, ReadWrite }; ///< numbered as in etcd's API
     /// Sets the v3 permission of enableAuth()'s user on an ASCII key prefix; empty: on all keys.
@@ -117,6 +127,7 @@ private:
     QNetworkAccessManager m_network;
     QByteArray m_authorizationV2;
     QByteArray m_authorizationV3;
+    std::optional<QTemporaryDir> m_snapshot;
     QString m_error;
 };
 

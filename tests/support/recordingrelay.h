@@ -47,6 +47,7 @@ public:
     void rewrite(std::function<void(QByteArray &)> change) { m_rewrite = std::move(change); }
     QUrl url() const { return QUrl(QStringLiteral("http://127.0.0.1:%1").arg(serverPort())); }
     const QByteArray &sent() const { return m_sent; }
+    qint64 receivedBytes() const { return m_received; } ///< by clients, ever
 
 private:
     void serve(QTcpSocket *client)
@@ -69,7 +70,8 @@ private:
                 return client->deleteLater();
             forward(bytes, server);
         });
-        connect(server, &QTcpSocket::readyRead, client, [=] { client->write(server->readAll()); });
+        connect(server, &QTcpSocket::readyRead, client,
+                [=, this] { m_received += client->write(server->readAll()); });
         connect(server, &QTcpSocket::errorOccurred, client, &QTcpSocket::disconnectFromHost);
         connect(client, &QTcpSocket::disconnected, client, &QObject::deleteLater);
     }
@@ -99,6 +101,7 @@ private:
     std::chrono::milliseconds m_delay{0};
     std::function<void(QByteArray &)> m_rewrite;
     QByteArray m_sent;
+    qint64 m_received = 0;
 };
 
 using Relays = std::array<RecordingRelay, 3>;

@@ -35,6 +35,11 @@ public:
         return QFile(program() + QStringLiteral(".off")).open(QIODevice::WriteOnly)
                && etcd.restart(member) && eventually([&] { return etcd.isHealthy(member); });
     }
+    [[nodiscard]] bool restartWithV2(EtcdCluster &etcd, int member) const
+    {
+        QFile::remove(program() + QStringLiteral(".off"));
+        return etcd.restart(member) && eventually([&] { return etcd.isHealthy(member); });
+    }
 
 private:
     QTemporaryDir m_folder;
