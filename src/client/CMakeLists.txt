@@ -64,6 +64,7 @@ etcd_registry_library(client
         http/linesplitter.cpp http/linesplitter.h
         http/managerpool.cpp http/managerpool.h
         http/nodepings.cpp http/nodepings.h
+        http/passwordguard.cpp http/passwordguard.h
         http/operation.h
         http/pem.cpp http/pem.h
         http/probingexchange.cpp http/probingexchange.h
@@ -82,6 +83,7 @@ etcd_registry_library(client
         etcd/apiv3.h
         etcd/beatpolicy.h
         etcd/callsv3.cpp etcd/callsv3.h
+        etcd/tokencheck.cpp etcd/tokencheck.h
         etcd/entriesv3.cpp etcd/entriesv3.h
         etcd/etcderror.cpp etcd/etcderror.h
         etcd/gatewayjson.cpp etcd/gatewayjson.h
@@ -183,9 +185,10 @@ etcd_registry_library(client
         cluster/sparefailover.cpp cluster/sparefailover.h
         cluster/spares.cpp cluster/spares.h
         cluster/statusqueries.cpp cluster/statusqueries.h
-        cluster/v2shutdown.cpp cluster/v2shutdown.h
+        cluster/v2availability.cpp cluster/v2availability.h
         cluster/valuesampler.cpp cluster/valuesampler.h
         holding/formerowners.cpp holding/formerowners.h
+        holding/handover.cpp holding/handover.h
         holding/heartbeat.cpp holding/heartbeat.h
         holding/heartbeatlease.cpp holding/heartbeatlease.h
         holding/heartbeats.cpp holding/heartbeats.h
@@ -229,14 +232,12 @@ etcd_registry_library(client
         live/lostevents.cpp live/lostevents.h
         live/observation.h
         live/packedliveinstance.h
-        live/passwordguard.cpp live/passwordguard.h
         live/pulse.cpp live/pulse.h
         live/querybudget.cpp live/querybudget.h
         live/renewals.cpp live/renewals.h
         live/replay.cpp live/replay.h
         live/replaylane.cpp live/replaylane.h
         live/storecheck.cpp live/storecheck.h
-        resolving/expirycheck.cpp resolving/expirycheck.h
         resolving/layouthint.cpp resolving/layouthint.h
         resolving/prefixwatch.cpp resolving/prefixwatch.h
         resolving/resolverconnection.cpp resolving/resolverconnection.h

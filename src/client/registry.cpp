@@ -12,8 +12,8 @@
 #include "cluster/elsewhere.h"
 #include "cluster/keyscope.h"
 #include "cluster/nodes.h"
-#include "cluster/v2shutdown.h"
-#include "holding/holding.h"
+#include "cluster/v2availability.h"
+#include "holding/handover.h"
 #include "layout/decodedpages.h"
 #include "layout/editrules.h"
 #include "layout/layouts.h"
@@ -40,7 +40,9 @@ public:
         : q(registry)
         , connection(connectionString, StoreChoice::Need::Always)
         , nodes(std::make_shared<Nodes>(connection))
+        , v2(std::make_shared<V2Availability>(connection))
         , holding(connection)
+        , handover(holding, holdingsOf(*this))
         , decoders(std::make_shared<Workers>(1))
     {}
 
@@ -48,7 +50,9 @@ public:
         : q(registry)
         , connection(connectionString, first.connection)
         , nodes(connection.isBorrowed() ? first.nodes : std::make_shared<Nodes>(connection))
+        , v2(connection.isBorrowed() ? first.v2 : std::make_shared<V2Availability>(connection))
         , holding(connection)
+        , handover(holding, holdingsOf(first))
         , decoders(first.decoders)
     {}
 
@@ -65,7 +69,13 @@ public:
 
     void forwardSignals();
     void noteRequest();
-    void moveToV3();
+    void stayConnected();
+    static Handover::HoldingOf holdingsOf(Private &first)
+    {
+        return [&first](const ConnectionString &text) -> Holding & {
+            return first.q->beside(text).d->holding;
+        };
+    }
     Api api() const { return connection.text().api.value_or(connection.cluster().api); }
     Registry *otherFor(const Service &service);
     Registry *otherWith(qint64 id) const;
@@ -80,9 +90,9 @@ public:
     Connection connection;
     std::shared_ptr<Nodes> nodes;
     Members members{connection};
-    std::unique_ptr<V2Shutdown> v2Shutdown =
-        connection.isBorrowed() ? nullptr : std::make_unique<V2Shutdown>(connection);
+    std::shared_ptr<V2Availability> v2;
     Holding holding;
+    Handover handover;
     std::shared_ptr<Workers> decoders;
     std::optional<BootClock::time_point> firstRequest;
     QSet<QUrl> strangers; ///< nodes for which strangerFound() was emitted
@@ -164,11 +174,16 @@ void Registry::Private::forwardSignals()
 {
     connect(nodes.get(), &Nodes::changed, q, &Registry::nodesChanged);
     connect(&holding, &Holding::changed, q, &Registry::registrationsChanged);
-    connect(&holding, &Holding::registered, nodes.get(), &Nodes::learnSpares);
+    connect(&holding, &Holding::registered, q, [this] { stayConnected(); });
     connect(&holding, &Holding::removed, q, &Registry::registrationRemoved);
     connect(&holding, &Holding::leftAgain, q, &Registry::leftAgain);
     connect(&connection, &Connection::hostPassedOver, q, &Registry::strangerFound);
-    connect(&connection, &Connection::movedToV3, &holding, [this] { moveToV3(); });
+    connect(&connection, &Connection::apiChanged, q, [this](Api api) {
+        if (connection.isBorrowed())
+            return;
+        qCWarning(logRegistry).noquote() << V2Availability::announcement(api);
+        api == Api::V3 ? Q_EMIT q->movedToV3() : Q_EMIT q->movedToV2();
+    });
     const Transport *transport = &connection.transport();
     connect(transport, &Transport::clusterReplaced, &holding, &Holding::beatNow);
     connect(transport, &Transport::clusterReplaced, q, &Registry::clusterReplaced);
@@ -188,7 +203,13 @@ void Registry::Private::noteRequest()
     if (!firstRequest)
         firstRequest = BootClock::now();
     else if (since(*firstRequest) > oneShotTime)
-        nodes->learnSpares();
+        stayConnected();
+}
+
+void Registry::Private::stayConnected()
+{
+    nodes->learnSpares();
+    v2->watchForReturn();
 }
 
 Registry::~Registry() = default;
@@ -252,35 +273,6 @@ Registry *Registry::Private::otherWith(qint64 id) const
     const auto found = std::ranges::find_if(
         others, [id](const auto &other) { return other->d->holding.table().contains(id); });
     return found == others.end() ? nullptr : found->get();
-}
-
-/// The client of a v2 registry beside this one hands its registrations over, but keeps its store:
-/// an edit of a v2 key must never reach v3.
-void Registry::Private::moveToV3()
-{
-    if (!connection.text().api)
-        holding.moveToV3(holding);
-    QList<Private *> clients; // beside() adds to `others`
-    for (const auto &other : others)
-        clients += other->d.get();
-    for (Private *client : std::as_const(clients)) {
-        Private &from = *client;
-        ConnectionString text = from.connection.text();
-        const LayoutDescription *about = descriptionOf(text);
-        if (text.api != Api::V2 || (about && about->api == Api::V2) || !from.connection.isBorrowed()
-            || from.holding.table().isEmpty())
-            continue;
-        text.api = Api::V3;
-        Private &to = *q->beside(text).d;
-        to.connection.open() | then(&to.holding, [&from, &to](const Result<Cluster> &opened) {
-            if (opened)
-                from.holding.moveToV3(to.holding);
-        });
-    }
-    if (!connection.isBorrowed()) {
-        qCWarning(logRegistry).noquote() << V2Shutdown::announcement();
-        Q_EMIT q->movedToV3();
-    }
 }
 
 QFuture<Result<Registration>> Registry::join(const Service &service)
@@ -449,7 +441,7 @@ Nodes &RegistryAccess::nodesOf(Registry &client)
 
 void RegistryAccess::learnSpares(Registry &client)
 {
-    client.d->nodes->learnSpares();
+    client.d->stayConnected();
 }
 
 void RegistryAccess::pollNodes(Registry &client)

@@ -210,9 +210,12 @@ Q_SIGNALS:
     /// Progress of listWithTtls(): so many of its leases have been queried.
     void leasesQueried(qsizetype done, qsizetype total);
     void listedPartially(); ///< see Snapshot::isPartial
-    /// With api=auto, at most once: every voting member has turned off v2. This client uses v3 from
-    /// now on, and writes its registrations there. Since 1.5.0.
+    /// With api=auto: every voting member has turned off v2. This client now uses v3, and writes
+    /// its registrations there. Since 1.5.0.
     void movedToV3();
+    /// With api=auto: v2 is served again, within an hour of being found off. This client now uses
+    /// it, and moves its registrations there. Since 2.0.0.
+    void movedToV2();
 
 private:
     friend struct RegistryAccess;

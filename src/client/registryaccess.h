@@ -21,7 +21,8 @@ struct RegistryAccess
     /// For a client that shows both stores: see StoreChoice::Need::ToWrite. Call it first.
     static void allowReadsWithoutStoreChoice(Registry &client);
     static Nodes &nodesOf(Registry &client);
-    /// Learns spare members now, instead of with the first registration.
+    /// Learns spare members, and watches for the return of v2: now, instead of with the first
+    /// registration.
     static void learnSpares(Registry &client);
     /// Polls the nodes once, besides Registry::setNodesInterval().
     static void pollNodes(Registry &client);

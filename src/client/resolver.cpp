@@ -6,6 +6,7 @@
 #include "base/published.h"
 #include "layout/layouts.h"
 #include "layout/weightedchoice.h"
+#include "resolving/resolverconnection.h"
 #include "resolving/servicewatch.h"
 
 #include <QAbstractEventDispatcher>
@@ -65,6 +66,7 @@ public:
     void takeStatus(LiveStatus::Freshness freshness, const std::optional<Error> &error);
     bool publishInstances();
     bool publishStaleness();
+    void logFailure(const Error &error);
     void update();
 
     Resolver *q;
@@ -79,6 +81,7 @@ public:
     QTimer updateTimer; ///< merges changes, and keeps our signals off the watch's stack
     QTimer failoverTimer;
     std::unique_ptr<ServiceWatch> watch;
+    std::shared_ptr<ResolverConnection::Outage> outage; ///< while it is part of one
     bool isClosed = false;
     std::optional<ExitHook> exitHook{std::in_place, [this] { close(); }};
 };
@@ -179,13 +182,26 @@ bool Resolver::Private::publishStaleness()
     };
     const Staleness before = staleness.current();
     staleness.publish(now);
-    if (now.error && !before.error) {
-        qCWarning(logRegistry).noquote()
-            << (hasListed ? Resolver::tr("The instances of %1 may be out of date. %2")
-                          : Resolver::tr("The instances of %1 are not known yet. %2"))
-                   .arg(service, now.error->message());
-    }
+    if (!now.error)
+        outage.reset();
+    else if (!before.error)
+        logFailure(*now.error);
     return now.isStale != before.isStale || codeOf(now) != codeOf(before);
+}
+
+/// One resolver logs an outage for all of its connection.
+void Resolver::Private::logFailure(const Error &error)
+{
+    const bool isOwn = !watch || error.code == Error::Code::PermissionDenied;
+    if (!isOwn) {
+        outage = watch->connection().outage();
+        if (std::exchange(outage->isLogged, true))
+            return;
+    }
+    qCWarning(logRegistry).noquote()
+        << (hasListed ? Resolver::tr("The instances of %1 may be out of date. %2")
+                      : Resolver::tr("The instances of %1 are not known yet. %2"))
+               .arg(service, error.message());
 }
 
 void Resolver::Private::update()

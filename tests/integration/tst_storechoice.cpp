@@ -53,6 +53,7 @@ private Q_SLOTS:
     void doctorWarns();
     void needsNoChoiceWhereV2IsProtected();
     void needsNoChoiceWhereAProxyProtectsV2();
+    void needsAChoiceWhereV2CannotBeChecked();
     void runningClientKeepsV2();
     void runningClientNeverReturnsToV2();
 
@@ -196,6 +197,20 @@ void TestStoreChoice::needsNoChoiceWhereAProxyProtectsV2()
     Registry registry(*ConnectionString::parse("ops:secret@"_L1 + nginx.host()));
     const auto listed = await(registry.list());
     QVERIFY2(listed, qPrintable(listed ? QString() : listed.error().message()));
+}
+
+/// etcd drops an anonymous v2 request if the client's certificate has no common name.
+void TestStoreChoice::needsAChoiceWhereV2CannotBeChecked()
+{
+    EtcdCluster etcd({.tls = true});
+    QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+    for (const Api api : {Api::V2, Api::V3})
+        QVERIFY(etcd.enableAuth(api, u"ops"_s, u"secret"_s));
+    const QString connection = etcd.connectionString().replace(u"://"_s, u"://ops:secret@"_s);
+    const auto refused = await(Registry(connection).lookup(u"web"_s));
+    QVERIFY2(!refused && explainsBoth(refused.error().message()),
+             qPrintable(refused ? QString() : refused.error().message()));
+    QVERIFY(await(Registry(connection + "&api=v2"_L1).lookup(u"web"_s)));
 }
 
 void TestStoreChoice::runningClientKeepsV2()

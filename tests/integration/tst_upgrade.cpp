@@ -2,12 +2,16 @@
 #include "apitest.h"
 #include "await.h"
 #include "cli.h"
+#include "cluster/connection.h"
 #include "conditions.h"
 #include "fakeserver.h"
 #include "peer.h"
 #include "recordingrelay.h"
 #include "registry.h"
+#include "registryaccess.h"
 #include "resolvercrowd.h"
+#include "seen.h"
+#include "testclock.h"
 #include "testmain.h"
 #include "v2switch.h"
 
@@ -15,6 +19,7 @@
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
 
 namespace UpgradeTests {
 
@@ -29,7 +34,7 @@ QString messageOf(const std::optional<Error> &error)
     return error ? error->message() : QString();
 }
 
-/// The members turn off v2 one by one while clients are running.
+/// The members turn v2 off, or on again, while clients are running.
 class TestUpgrade : public ApiTest
 {
     Q_OBJECT
@@ -221,6 +226,166 @@ private Q_SLOTS:
         QVERIFY(await(registry.join("web", {{u"port"_s, 2}})));
         QTRY_VERIFY(resolver.instances().size() == 2 && hasCurrentInstanceIn(resolver, Api::V2));
         QVERIFY(moved.isEmpty());
+    }
+
+    void isNotARouteThatReturns_data() { onlyV2(); }
+    /// The proxy refuses v2, and has its route again when the member is identified through v3.
+    void isNotARouteThatReturns()
+    {
+        EtcdCluster etcd;
+        QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+        FakeServer noRoute;
+        noRoute.on("/", FakeServer::reply(404, "404 page not found\n", "text/plain"));
+        noRoute.on("/v3", FakeServer::hang());
+        RecordingRelay proxy;
+        proxy.setTarget(etcd.endpoints().constFirst().port());
+        Registry registry(proxy.url().toString() + "?heartbeat=1&wire=gateway"_L1);
+        const QSignalSpy moved(&registry, &Registry::movedToV3);
+        QVERIFY(await(registry.join("web", {{u"port"_s, 1}})));
+
+        proxy.setTarget(noRoute.url().port());
+        QVERIFY(noRoute.waitForRequests(1, "/v3"));
+        proxy.setTarget(etcd.endpoints().constFirst().port());
+        QVERIFY(waitForTtl(etcd, Api::V2, 3s));
+        QVERIFY(moved.isEmpty());
+    }
+
+    void returnsWithoutAGap_data()
+    {
+        QTest::addColumn<bool>("startsInV2");
+        QTest::newRow("v2, moved") << true;
+        QTest::newRow("v2, started without it") << false;
+    }
+    void returnsWithoutAGap()
+    {
+        QFETCH(bool, startsInV2);
+        const V2Switch v2;
+        EtcdCluster etcd({.program = v2.program()});
+        QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+        QVERIFY(startsInV2 || v2.restartWithoutV2(etcd, 0));
+        RecordingRelay relay;
+        relay.setTarget(etcd.endpoints().constFirst().port());
+        const QString connection = etcd.connectionString();
+        Registry registry(relay.url().toString() + "?wire=gateway&heartbeat=1"_L1);
+        const QSignalSpy returned(&registry, &Registry::movedToV2);
+        const Result<Registration> web = await(registry.join("web", {{u"port"_s, 1}}));
+        QVERIFY(web);
+        QStringList keys{web->key};
+        if (startsInV2) { // as the window registers in the v2 registry
+            const auto db = await(registry.join({.name = u"db"_s, .port = 2, .api = Api::V2}));
+            QVERIFY(db);
+            keys.prepend(db->key);
+        }
+        const Resolver resolver(connection, "web");
+        Seen seen(connection);
+        QVERIFY(seen.start());
+        const auto isAllIn = [&](Api api) {
+            return hasCurrentInstanceIn(resolver, api) && seen.keys() == keys
+                   && std::ranges::all_of(seen.now, [api](const auto &each) {
+                          return each.second.instance->api == api;
+                      });
+        };
+        QVERIFY(!startsInV2
+                || (eventually([&] { return isAllIn(Api::V2); }) && v2.restartWithoutV2(etcd, 0)));
+        QTRY_VERIFY(isAllIn(Api::V3));
+        bool wasEmpty = false;
+        connect(&resolver, &Resolver::changed, this, [&] { wasEmpty |= !resolver.pick(); });
+
+        // While its writes to v2 fail, the client keeps its keys alive in v3.
+        relay.dropAlwaysAt("PUT /v2/keys");
+        QVERIFY(v2.restartWithV2(etcd, 0));
+        QTRY_COMPARE(returned.size(), 1);
+        const auto isInV3 = [&] { return etcd.get(Api::V3, web->key).has_value(); };
+        QVERIFY(startsInV2 ? waitForHeartbeats(registry, 2, isInV3) : isInV3());
+        relay.dropAlwaysAt({});
+        QTRY_VERIFY(isAllIn(Api::V2));
+        for (const QString &key : std::as_const(keys))
+            QTRY_VERIFY(!etcd.get(Api::V3, key) && etcd.get(Api::V2, key));
+        QVERIFY(!wasEmpty);
+        QVERIFY(await(registry.leaveAll()));
+        QTRY_VERIFY(!resolver.pick() && seen.now.empty());
+        QCOMPARE(returned.size(), 1);
+    }
+
+    void keepsAKeyInV3UntilItIsInV2_data() { onlyV2(); }
+    void keepsAKeyInV3UntilItIsInV2()
+    {
+        const V2Switch v2;
+        EtcdCluster etcd({.program = v2.program()});
+        QVERIFY2(etcd.start() && etcd.enableAuth(Api::V2, u"app"_s, u"secret"_s)
+                     && v2.restartWithoutV2(etcd, 0),
+                 qPrintable(etcd.error()));
+        Registry registry(etcd.connectionString(u"?ttl=4"_s));
+        const Result<Registration> web = await(registry.join("web", {{u"port"_s, 1}}));
+        QVERIFY(web && v2.restartWithV2(etcd, 0));
+        QTRY_VERIFY(
+            messageOf(registry.registrations().constFirst().lastError).contains(u"uthentication"));
+        QVERIFY(waitForTtl(etcd, Api::V3, 4s) && etcd.get(Api::V3, web->key));
+        std::ignore = await(registry.leaveAll());
+        QTRY_VERIFY(!etcd.get(Api::V3, web->key));
+    }
+
+    void checksSeldomAndStaysAfterAnHour_data() { onlyV2(); }
+    void checksSeldomAndStaysAfterAnHour()
+    {
+        const V2Switch v2;
+        EtcdCluster etcd({.program = v2.program()});
+        QVERIFY2(etcd.start() && v2.restartWithoutV2(etcd, 0), qPrintable(etcd.error()));
+        RecordingRelay relay;
+        relay.setTarget(etcd.endpoints().constFirst().port());
+        const auto checks = [&relay] { return relay.sent().count("GET /v2/members"); };
+        Registry registry(relay.url().toString() + "?wire=gateway&ttl=7200&heartbeat=1"_L1);
+        const QSignalSpy returned(&registry, &Registry::movedToV2);
+        const QSignalSpy warned(&RegistryAccess::connectionTo(registry, {}).storeChoice(),
+                                &StoreChoice::warned);
+        const Result<Registration> web = await(registry.join("web", {{u"port"_s, 1}}));
+        QVERIFY(web);
+        constexpr int minutes = 5;
+        for (int step = 0; step < 6 * minutes; ++step) {
+            advanceClock(10s);
+            QVERIFY(waitForHeartbeats(registry, 1));
+        }
+        QVERIFY2(checks() >= minutes && checks() <= 2 * minutes, QByteArray::number(checks()));
+
+        advanceClock(1h);
+        QVERIFY(v2.restartWithV2(etcd, 0));
+        QTRY_COMPARE(warned.size(), 1);
+        const qsizetype before = checks();
+        advanceClock(1min);
+        QTRY_VERIFY(checks() > before);
+        QVERIFY(waitForHeartbeats(registry, 2));
+        QVERIFY(warned.size() == 1 && returned.isEmpty());
+        QVERIFY(etcd.get(Api::V3, web->key) && !etcd.get(Api::V2, web->key));
+    }
+
+    void bringsNoDeadInstanceBack_data() { onlyV2(); }
+    void bringsNoDeadInstanceBack()
+    {
+        EtcdCluster etcd({.members = 3, .memberWithoutV2 = 2});
+        QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+        const Resolver web(etcd.endpoints().constFirst().authority(), "web");
+        const auto keyOf = [](int id) { return u"services/web/%1"_s.arg(id); };
+        const auto put = [&](int id, int ttl) {
+            return etcd.put(Api::V2, keyOf(id), R"({"name":"web"})", ttl);
+        };
+        const auto has = [&](const QList<int> &ids) {
+            return std::ranges::equal(web.instances(), ids, {}, &Instance::key, keyOf);
+        };
+        QVERIFY(put(1, 0) && put(2, 0));
+        QTRY_VERIFY(has({1, 2}) && !web.isStale());
+        QVERIFY(put(1, 1));
+        QTRY_VERIFY(has({2}));
+        QVERIFY(etcd.remove(Api::V2, keyOf(2)));
+        QTRY_VERIFY(!has({2}));
+        QVERIFY(has({}) && !web.isStale());
+
+        for (const int id : {3, 4}) { // each crashes, and restarts on another port
+            QVERIFY(put(id, 0));
+            QTRY_VERIFY(has({id}) && !web.isStale());
+            QVERIFY(put(id, 1));
+            QTRY_VERIFY(web.isStale());
+            QVERIFY(has({id}));
+        }
     }
 };
 

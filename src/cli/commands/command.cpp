@@ -11,7 +11,7 @@
 #include "cluster/elsewhere.h"
 #include "cluster/nodes.h"
 #include "cluster/servicescan.h"
-#include "cluster/v2shutdown.h"
+#include "cluster/v2availability.h"
 #include "holding/registrationtexts.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
@@ -40,18 +40,20 @@ Command::Command(Options options)
 {
     if (!m_options.scope.needsStoreChoice)
         RegistryAccess::allowReadsWithoutStoreChoice(m_registry);
-    connect(&RegistryAccess::connectionTo(m_registry, {}).storeChoice(), &StoreChoice::warned, this,
+    Connection &connection = RegistryAccess::connectionTo(m_registry, {});
+    connect(&connection.storeChoice(), &StoreChoice::warned, this,
             [](const QString &text) { complain(text); });
     connect(
         &RegistryAccess::nodesOf(m_registry), &Nodes::namedHostsGone, this,
         [](const QString &text) { complain(text); }, Qt::SingleShotConnection);
+    connect(&connection, &Connection::apiChanged, this,
+            [](Api api) { complain(V2Availability::announcement(api)); });
     connect(&m_registry, &Registry::strangerFound, this,
             [](const Error &error) { complain(error.message()); });
     connect(&m_registry, &Registry::clusterReplaced, this, [] {
         complain(tr("The cluster ID has changed: the cluster was rebuilt. Any registrations of "
                     "this process will be written again."));
     });
-    connect(&m_registry, &Registry::movedToV3, this, [] { complain(V2Shutdown::announcement()); });
     connect(&m_registry, &Registry::listedPartially, this, [this] {
         m_isPartial = true;
         complainOnce(partialViewNote());

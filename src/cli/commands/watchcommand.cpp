@@ -12,6 +12,7 @@
 #include "cli/output/output.h"
 #include "cli/output/table.h"
 #include "cluster/nodes.h"
+#include "cluster/v2availability.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
 #include "live/changekinds.h"
@@ -92,6 +93,9 @@ WatchCommand::WatchCommand(const Options &options, Request request)
     if (m_request.replaysAll)
         QMetaObject::invokeMethod(&m_live, [live = &m_live] { live->setReplaysAll(true); });
     connect(&m_live, &LiveCluster::observed, this, &WatchCommand::reportSkippedEvents);
+    connect(&m_live, &LiveCluster::apiChanged, this,
+            [](RegistryId own) { complain(V2Availability::announcement(own.api())); });
+    connect(&m_live, &LiveCluster::warned, this, [](const QString &text) { complain(text); });
     connect(&m_live, &LiveCluster::changed, this, &WatchCommand::apply);
     connect(&m_live, &LiveCluster::deadlinesRead, this,
             [this](RegistryId registry, auto at) { m_looked.insert(registry, at); });

@@ -25,9 +25,13 @@ public:
     Credentials() = default;
     virtual ~Credentials() = default;
 
-    /// Asked whenever a secret is needed, as with each login. Fails if there is none, with a reason
-    /// for the user. The future may finish in another thread.
+    /// Asked whenever a secret is needed: for each login, and again after a refusal, so a running
+    /// client takes a changed password from here. Fails if there is none, with a reason for the
+    /// user. The future may finish in another thread.
     virtual QFuture<Result<QString>> ask(Secret secret) = 0;
+    /// The cluster has refused the latest password, so a cached one may be out of date. In v2 it
+    /// may also mean a missing permission. Called before each retry. Since 2.0.0.
+    virtual void notePasswordRefused() {}
 };
 
 /// Secrets that are known already; a null one is not.

@@ -63,8 +63,6 @@ ClusterChoice::ClusterChoice(Transport &transport, const ConnectionString &conne
     : QObject(&transport)
     , m_transport(transport)
     , m_user(connection.user)
-    , m_credentials(connection.credentials ? connection.credentials
-                                           : std::make_shared<KnownSecrets>(QString()))
     , m_deadline(connection.deadline)
 {
     const QList<QUrl> endpoints = transport.pool().order();
@@ -109,6 +107,8 @@ void ClusterChoice::authenticate(qsizetype host)
     };
     const auto take = [=, this](const Result<HttpReply> &reply) {
         const Result<QByteArray> token = CallsV3::tokenIn(reply);
+        if (reply)
+            m_transport.password().noteLogin(token);
         if (!token) {
             m_hosts[host].refusal = token.error();
             return answered(m_hosts[host]);
@@ -119,7 +119,7 @@ void ClusterChoice::authenticate(qsizetype host)
         // Members matter only to find out whether an earlier host is one of them.
         host == 0 ? answered(m_hosts[host]) : ask(host, Api::V3);
     };
-    m_credentials->ask(Credentials::Secret::Password) | then(this, send) | then(this, take);
+    m_transport.password().loginPassword() | then(this, send) | then(this, take);
 }
 
 /// Authentication needs a leader, so it may succeed after an election.

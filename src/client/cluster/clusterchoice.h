@@ -65,7 +65,6 @@ private:
 
     Transport &m_transport;
     const QString m_user;
-    const std::shared_ptr<Credentials> m_credentials;
     const QDeadlineTimer m_deadline;
     QList<Host> m_hosts;
     QPromise<Result<QByteArray>> m_promise;

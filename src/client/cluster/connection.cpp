@@ -69,10 +69,10 @@ Connection::Connection(const ConnectionString &text, Connection *first)
     if (checkWritable(m_text) || !trafficKeysOf(m_text).isEmpty())
         transport().allowWrites();
     connect(m_shared, &SharedConnection::hostPassedOver, this, &Connection::hostPassedOver);
-    connect(m_shared, &SharedConnection::movedToV3, this, [this] {
+    connect(m_shared, &SharedConnection::apiChanged, this, [this](Api api) {
         if (m_store && !m_text.api)
-            use(Api::V3);
-        Q_EMIT movedToV3();
+            use(api);
+        Q_EMIT apiChanged(api);
     });
     connect(&storeChoice(), &StoreChoice::settled, this, [this] {
         if (m_store)
@@ -132,9 +132,14 @@ void Connection::use(Api api)
     }
 }
 
-void Connection::moveToV3()
+QFuture<void> Connection::moveTo(Api api)
 {
-    m_shared->moveToV3();
+    return m_shared->moveTo(api);
+}
+
+std::optional<BootClock::time_point> Connection::v2OffSince() const
+{
+    return m_shared->v2OffSince();
 }
 
 QFuture<Result<void>> Connection::reach()

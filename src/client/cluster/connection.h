@@ -21,6 +21,12 @@ class PastBudget;
 class SharedConnection;
 class StoreV3;
 
+inline ConnectionString withoutWrites(ConnectionString text)
+{
+    text.readOnly = true;
+    return text;
+}
+
 /// One registry's access to the store that its connection string names. The store refuses writes if
 /// the string or its layout is read-only. A failure to open is not remembered: the next operation
 /// tries again. Lives in the thread that made it.
@@ -54,10 +60,12 @@ public:
     /// A part of reach(): completes the hosts that have no port. Fails if no host is reachable.
     QFuture<Result<void>> choosePorts();
     QFuture<bool> isBehindGrpcProxy(); ///< see SharedConnection
-    /// The cluster has turned v2 off. All connections that share this one's sockets emit
-    /// movedToV3(), and those with api=auto use the v3 store from then on. The v2 store stays
-    /// valid.
-    void moveToV3();
+    /// For V2Availability. All connections that share this one's sockets emit apiChanged(), and
+    /// those with api=auto use that store from then on. The other store stays valid. Nothing
+    /// changes if v2 needs a password that the Credentials do not give.
+    QFuture<void> moveTo(Api api);
+    /// Since when api=auto uses v3 on an etcd that may serve v2 again. No value: it does not.
+    std::optional<BootClock::time_point> v2OffSince() const;
 
     /// Cancels what is under way and waits for the store's threads. To be called last. A borrowed
     /// transport stays open.
@@ -87,7 +95,7 @@ public:
 Q_SIGNALS:
     /// A host did not answer, and the cluster of another one, which is used, does not know it.
     void hostPassedOver(const EtcdRegistry::Error &error);
-    void movedToV3();
+    void apiChanged(EtcdRegistry::Api api);
 
 private:
     Connection(const ConnectionString &text, Connection *first);

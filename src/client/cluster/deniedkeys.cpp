@@ -15,6 +15,13 @@ bool isDenial(const Error &error)
     return error.code == Error::Code::PermissionDenied || error.etcdCode == unauthorizedInV2;
 }
 
+bool needsSignIn(const std::optional<Error> &error)
+{
+    return error
+           && (error->code == Error::Code::LoginRequired
+               || (error->code == Error::Code::LoginRefused && !error->isTokenRejected()));
+}
+
 Error withDeniedKeys(Error error, const ConnectionString &registry, const QString &nameSpace,
                      const QString &service)
 {

@@ -8,6 +8,8 @@ namespace EtcdRegistry {
 
 /// Whether a missing permission may be the cause. v2 reports a wrong password in the same way.
 bool isDenial(const Error &error);
+/// Whether another user name or password may help.
+bool needsSignIn(const std::optional<Error> &error);
 
 /// Adds the key prefix of a namespace to the detail of a permission error, and returns other errors
 /// unchanged. A store cannot do this, because registries share it. In a layout without a root, the

@@ -8,6 +8,7 @@
 #include "cluster/discovery.h"
 #include "cluster/pastbudget.h"
 #include "cluster/portchoice.h"
+#include "cluster/v2availability.h"
 #include "etcd/answer.h"
 #include "etcd/apiv3.h"
 #include "etcd/etcderror.h"
@@ -25,12 +26,6 @@ namespace EtcdRegistry {
 
 /// A v2 request that needs no login, and whose answer names the node's cluster.
 static const HttpRequest askForMembers{.path = "/v2/members", .effect = Effect::Read};
-
-static ConnectionString withoutWrites(ConnectionString text)
-{
-    text.readOnly = true;
-    return text;
-}
 
 SharedConnection::SharedConnection(const ConnectionString &text)
     : m_text(text)
@@ -58,24 +53,38 @@ QFuture<Result<Cluster>> SharedConnection::open(std::optional<Api> api)
 {
     if (m_fault)
         return m_transport.later(Result<Cluster>(*m_fault));
-    if (const Api preferred = api.value_or(m_staysOnV3 ? Api::V3 : Api::V2); store(preferred))
+    if (const Api preferred = api.value_or(m_automaticApi); store(preferred))
         return m_transport.later(Result<Cluster>(Cluster{preferred, m_version}));
     return m_waiters[api].wait([this, api] {
         (m_v2 || m_v3 ? chooseApi(api, m_transport.pool().first()) : openFirst(api))
             | then(this, [this, api](const Result<Cluster> &cluster) {
-                  m_staysOnV3 |=
-                      !api && cluster && cluster->api == Api::V3 && !m_text.user.isEmpty();
+                  if (!api && cluster)
+                      m_automaticApi = cluster->api;
                   m_waiters[api].tell(cluster);
               });
     });
 }
 
-void SharedConnection::moveToV3()
+QFuture<void> SharedConnection::moveTo(Api api)
 {
-    m_transport.setV2State(Transport::V2State::TurnedOff);
-    m_staysOnV3 = true;
-    useV3();
-    Q_EMIT movedToV3();
+    const bool isV2 = api == Api::V2;
+    return (isV2 ? useV2() : ready(Result<Cluster>(useV3())))
+           | then(this, [=, this](const Result<Cluster> &opened) {
+                 if (!opened)
+                     return;
+                 m_automaticApi = api;
+                 m_v2OffSince = isV2 ? std::nullopt : std::optional(BootClock::now());
+                 m_transport.setV2State(isV2 ? Transport::V2State::Chosen
+                                             : Transport::V2State::TurnedOff);
+                 identifyBy(api);
+                 Q_EMIT apiChanged(api);
+             });
+}
+
+void SharedConnection::identifyBy(Api api)
+{
+    m_transport.setIdentification(
+        api == Api::V2 ? askForMembers : ApiV3::requestOf(ApiV3::memberList, {}, m_gatewayPath));
 }
 
 QFuture<Result<Cluster>> SharedConnection::openFirst(std::optional<Api> api)
@@ -109,7 +118,7 @@ QFuture<Result<HttpReply>> SharedConnection::askVersion()
     };
     return m_transport.send(request) | then(this, [=, this](const Result<HttpReply> &reply) {
                return !reply && m_transport.hasChallenge()
-                          ? basicAuthorization() | then(this, askAgain)
+                          ? m_transport.password().basicAuthorization() | then(this, askAgain)
                           : ready(reply);
            });
 }
@@ -177,22 +186,10 @@ QFuture<Result<void>> SharedConnection::findNodes()
            });
 }
 
-QFuture<Result<QByteArray>> SharedConnection::basicAuthorization()
-{
-    auto password = m_text.credentials ? m_text.credentials->ask(Credentials::Secret::Password)
-                                       : ready(Result<QString>(QString()));
-    return password | then(this, [this](const Result<QString> &known) -> Result<QByteArray> {
-               if (!known)
-                   return known.error();
-               const QString login = m_text.user + ':'_L1 + *known;
-               return QByteArray("Basic " + login.toUtf8().toBase64());
-           });
-}
-
 /// Sets the login of v2, which each request has with it.
 QFuture<Result<void>> SharedConnection::logIn()
 {
-    return basicAuthorization()
+    return m_transport.password().basicAuthorization()
            | then(this, [this](const Result<QByteArray> &basic) -> Result<void> {
                  if (!basic)
                      return basic.error();
@@ -258,7 +255,11 @@ QFuture<Result<Cluster>> SharedConnection::chooseApi(std::optional<Api> api, con
                      return ready(Result<Cluster>(served.error()));
                  // The clients of the cluster may use v2, which no peer port serves.
                  return arePeers | then(this, [=, this](bool isWrong) -> Result<Cluster> {
-                            return isWrong ? Result<Cluster>(served.error()) : useV3();
+                            if (isWrong)
+                                return served.error();
+                            if (QVersionNumber::fromString(m_version) < QVersionNumber(3, 6))
+                                m_v2OffSince = BootClock::now();
+                            return useV3();
                         });
              });
 }
@@ -308,45 +309,10 @@ QFuture<bool> SharedConnection::isBehindGrpcProxy()
              });
 }
 
-/// Whether any node serves v2: while others are upgraded a single one may not. NotServed: none of
-/// the nodes that answer does. Asks by ask() and not by send(), which would count that as a fault
-/// of the node; and again by the deadline where they take too long.
+/// Nodes that take too long are asked again until the deadline.
 QFuture<Result<void>> SharedConnection::servesV2(const QUrl &first, QDeadlineTimer deadline)
 {
-    const auto ask = [this](const QUrl &endpoint) {
-        return m_transport.ask(endpoint, askForMembers)
-               | then(this, [](const Result<HttpReply> &reply) -> Result<void> {
-                     if (!reply)
-                         return reply.error();
-                     const NodeVerdict verdict = verdictOf(askForMembers, *reply);
-                     return verdict.failure ? Result<void>(*verdict.failure) : Result<void>();
-                 });
-    };
-    return ask(first)
-           | then(this,
-                  [=, this](const Result<void> &served) {
-                      QList<QUrl> others = m_transport.pool().order();
-                      others.removeOne(first);
-                      others.removeIf([this](const QUrl &endpoint) {
-                          return m_transport.pool().isForeign(endpoint);
-                      });
-                      if (served || others.isEmpty())
-                          return ready(served);
-                      QList<QFuture<Result<void>>> asked;
-                      for (const QUrl &endpoint : std::as_const(others))
-                          asked.append(ask(endpoint));
-                      return whenAll(asked, this)
-                             | then(this, [served](const QList<Result<void>> &done) {
-                                   Result<void> best = served;
-                                   for (const Result<void> &result : done) {
-                                       if (result)
-                                           return result;
-                                       if (result.error().code == Error::Code::NotServed)
-                                           best = result;
-                                   }
-                                   return best;
-                               });
-                  })
+    return V2Availability::servedByAny(m_transport, first, this)
            | then(this, [=, this](const Result<void> &served) {
                  const bool isSlow = !served && served.error().code == Error::Code::Timeout;
                  return isSlow && !deadline.hasExpired() ? servesV2(first, deadline)
@@ -367,8 +333,8 @@ QFuture<Result<Cluster>> SharedConnection::useV2()
         m_v2 = std::move(store);
     }
     if (!m_v3)
-        m_transport.setIdentification(askForMembers);
-    if (!m_text.api && m_transport.v2State() == Transport::V2State::NotChosen)
+        identifyBy(Api::V2);
+    if (!m_text.api && !m_v2OffSince)
         m_transport.setV2State(Transport::V2State::Chosen);
     return ready(Result<Cluster>(Cluster{Api::V2, m_version}));
 }
@@ -380,10 +346,10 @@ Cluster SharedConnection::useV3()
         m_v3 = std::make_unique<StoreV3>(m_transport, m_gatewayPath, m_text);
         m_pastBudget = std::make_unique<PastBudget>(*m_v3);
     }
-    if (!m_v2)
+    if (!m_v2) {
         m_transport.setAuthorization(Api::V2, {}); // or each poll would carry the password
-    if (!m_v2 || m_transport.v2State() == Transport::V2State::TurnedOff)
-        m_transport.setIdentification(ApiV3::requestOf(ApiV3::memberList, {}, m_gatewayPath));
+        identifyBy(Api::V3);
+    }
     return {Api::V3, m_version};
 }
 

@@ -29,10 +29,11 @@ public:
     explicit SharedConnection(const ConnectionString &text);
     ~SharedConnection() override;
 
-    /// Opens a store. Without `api`, that is v2 if the cluster serves it, else v3. With a
-    /// user, v3 stays the choice even if v2 is served later.
+    /// Opens a store. Without `api`, that is v2 if the cluster serves it, else v3, and stays the
+    /// choice until moveTo().
     QFuture<Result<Cluster>> open(std::optional<Api> api);
-    void moveToV3();               ///< see Connection
+    QFuture<void> moveTo(Api api); ///< see Connection
+    std::optional<BootClock::time_point> v2OffSince() const { return m_v2OffSince; }
     QFuture<Result<void>> reach(); ///< see Connection::reach()
     QFuture<Result<void>> choosePorts();
     /// Whether the hosts are etcd's gRPC proxy, which may add a prefix to all keys. Also true while
@@ -52,13 +53,12 @@ public:
 
 Q_SIGNALS:
     void hostPassedOver(const EtcdRegistry::Error &error);
-    void movedToV3();
+    void apiChanged(EtcdRegistry::Api api);
 
 private:
     QFuture<Result<Cluster>> openFirst(std::optional<Api> api);
     QFuture<Result<void>> unlock();
     QFuture<Result<void>> findNodes();
-    QFuture<Result<QByteArray>> basicAuthorization();
     QFuture<Result<void>> logIn();
     QFuture<Result<HttpReply>> askVersion();
     QFuture<Result<void>> chooseCluster(); ///< that of the first host, if there are several
@@ -70,6 +70,7 @@ private:
     QFuture<Result<Cluster>> chooseApi(std::optional<Api> api, const QUrl &first);
     QFuture<Result<Cluster>> useV2();
     Cluster useV3();
+    void identifyBy(Api api);
 
     const ConnectionString m_text;
     Transport m_transport;
@@ -82,7 +83,8 @@ private:
     QByteArray m_gatewayPath = "/v3";
     QString m_version;
     bool m_hasPorts;
-    bool m_staysOnV3 = false; ///< see open()
+    Api m_automaticApi = Api::V2; ///< see open()
+    std::optional<BootClock::time_point> m_v2OffSince;
     std::optional<bool> m_isBehindGrpcProxy;
     std::optional<Error> m_fault;
     Waiters<Result<void>> m_clusterWaiters;

@@ -3,7 +3,7 @@
 
 #include "base/duration.h"
 #include "base/log.h"
-#include "cluster/connection.h"
+#include "cluster/v2availability.h"
 #include "etcd/apiv3.h"
 
 #include <algorithm>
@@ -109,13 +109,11 @@ QFuture<std::optional<SpareFailover::Vote>> SpareFailover::voteOf(const QUrl &ad
 
 QFuture<Result<QList<Member>>> SpareFailover::membersAt(const QUrl &address)
 {
-    const Api api = m_connection.cluster().api;
-    // Later etcds want the token, which a verified address may have. v2 would send the password.
-    const HttpRequest request = api == Api::V3
-                                    ? ApiV3::requestOf(ApiV3::memberList)
-                                    : HttpRequest{.path = "/v2/members", .withLogin = false};
-    return m_transport.ask(address, request)
-           | then(this, [api](const Result<HttpReply> &reply) { return membersIn(reply, api); });
+    if (m_connection.cluster().api == Api::V2)
+        return V2Availability::query(m_transport, address, this);
+    // Later etcds want the token, which a verified address may have.
+    return m_transport.ask(address, ApiV3::requestOf(ApiV3::memberList))
+           | then(this, [](const Result<HttpReply> &reply) { return membersIn(reply, Api::V3); });
 }
 
 /// During a rolling upgrade, a healthy member may be of no use to a v2 client.

@@ -32,10 +32,10 @@ StoreChoice::StoreChoice(Transport &transport, const ConnectionString &text)
 Error StoreChoice::refusal()
 {
     return {.code = Error::Code::InvalidArgument,
-            .detail = tr("This cluster requires authentication in v3 but not in v2, so it is "
+            .detail = tr("This cluster requires authentication in v3, but v2 may be open, so it is "
                          "unclear which store you mean. Add api=v3 to the connection for the "
                          "protected store, which npm's clients do not see. Or add api=v2 for the "
-                         "store that they use, which is open to clients without a password.")};
+                         "store that they use, which v3's authentication does not protect.")};
 }
 
 bool StoreChoice::applies() const
@@ -74,8 +74,39 @@ void StoreChoice::acceptV2()
 
 void StoreChoice::keep(Api api)
 {
-    if (std::exchange(m_kept, api) != api && applies() && (api == Api::V3 || !m_isMissing))
-        m_timer.start();
+    if (std::exchange(m_kept, api) == api)
+        return;
+    m_warnings.clear();
+    applies() && api == Api::V2 && !m_isMissing ? m_timer.start() : m_timer.stop();
+}
+
+QFuture<bool> StoreChoice::mayLeaveV3(const QUrl &endpoint)
+{
+    if (m_text.user.isEmpty())
+        return ready(true);
+    return isV2UnprotectedAt(endpoint, m_transport.hasEverHadToken())
+           | then(this, [this](const Result<bool> &isUnprotected) {
+                 if (isUnprotected && *isUnprotected)
+                     warnOfOpenV2();
+                 return isUnprotected && !*isUnprotected;
+             });
+}
+
+void StoreChoice::warnOnce(const QString &text)
+{
+    if (m_warnings.contains(text))
+        return;
+    m_warnings += text;
+    qCWarning(logRegistry).noquote() << text;
+    Q_EMIT warned(text);
+}
+
+void StoreChoice::warnOfOpenV2()
+{
+    warnOnce(tr("This cluster now requires authentication in v3, but serves v2 without it. This "
+                "program keeps using %1. Add api=v3 or api=v2 to the connection before its next "
+                "start.")
+                 .arg(m_kept == Api::V2 ? u"v2"_s : u"v3"_s));
 }
 
 void StoreChoice::stop()
@@ -91,33 +122,45 @@ void StoreChoice::recheck()
             return m_timer.start(
                 std::min<std::chrono::milliseconds>(2 * m_timer.intervalAsDuration(), 1min));
         }
-        const QString text =
-            tr("This cluster now requires authentication in v3, but serves v2 without it. This "
-               "program keeps using %1. Add api=v3 or api=v2 to the connection before its next "
-               "start.")
-                .arg(m_kept == Api::V2 ? u"v2"_s : u"v3"_s);
-        qCWarning(logRegistry).noquote() << text;
-        Q_EMIT warned(text);
+        warnOfOpenV2();
     });
 }
 
 QFuture<Result<bool>> StoreChoice::isV2Unprotected(bool isV2Served)
 {
+    // send() would mark a working node as unfit for lacking an API.
+    return isV2UnprotectedAt(isV2Served ? QUrl() : m_transport.pool().first(), false);
+}
+
+/// An empty `endpoint` means any node.
+QFuture<Result<bool>> StoreChoice::isV2UnprotectedAt(const QUrl &endpoint, bool hasLoggedIn)
+{
     const HttpRequest read{.path =
                                "/v2/keys/" + QUrl::toPercentEncoding(absentNativeKey(m_text), "/"),
                            .effect = Effect::Read,
                            .withLogin = false};
-    const auto askV3 = [this, read](const Result<HttpReply> &reply) {
+    const auto askV3 = [=, this](const Result<HttpReply> &reply) {
         // A reverse proxy's refusal is an error to send().
         const int status = reply ? reply->status : reply.error().httpStatus;
-        if (status == 401 || status == 403 || (reply && verdictOf(read, *reply).failure))
+        if (status == 401 || status == 403)
             return ready(Result<bool>(false));
+        // With v2's authentication, etcd drops the request of a certificate without a common name.
+        // Whether guests may read is unknown then.
+        const bool isDropped = !reply && m_transport.route().hasCertificate()
+                               && (reply.error().code == Error::Code::Unreachable
+                                   || reply.error().code == Error::Code::Tls);
+        if (isDropped && endpoint.isEmpty())
+            return v3DemandsLogin(m_transport.pool().first(),
+                                  QDeadlineTimer(m_transport.deadline()));
         if (!reply)
             return ready(Result<bool>(reply.error()));
-        return v3DemandsLogin(reply->endpoint, QDeadlineTimer(m_transport.deadline()));
+        if (const std::optional<Error> failure = verdictOf(read, *reply).failure)
+            return ready(hasLoggedIn ? Result<bool>(*failure) : Result<bool>(false));
+        return hasLoggedIn
+                   ? ready(Result<bool>(true))
+                   : v3DemandsLogin(reply->endpoint, QDeadlineTimer(m_transport.deadline()));
     };
-    // send() would mark a working node as unfit for lacking an API.
-    return (isV2Served ? m_transport.send(read) : m_transport.ask(m_transport.pool().first(), read))
+    return (endpoint.isEmpty() ? m_transport.send(read) : m_transport.ask(endpoint, read))
            | then(this, askV3);
 }
 

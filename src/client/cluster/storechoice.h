@@ -39,9 +39,13 @@ public:
     void acceptV2(); ///< the user has chosen it
     static Error refusal();
 
-    /// api=auto uses this store from now on. Checks now and then whether a new client would have to
-    /// choose, and warns once if so.
+    /// api=auto uses this store from now on. In v2, checks now and then whether a new client would
+    /// have to choose, and warns if so.
     void keep(Api api);
+    /// Whether api=auto may move from v3 to the v2 that this node serves. It may not if that is
+    /// open, and v3 requires a login or has had one from this client; it warns then.
+    QFuture<bool> mayLeaveV3(const QUrl &endpoint);
+    void warnOnce(const QString &text); ///< once for each store that is kept
     void stop();
 
     /// Whether v3 demands credentials and v2 is readable without any. `isV2Served`: if that is
@@ -50,10 +54,12 @@ public:
 
 Q_SIGNALS:
     void settled();                   ///< isMissing() is no longer true
-    void warned(const QString &text); ///< see keep(); it is also logged
+    void warned(const QString &text); ///< see warnOnce(); it is also logged
 
 private:
     bool applies() const;
+    QFuture<Result<bool>> isV2UnprotectedAt(const QUrl &endpoint, bool hasLoggedIn);
+    void warnOfOpenV2();
     QFuture<Result<bool>> v3DemandsLogin(const QUrl &endpoint, QDeadlineTimer deadline);
     void recheck();
 
@@ -64,6 +70,7 @@ private:
     bool m_isMissing = false;
     bool m_isSettled = false;
     std::optional<Api> m_kept;
+    QStringList m_warnings;
     QTimer m_timer;
     Waiters<Result<void>> m_waiters;
 };

@@ -23,7 +23,7 @@ CallsV3::CallsV3(Transport &transport, const QByteArray &path, const ConnectionS
     : m_transport(transport)
     , m_path(path)
     , m_user(connection.user)
-    , m_credentials(connection.credentials)
+    , m_tokenCheck(transport, path)
 {}
 
 static bool saysAuthIsDisabled(const Error &error)
@@ -167,9 +167,7 @@ Result<QByteArray> CallsV3::tokenIn(const Result<HttpReply> &reply)
 QFuture<Result<void>> CallsV3::logIn()
 {
     return m_loginWaiters.wait([this] { // one login for all who wait: each takes etcd 78 ms
-        if (!m_credentials)
-            return logIn(QString());
-        m_credentials->ask(Credentials::Secret::Password)
+        m_transport.password().loginPassword()
             | then(this, [this](const Result<QString> &password) {
                   if (password)
                       logIn(*password);
@@ -184,6 +182,7 @@ void CallsV3::logIn(const QString &password)
     const HttpRequest login = authentication(m_user, password, m_path);
     m_transport.send(login) | then(this, [this](const Result<HttpReply> &reply) {
         const Result<QByteArray> token = tokenIn(reply);
+        m_transport.password().noteLogin(token);
         if (!token && !saysAuthIsDisabled(token.error()))
             return m_loginWaiters.tell(token.error());
         m_isAuthDisabled = !token;

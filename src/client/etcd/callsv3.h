@@ -5,6 +5,7 @@
 #include "base/result.h"
 #include "base/waiters.h"
 #include "etcd/apiv3.h"
+#include "etcd/tokencheck.h"
 #include "http/http.h"
 
 #include <QFuture>
@@ -54,7 +55,7 @@ private:
     Transport &m_transport;
     QByteArray m_path;
     QString m_user;
-    std::shared_ptr<Credentials> m_credentials;
+    TokenCheck m_tokenCheck;
     bool m_isAuthDisabled = false;
     int m_tokenChanges = 0;
     QSet<QUrl> m_rejectingTokens; ///< nodes at which a new token did not help

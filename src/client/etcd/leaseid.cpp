@@ -9,7 +9,7 @@ namespace EtcdRegistry {
 
 // Other releases read this format: a signature (20 bits), the WriteMode (2), the interval (5) and a
 // serial number (37). In the IDs that etcd generates, the signature's last four bits begin a
-// timestamp, and are not zero before 2039.
+// timestamp, and are not zero before 2039. The mode Join means a hand-over to v2 (format 3).
 constexpr qint64 leaseSignature = 0x65720;
 constexpr int signatureShift = 44, modeShift = 42, intervalShift = 37;
 constexpr qint64 modeMask = 3, intervalMask = 31, serialMask = (1LL << intervalShift) - 1;
@@ -34,7 +34,7 @@ qint64 newLeaseId(const LeaseMark &mark)
     qint64 random = QRandomGenerator::system()->generate64() >> 1 | 1;
     if (random >> signatureShift == leaseSignature)
         random >>= 1;
-    if (mark.mode == WriteMode::Join) {
+    if (mark.mode == WriteMode::Join && !mark.isHandedOver) {
         const qint64 lineage = (mark.predecessor == 0 ? random : mark.predecessor) & lineageMask;
         const qint64 lease = withChecksum((random & ~lineageMask) | lineage);
         return lease == mark.predecessor ? newLeaseId(mark) : lease;
@@ -57,7 +57,8 @@ LeaseMark markOf(qint64 lease)
     return {.mode = mode,
             .interval = std::chrono::seconds(lease >> intervalShift & intervalMask),
             .isSimulated =
-                mode == WriteMode::Restore && (lease & serialMask) >> tagShift == simulationTag};
+                mode == WriteMode::Restore && (lease & serialMask) >> tagShift == simulationTag,
+            .isHandedOver = mode == WriteMode::Join};
 }
 
 bool isJoinLease(qint64 lease)
@@ -67,7 +68,7 @@ bool isJoinLease(qint64 lease)
 
 bool isSuccessor(qint64 lease, qint64 former)
 {
-    // A marked lease belongs to a restore or a single write, neither of which is a new process.
+    // A marked lease belongs to a restore, a single write or a hand-over: none is a new process.
     return lease >> signatureShift == leaseSignature
            || (former > lineageMask && ((lease ^ former) & lineageMask) == 0);
 }

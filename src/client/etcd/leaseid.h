@@ -13,6 +13,7 @@ struct LeaseMark
     std::chrono::seconds interval{0}; ///< Restore: between two renewals; 0: not recorded
     qint64 predecessor = 0;           ///< the lease whose keys move to this one; see isSuccessor()
     bool isSimulated = false;         ///< Restore: see Service::isSimulated
+    bool isHandedOver = false;        ///< Join: its keys are deleted because they now are in v2
 
     bool isRenewed() const { return mode == WriteMode::Join || mode == WriteMode::Restore; }
 };

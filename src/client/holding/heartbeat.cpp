@@ -13,6 +13,8 @@ using namespace std::chrono_literals;
 
 namespace EtcdRegistry {
 
+constexpr auto pauseAfterDenial = 20s; ///< permissions change
+
 Heartbeat::Heartbeat(Store &store, std::chrono::milliseconds ttl,
                      std::chrono::milliseconds interval, Service::WhenTaken whenTaken,
                      const LeaseMark &mark, QObject *parent)
@@ -281,7 +283,7 @@ void Heartbeat::beaten(Clock::time_point sent, const Result<Renewal> &renewal)
         if (!lost) {
             qCInfo(logRegistry) << "could not check the keys:" << lost.error().detail;
             if (lost.error().code == Error::Code::PermissionDenied)
-                self->m_noLook.setRemainingTime(1min); // rights change
+                self->m_noLook.setRemainingTime(pauseAfterDenial);
         }
         self->gone(taken, Cause::KeyGone);
     });
@@ -352,7 +354,7 @@ void Heartbeat::putAgain(const QStringList &gone)
               if (!back.isEmpty())
                   Q_EMIT self->rejoined(back);
               if (self && error && error->code == Error::Code::PermissionDenied)
-                  self->m_noLook.setRemainingTime(1min);
+                  self->m_noLook.setRemainingTime(pauseAfterDenial);
               if (self && !taken.isEmpty())
                   Q_EMIT self->keysGone(taken, Registration::Cause::KeyGone);
               if (self)

@@ -77,6 +77,7 @@ public:
     /// Whether a lease was ever granted; without one nothing has been written yet.
     bool hasLease() const { return m_lease.hasBeenGranted(); }
 
+    Store &store() const { return m_store; }
     std::chrono::milliseconds interval() const { return m_interval; }
     /// When the keys expire if no further beat gets through. A cautious estimate, as it counts from
     /// the time at which the last successful beat was sent.

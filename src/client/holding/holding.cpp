@@ -35,32 +35,9 @@ void Holding::close()
     m_table.clear();
 }
 
-void Holding::moveToV3(Holding &target)
-{
-    using State = Registration::State;
-    QList<Registration> moved;
-    for (const QList<qint64> ids = m_table.ids(); const qint64 id : ids) {
-        HeldRegistration &held = *m_table.find(id);
-        Registration registration = held.registration;
-        const auto record = layoutOf(target.m_connection.text()).encode(registration.service);
-        if (registration.state == State::Joining || registration.state == State::Leaving || !record
-            || target.m_table.idOf(record->key).value_or(id) != id)
-            continue;
-        const bool isWithheld = held.heartbeat->isWithheld(registration.key);
-        m_keepAlive.release(held);
-        m_table.erase(id);
-        registration.key = record->key; // a layout may have a leading slash only in v3
-        moved += target.adopt(registration, isWithheld);
-    }
-    reportCount();
-    target.beatNow();
-    if (!moved.isEmpty())
-        Q_EMIT target.m_table.changed(moved);
-}
-
 Registration Holding::adopt(Registration registration, bool isWithheld)
 {
-    registration.service.api = Api::V3;
+    registration.service.api = m_connection.cluster().api;
     registration.service.abandonedRevision = 0;
     registration.createRevision = 0;
     const Service &service = registration.service;

@@ -29,10 +29,6 @@ public:
     QFuture<Result<Swapped>> swap(const Swap &swap);
     Leaving::Ended leave(const QList<qint64> &ids) { return m_leaving.leave(ids); }
     Leaving::Ended shutDown(const QTimer &limit) { return m_leaving.shutDown(limit); }
-    /// Hands the v2 registrations over to `target`, which may be this one, and whose connection is
-    /// open and uses v3. They keep their IDs, documents and states, and the next heartbeat writes
-    /// them. One stays here if `target` has its key already.
-    void moveToV3(Holding &target);
     void beatNow() { m_keepAlive.beatAllNow(); }
     void pause(qint64 id) { m_pausing.pause(id); }
     void resume(qint64 id) { m_pausing.resume(id); }
@@ -47,6 +43,8 @@ Q_SIGNALS:
     void leftAgain(const EtcdRegistry::Registration &registration); ///< see LateWrites
 
 private:
+    friend class Handover;
+
     void reportCount();
     Registration adopt(Registration registration, bool isWithheld);
 

@@ -73,6 +73,19 @@ void Channels::observe(const QUrl &endpoint, const HttpRequest &request,
         m_gate.observe(request, *result);
 }
 
+QByteArray Channels::basicAuthorization() const
+{
+    return m_proxyAuthorization.isEmpty() ? authorization(Api::V2) : m_proxyAuthorization;
+}
+
+void Channels::replaceBasicAuthorization(const QByteArray &value)
+{
+    for (QByteArray *each : {&m_authorizations[Api::V2], &m_proxyAuthorization}) {
+        if (!each->isEmpty())
+            *each = value;
+    }
+}
+
 bool Channels::hasProxyPassword(const QUrl &endpoint) const
 {
     return !m_proxyAuthorization.isEmpty() && m_hosts.contains(endpoint);
@@ -201,6 +214,7 @@ void Channels::reconnect(const QUrl &endpoint, Scope scope, BootClock::time_poin
 
     qCDebug(logTransport) << "reconnecting to" << endpoint;
     m_route.useNextAddress(endpoint);
+    m_route.noteLostConnection(endpoint);
     m_idle.erase(endpoint);
     m_managers.erase(endpoint);
     m_streamManagers.erase(endpoint);

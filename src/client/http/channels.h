@@ -56,6 +56,8 @@ public:
     /// The Authorization header of all requests to the connection string's hosts, for a reverse
     /// proxy. A v3 token then has a header of its own.
     void setProxyAuthorization(const QByteArray &value) { m_proxyAuthorization = value; }
+    QByteArray basicAuthorization() const; ///< that of v2 or a proxy; empty: neither has one
+    void replaceBasicAuthorization(const QByteArray &value); ///< of those that have one
     void allowWrites() { m_isReadOnly = false; }
     void countRegistrations(qsizetype added) { m_registrations += added; }
 

@@ -48,8 +48,11 @@ std::unique_ptr<Exchange> GrpcNodes::call(const QUrl &endpoint, const HttpReques
     QPointer<Http2Connection> &connection = m_nodes[endpoint].connections[size_t(kind)];
     if (connection && !connection->takesCalls())
         connection->retire();
-    if (!connection || !connection->takesCalls())
+    if (!connection || !connection->takesCalls()) {
+        if (kind == Kind::Short && std::exchange(m_nodes[endpoint].hasCalled, true))
+            m_route.noteLostConnection(endpoint);
         connection = connectTo(endpoint);
+    }
     return connection->call(request, authorization,
                             request.grpcGoesOn ? Http2Connection::Answer::FirstMessage
                                                : Http2Connection::Answer::Message);

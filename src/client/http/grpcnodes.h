@@ -67,6 +67,7 @@ private:
         QPointer<Http2Connection> streams;
         BootClock::time_point streamsOpened;
         bool speaks = false;
+        bool hasCalled = false;  ///< on a connection of Kind::Short
         bool hasGateway = false; ///< a call to it has succeeded since gRPC last did
         bool hasRefused = false; ///< the last attempt at gRPC reached it, and failed
         QString whyNot;

@@ -23,10 +23,11 @@ struct ReplyExchange::Call : QObject
     std::unique_ptr<QNetworkReply> reply;
     QElapsedTimer started;
     std::optional<BootClock::time_point> connectingSince;
-    bool isFresh = false;     ///< its connection was opened for it
-    bool isConnected = false; ///< and the TLS handshake is done
-    bool isRunning = true;    ///< it counts in Manager::running
-    bool isEmitting = false;  ///< the reply is on the stack, and must not be deleted
+    bool isFresh = false;        ///< its connection was opened for it
+    bool isExpectedWarm = false; ///< Qt has kept a connection for it, unless that was closed
+    bool isConnected = false;    ///< and the TLS handshake is done
+    bool isRunning = true;       ///< it counts in Manager::running
+    bool isEmitting = false;     ///< the reply is on the stack, and must not be deleted
 };
 
 static QNetworkRequest networkRequest(const Route::Destination &destination, const QByteArray &path,
@@ -152,7 +153,7 @@ void ReplyExchange::send(const QString &host, quint16 port)
     m_call->manager =
         m_pool ? m_pool->managerFor(destination) : std::make_shared<Manager>(destination);
     Manager &manager = *m_call->manager;
-    ++manager.running;
+    m_call->isExpectedWarm = manager.running++ == 0 && manager.hasFinished;
     m_call->isFresh = !manager.hasResponded;
     m_call->started.start();
     const QNetworkRequest request = networkRequest(
@@ -197,6 +198,8 @@ void ReplyExchange::connecting()
 {
     m_call->isFresh = true;
     m_call->connectingSince = BootClock::now();
+    if (m_call->isExpectedWarm)
+        m_route.noteLostConnection(m_endpoint);
     if (!m_addresses || !m_pool || !m_call->manager->hasResponded)
         return;
     // Qt has reconnected by itself. If the name has moved, the next request follows it.

@@ -81,6 +81,9 @@ public:
     /// New connections to the endpoint try the other addresses of its host first. A port-forward
     /// is checked, and restarted if it is dead.
     void useNextAddress(const QUrl &endpoint);
+    /// A connection that worked has broken, or is given up. takeLostConnection() reports that once.
+    void noteLostConnection(const QUrl &endpoint) { m_lostConnections += endpoint; }
+    bool takeLostConnection(const QUrl &endpoint) { return m_lostConnections.remove(endpoint); }
 
 private:
     void readFilesIfChanged();
@@ -98,6 +101,7 @@ private:
     QString m_passphrase;
     Timeouts m_timeouts;
     QSet<QUrl> m_interimSenders;
+    QSet<QUrl> m_lostConnections;
     QHash<QString, std::shared_ptr<Addresses>> m_addresses; ///< by host and port
 };
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "http/transport.h"
 
+#include "base/continuation.h"
 #include "base/errordetails.h"
 #include "base/log.h"
 #include "http/exchange.h"
@@ -22,6 +23,7 @@ Transport::Transport(const ConnectionString &connection, QObject *parent)
     , m_pool(connection.endpoints)
     , m_nameSpace(connection.nameSpace)
     , m_judge(m_pool)
+    , m_password(connection)
     , m_channels(connection, m_judge.classifier())
     , m_hedging(m_pool, m_running)
     , m_pings(*this)
@@ -103,7 +105,55 @@ QFuture<Result<HttpReply>> Transport::send(const HttpRequest &request)
     return future;
 }
 
+void Transport::setAuthorization(Api api, const QByteArray &value)
+{
+    m_hasEverHadToken |= api == Api::V3 && !value.isEmpty();
+    m_channels.setAuthorization(api, value);
+}
+
+void Transport::withdrawToken()
+{
+    // Without any token, etcd would take the requests for those of the client certificate's user.
+    m_channels.setAuthorization(Api::V3, "withdrawn");
+    ++m_withdrawnTokens;
+}
+
+/// A 401 from etcd's v3 API is about the token instead.
+bool Transport::refusesBasicAuthorization(const HttpRequest &request, int httpStatus,
+                                          bool isFromEtcd) const
+{
+    return httpStatus == 401 && !m_channels.basicAuthorization().isEmpty()
+           && (!isFromEtcd || (request.withLogin && request.api() == Api::V2));
+}
+
+QFuture<void> Transport::renewBasicAuthorization()
+{
+    return m_password.renewBasicAuthorization()
+           | then(this, [this](const Result<QByteArray> &renewed) {
+                 if (renewed)
+                     m_channels.replaceBasicAuthorization(*renewed);
+             });
+}
+
 void Transport::send(const HttpRequest &request, Done done)
+{
+    const QByteArray sent = m_channels.basicAuthorization();
+    if (sent.isEmpty())
+        return enqueue(request, std::move(done));
+    enqueue(request, [=, this, done = std::move(done)](const Result<HttpReply> &result) {
+        const int status = result ? result->status : result.error().httpStatus;
+        if (!refusesBasicAuthorization(request, status, result.has_value()))
+            return done(result);
+        renewBasicAuthorization() | then(this, [=, this] {
+            // An attempt that was given up before the refusal may have been carried out.
+            const bool mayRepeat = !result || !result->uncertain || !request.isWrite();
+            mayRepeat &&m_channels.basicAuthorization() != sent ? enqueue(request, done)
+                                                                : done(result);
+        });
+    });
+}
+
+void Transport::enqueue(const HttpRequest &request, Done done)
 {
     auto operation = std::make_shared<Operation>();
     operation->request = request;
@@ -168,6 +218,7 @@ void Transport::probed(const QUrl &endpoint, Time started, const Result<HttpRepl
             m_lastSilence = BootClock::now();
         }
         m_channels.reconnect(endpoint, Channels::Scope::All, started);
+        Q_EMIT responseOverdue(endpoint);
     } else if (result && result->status >= 500
                && m_judge.classifier().errorOf(*result).code == Error::Code::NoLeader) {
         reconnectProbes(endpoint, started);
@@ -192,6 +243,8 @@ void Transport::measure(const QUrl &endpoint, const HttpRequest &request, Time s
         m_channels.route().timeouts().requestTook(endpoint, started, now);
     m_lastResponse = now;
     m_silences = 0;
+    if (result && result->status < 500 && route().takeLostConnection(endpoint))
+        Q_EMIT reconnected();
 }
 
 std::chrono::milliseconds Transport::timeout(const QUrl &endpoint) const
@@ -214,10 +267,16 @@ std::unique_ptr<Stream> Transport::stream(const QUrl &endpoint, const HttpReques
     connect(stream.get(), &Stream::opened, this, [this, endpoint] {
         m_streamTimeouts.remove(endpoint);
         m_pool.succeeded(endpoint);
+        if (route().takeLostConnection(endpoint))
+            Q_EMIT reconnected();
     });
-    connect(stream.get(), &Stream::ended, this, [this, endpoint, started](const Error &error) {
+    connect(stream.get(), &Stream::ended, this, [=, this](const Error &error) {
+        if (refusesBasicAuthorization(request, error.httpStatus,
+                                      error.code != Error::Code::Protocol))
+            renewBasicAuthorization();
         qCInfo(logTransport) << "stream from" << error.endpoint << "ended:" << error.detail;
         m_channels.gate().noteFailure(endpoint);
+        route().noteLostConnection(endpoint);
         if (error.detail != ErrorDetail::v2IsOffInCluster)
             m_pool.failed(endpoint, error);
         if (error.code == Error::Code::Timeout)

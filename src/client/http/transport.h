@@ -9,6 +9,7 @@
 #include "http/http.h"
 #include "http/identitycheck.h"
 #include "http/nodepings.h"
+#include "http/passwordguard.h"
 
 #include <QFuture>
 #include <QObject>
@@ -117,10 +118,15 @@ public:
     void cancelAll();
 
     /// The login that requests carry from now on: "Basic ..." (v2) or a token (v3).
-    void setAuthorization(Api api, const QByteArray &value)
-    {
-        m_channels.setAuthorization(api, value);
-    }
+    void setAuthorization(Api api, const QByteArray &value);
+    QByteArray authorization(Api api) const { return m_channels.authorization(api); }
+    bool hasEverHadToken() const { return m_hasEverHadToken; }
+    /// Replaces the v3 token by one that etcd rejects at once, which leads to a new login. Large
+    /// requests that have no response yet time out.
+    void withdrawToken();
+    /// After a refusal of basic authentication, the transport asks it for the password again, and
+    /// send() repeats the request if that has changed.
+    PasswordGuard &password() { return m_password; }
     void setProxyAuthorization(const QByteArray &value) { m_channels.setProxyAuthorization(value); }
     /// Whether a reverse proxy has asked for basic authentication.
     bool hasChallenge() { return m_channels.gate().hasChallenge(); }
@@ -158,12 +164,20 @@ Q_SIGNALS:
     void spareSearchEnded();
     void namedHostReturned();
     void v2Refused(); ///< see V2State
+    /// An attempt has timed out, or a large one is taking longer than a timeout.
+    void responseOverdue(const QUrl &endpoint);
+    /// A node responds after a connection to it was lost, so it may have restarted.
+    void reconnected();
 
 private:
     using Time = BootClock::time_point;
 
     const Timeouts &timeouts() const { return m_channels.route().timeouts(); }
     std::deque<std::shared_ptr<Operation>>::iterator firstBehind(const Operation &operation);
+    void enqueue(const HttpRequest &request, Done done);
+    bool refusesBasicAuthorization(const HttpRequest &request, int httpStatus,
+                                   bool isFromEtcd) const;
+    QFuture<void> renewBasicAuthorization();
     void dispatch();
     std::optional<std::pair<QUrl, int>> freeNode(const Operation &operation) const;
     void start(const QUrl &endpoint, int tier, const std::shared_ptr<Operation> &operation);
@@ -216,6 +230,9 @@ private:
     bool m_isSearchingSpare = false;
     int m_spareSearches = 0; ///< that have ended
 
+    bool m_hasEverHadToken = false;
+    int m_withdrawnTokens = 0;
+    PasswordGuard m_password;
     Channels m_channels;
     std::deque<std::shared_ptr<Operation>> m_waiting; ///< for a free connection
     std::list<std::shared_ptr<Operation>> m_running;  ///< with an attempt in flight

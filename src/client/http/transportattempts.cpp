@@ -118,7 +118,12 @@ void Transport::beLarge(Attempt &attempt, const QUrl &endpoint, QDeadlineTimer d
 {
     const QDeadlineTimer begun =
         page ? QDeadlineTimer(3 * timeout(endpoint)) : QDeadlineTimer(QDeadlineTimer::Forever);
-    attempt.beLarge(deadline, begun, [this, endpoint](auto tell) {
+    attempt.beLarge(deadline, begun, [=, this, &attempt, withdrawn = m_withdrawnTokens](auto tell) {
+        if (!attempt.isComing()) {
+            if (withdrawn != m_withdrawnTokens)
+                return tell(false);
+            Q_EMIT responseOverdue(endpoint);
+        }
         ask(endpoint, signOfLife(endpoint))
             | then(this, [tell](const Result<HttpReply> &alive) { tell(bool(alive)); });
     });

@@ -187,6 +187,8 @@ void Transport::failed(const Run &run, const std::shared_ptr<Operation> &operati
             || (!operation->request.grpcMethod.isEmpty() && grpc().mayLackGateway(endpoint)));
     operation->reached |= awaitsSpare(*operation, error) || mayRecover || mayChange(error, m_pool);
     Q_EMIT failedOver(endpoint, error);
+    if (error.code == Error::Code::Timeout)
+        Q_EMIT responseOverdue(endpoint);
     if (error.code == Error::Code::OtherCluster && m_pool.hasBelonged(endpoint))
         m_defectors.insert(endpoint, error);
     else if (error.code == Error::Code::OtherCluster)

@@ -2,12 +2,11 @@
 #include "live/livecluster.h"
 
 #include "cluster/nodes.h"
-#include "cluster/v2shutdown.h"
+#include "cluster/v2availability.h"
 #include "layout/layouts.h"
 #include "live/leasechecker.h"
 #include "live/livedetection.h"
 #include "live/livesync.h"
-#include "live/passwordguard.h"
 #include "live/replay.h"
 
 #include <algorithm>
@@ -40,18 +39,21 @@ struct LiveCluster::Private::Running
 {
     Running(LiveCluster *cluster, const ConnectionString &text)
         : q(cluster)
-        , password(std::make_shared<PasswordGuard>(text.credentials))
-        , connection(forWatching(text, password))
+        , connection(withoutWrites(text))
     {}
 
     void open();
     void detectWhenListed();
+    void stayConnected()
+    {
+        nodes.learnSpares();
+        v2.watchForReturn();
+    }
 
     LiveCluster *q;
-    std::shared_ptr<PasswordGuard> password;
     Connection connection;
     Nodes nodes{connection}; ///< follows the membership
-    std::unique_ptr<V2Shutdown> v2Shutdown;
+    V2Availability v2{connection};
     PulseSource pulses;
     std::map<RegistryId, std::unique_ptr<LiveSync>> syncs;
     std::vector<std::unique_ptr<LiveSync>> unfollowed; ///< until their signals have returned
@@ -69,7 +71,6 @@ void LiveCluster::Private::Running::open()
             Q_EMIT q->opened(layoutOf(connection.text()).id(cluster->api), *cluster);
             return;
         }
-        password->noteFailure(cluster.error());
         retryTimer.begin(cluster.error().code == Error::Code::NoLeader ? 1s : 5s);
         retryTimer.lengthen();
         Q_EMIT q->openFailed(cluster.error());
@@ -111,6 +112,11 @@ void LiveCluster::start()
     connect(&d->running->leases, &LeaseChecker::changed, this, &LiveCluster::changed);
     connect(&d->running->leases, &LeaseChecker::allChecked, this, &LiveCluster::leasesChecked);
     connect(&d->running->retryTimer, &QTimer::timeout, this, [this] { d->running->open(); });
+    Connection &connection = d->running->connection;
+    connect(&connection, &Connection::apiChanged, this, [this, &connection](Api api) {
+        Q_EMIT apiChanged(layoutOf(connection.text()).id(api));
+    });
+    connect(&connection.storeChoice(), &StoreChoice::warned, this, &LiveCluster::warned);
     d->running->open();
 }
 
@@ -129,7 +135,7 @@ void LiveCluster::follow(RegistryId registry)
     connect(sync, &LiveSync::began, this, [=, this](const QList<PackedLiveInstance> &all) {
         d->hasListed = true;
         if (d->learnsSpares)
-            running->nodes.learnSpares();
+            running->stayConnected();
         Q_EMIT began(registry, all);
     });
     connect(sync, &LiveSync::changed, this, [=, this](const QList<Change> &changes) {
@@ -148,8 +154,6 @@ void LiveCluster::follow(RegistryId registry)
     connect(sync, &LiveSync::deadlinesRead, this,
             [=, this](Instance::Clock::time_point at) { Q_EMIT deadlinesRead(registry, at); });
     connect(&sync->report(), &LiveReport::statusChanged, this, [=, this](const LiveStatus &status) {
-        if (status.error)
-            running->password->noteFailure(*status.error);
         running->detectWhenListed();
         Q_EMIT statusChanged(registry, status);
     });
@@ -197,6 +201,16 @@ std::optional<Baseline> LiveCluster::baseline(RegistryId registry) const
     return baseline;
 }
 
+QList<PackedLiveInstance> LiveCluster::instances(RegistryId registry) const
+{
+    QList<PackedLiveInstance> all;
+    if (d->running && d->running->syncs.contains(registry)) {
+        for (const PackedLiveInstance &live : d->running->syncs.at(registry)->table().instances())
+            all += live;
+    }
+    return all;
+}
+
 std::unique_ptr<Replay> LiveCluster::replay(RegistryId registry) const
 {
     if (!d->running || !d->running->syncs.contains(registry) || registry.api() != Api::V3)
@@ -214,10 +228,7 @@ void LiveCluster::detect()
         return running->detection->refresh();
     running->detection = std::make_unique<LiveDetection>(running->connection, d->text.api);
     connect(running->detection.get(), &LiveDetection::found, this, &LiveCluster::detected);
-    connect(running->detection.get(), &LiveDetection::failed, this, [=, this](const Error &error) {
-        running->password->noteFailure(error);
-        Q_EMIT detectionFailed(error);
-    });
+    connect(running->detection.get(), &LiveDetection::failed, this, &LiveCluster::detectionFailed);
     QTimer::singleShot(0, this, [running] { running->detectWhenListed(); });
 }
 
@@ -225,7 +236,7 @@ void LiveCluster::refresh()
 {
     if (!d->running)
         return;
-    d->running->password->reset();
+    d->running->connection.transport().password().reset();
     if (d->running->retryTimer.isActive())
         d->running->open();
     for (const auto &[registry, sync] : d->running->syncs)
@@ -238,15 +249,7 @@ void LiveCluster::learnSpares()
 {
     d->learnsSpares = true;
     if (d->hasListed)
-        d->running->nodes.learnSpares();
-}
-
-void LiveCluster::detectV2Shutdown()
-{
-    Connection &connection = d->running->connection;
-    d->running->v2Shutdown = std::make_unique<V2Shutdown>(connection);
-    connect(&connection, &Connection::movedToV3, this,
-            [this, &connection] { Q_EMIT movedToV3(layoutOf(connection.text()).id(Api::V3)); });
+        d->running->stayConnected();
 }
 
 void LiveCluster::setCheckInterval(std::chrono::milliseconds interval)

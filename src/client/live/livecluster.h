@@ -35,10 +35,10 @@ public:
     /// After opened(). Looks for registries now, and from then on for those that appear.
     void detect();
     void refresh(); ///< lists and detects now, or tries to connect now
-    /// For a client that stays connected: learns spare members once a registry is listed.
+    /// For a client that stays connected: once a registry is listed, learns spare members and
+    /// watches for the return of v2.
     void learnSpares();
     void requireStoreChoice(); ///< before start(); see StoreChoice::Need::Always
-    void detectV2Shutdown();   ///< after start(); see movedToV3()
 
     /// For registries that are followed from now on: see LiveRegistry::setCheckInterval().
     void setCheckInterval(std::chrono::milliseconds interval);
@@ -57,7 +57,8 @@ public:
 
     /// No value: the registry is not followed, or not up to date.
     std::optional<Baseline> baseline(RegistryId registry) const;
-    bool isCurrent(RegistryId registry) const; ///< see Observation
+    bool isCurrent(RegistryId registry) const;                      ///< see Observation
+    QList<PackedLiveInstance> instances(RegistryId registry) const; ///< as last seen
 
     /// For the keys of a followed v3 registry, else null. It must not outlive this object.
     std::unique_ptr<Replay> replay(RegistryId registry) const;
@@ -66,9 +67,10 @@ Q_SIGNALS:
     void openFailed(const EtcdRegistry::Error &error);
     /// Once. `own` is the registry that the connection names.
     void opened(EtcdRegistry::RegistryId own, const EtcdRegistry::Cluster &cluster);
-    /// The cluster has turned off v2, so the connection now names `own`. The v2 registries that are
-    /// followed stay as they were last seen.
-    void movedToV3(EtcdRegistry::RegistryId own);
+    /// The cluster has turned v2 off or on, so the connection now names `own`. While v2 is off,
+    /// its registries that are followed stay as they were last seen.
+    void apiChanged(EtcdRegistry::RegistryId own);
+    void warned(const QString &text); ///< see StoreChoice
     /// After the first search, and after each later one. A registry may be missing from a later
     /// result although it still exists.
     void detected(const EtcdRegistry::Detection::Found &found);

@@ -8,7 +8,7 @@ using namespace std::chrono_literals;
 namespace EtcdRegistry {
 
 constexpr auto searchPause = 4s;
-constexpr auto searchPauseAfterRefusal = 60s;
+constexpr auto searchPauseAfterRefusal = 20s;
 
 LiveDetection::LiveDetection(Connection &first, std::optional<Api> only)
     : m_only(only)
@@ -18,6 +18,7 @@ LiveDetection::LiveDetection(Connection &first, std::optional<Api> only)
 {
     connect(&m_timer, &QTimer::timeout, this, &LiveDetection::tick);
     connect(&first.transport(), &Transport::clusterReplaced, this, &LiveDetection::refresh);
+    connect(&first, &Connection::apiChanged, this, &LiveDetection::refresh);
     connect(&m_counts, &KeyCounts::surveyDue, this, &LiveDetection::searchV3);
     connect(&m_scope, &KeyScope::permissionsChanged, this,
             [this] { searchAgainAfter(searchPause); });
@@ -69,10 +70,16 @@ void LiveDetection::searchV2()
     const qsizetype unclaimed = m_v2->unclaimed().size();
     m_v2->look() | then(m_v2.get(), [=, this](const QList<FoundRegistry> &more) {
         const std::optional<Error> &error = m_v2->error();
-        // A cluster without v2 does not get it later, and a cancelled prompt must not come back.
-        const bool isFinal = error && !error->retryable();
+        // A cancelled prompt must not come back, and a v2 that is off causes apiChanged().
+        const bool isFinal =
+            error
+            && (error->code == Error::Code::InvalidArgument
+                || (error->code == Error::Code::NotServed
+                    && m_connection.transport().v2State() != Transport::V2State::Chosen));
         if (!isFinal) {
-            const auto pause = error ? 10s : searchPause + (m_inV2 ? m_v2->requests() * 50ms : 0ms);
+            const auto pause = !error ? searchPause + (m_inV2 ? m_v2->requests() * 50ms : 0ms)
+                               : error->retryable() ? 10s
+                                                    : searchPauseAfterRefusal;
             QTimer::singleShot(pause, m_v2.get(), [this] { searchV2(); });
         }
         const bool hasNews = !m_inV2 || !more.isEmpty() || (hadFailed && !error);
@@ -118,8 +125,7 @@ void LiveDetection::searchedV3(const Result<Detection::Found> &result)
     } else {
         const bool mayPass = result.error().retryable();
         m_awaitsToken = !m_connection.transport().hasAuthorization(Api::V3);
-        // Without a token, another attempt would prompt for the password or send a wrong one again.
-        if (mayPass || !m_awaitsToken || m_connection.text().user.isEmpty())
+        if (result.error().code != Error::Code::InvalidArgument) // as after a cancelled prompt
             searchAgainAfter(mayPass ? searchPause : searchPauseAfterRefusal);
     }
     report();

@@ -24,23 +24,43 @@ void LiveRegistry::start()
     const LiveCluster *cluster = m_cluster.get();
     connect(cluster, &LiveCluster::openFailed, this,
             [this](const Error &error) { Q_EMIT statusChanged({.error = error}); });
-    connect(cluster, &LiveCluster::opened, this, [this](RegistryId own) {
-        m_registry = own;
-        m_cluster->follow(own);
-        setOnScreen(m_onScreen);
-    });
+    connect(cluster, &LiveCluster::opened, this, &LiveRegistry::follow);
+    connect(cluster, &LiveCluster::apiChanged, this, &LiveRegistry::follow);
     connect(cluster, &LiveCluster::began, this,
             [this](RegistryId, const QList<PackedLiveInstance> &all) {
-                Q_EMIT began({all.cbegin(), all.cend()});
+                const RegistryId former = std::exchange(m_listed, m_registry);
+                if (former.isNull())
+                    return Q_EMIT began({all.cbegin(), all.cend()});
+                QList<Change> changes;
+                const auto now = Instance::Clock::now();
+                for (const auto gone = m_cluster->instances(former); const auto &each : gone)
+                    changes += Change{.kind = Change::Kind::Forgotten, .live = each, .at = now};
+                for (const PackedLiveInstance &each : all)
+                    changes += Change{.kind = Change::Kind::Joined, .live = each, .at = now};
+                m_cluster->unfollow(former);
+                if (!changes.isEmpty())
+                    Q_EMIT changed(changes);
             });
     connect(cluster, &LiveCluster::changed, this, &LiveRegistry::changed);
     connect(cluster, &LiveCluster::deadlinesRead, this,
             [this](RegistryId, Instance::Clock::time_point at) { Q_EMIT deadlinesRead(at); });
     connect(cluster, &LiveCluster::statusChanged, this,
-            [this](RegistryId, const LiveStatus &status) { Q_EMIT statusChanged(status); });
+            [this](RegistryId registry, const LiveStatus &status) {
+                if (registry == m_registry)
+                    Q_EMIT statusChanged(status);
+            });
     connect(cluster, &LiveCluster::happened, this,
             [this](RegistryId, const LiveEvent &event) { Q_EMIT happened(event); });
     m_cluster->start();
+}
+
+/// The registry that was listed stays until the next one has been.
+void LiveRegistry::follow(RegistryId registry)
+{
+    if (const RegistryId former = std::exchange(m_registry, registry); former != m_listed)
+        m_cluster->unfollow(former);
+    m_cluster->follow(registry);
+    setOnScreen(m_onScreen);
 }
 
 void LiveRegistry::refresh()

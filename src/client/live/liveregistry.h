@@ -16,7 +16,8 @@ class LiveCluster;
 
 /// Tells what is registered below the connection's namespace, and keeps that up to date: lists
 /// everything once, then follows the store's events. Notices when events stop coming or are
-/// missing, and catches up by itself. What is known stays when no node answers.
+/// missing, and catches up by itself. What is known stays when no node answers. When api=auto
+/// moves to the other API, the former instances are Forgotten, and the new ones have Joined.
 ///
 /// Has its own connection, so that it can live in its own thread, away from heartbeats and from the
 /// GUI: move it there before start(), which makes that connection, and then use it from there only.
@@ -51,9 +52,12 @@ Q_SIGNALS:
     void happened(const EtcdRegistry::LiveEvent &event);
 
 private:
+    void follow(RegistryId registry);
+
     ConnectionString m_connection;
     std::chrono::milliseconds m_checkInterval{0}; ///< 0: the default
     RegistryId m_registry;                        ///< null until the connection is open
+    RegistryId m_listed; ///< whose instances were reported; null until began()
     QStringList m_onScreen;
     std::unique_ptr<LiveCluster> m_cluster; ///< null until start(), and once it has stopped
 };

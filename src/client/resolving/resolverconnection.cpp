@@ -90,8 +90,7 @@ std::shared_ptr<ResolverConnection> ResolverConnection::of(const ConnectionStrin
 
 ResolverConnection::ResolverConnection(ConnectionString access)
     : m_access(std::move(access))
-    , m_password(std::make_shared<PasswordGuard>(m_access.credentials))
-    , m_connection(forWatching(m_access, m_password), StoreChoice::Need::Always)
+    , m_connection(withoutWrites(m_access), StoreChoice::Need::Always)
 {
     m_nodes.setMembershipInterval(3 * roundInterval); // beginRound() comes first
     m_startTimer.setSingleShot(true);
@@ -100,11 +99,13 @@ ResolverConnection::ResolverConnection(ConnectionString access)
     connect(&m_startTimer, &QTimer::timeout, this, &ResolverConnection::startWatches);
     connect(&m_roundTimer, &QTimer::timeout, this, &ResolverConnection::beginRound);
     connect(&m_checkTimer, &QTimer::timeout, this, &ResolverConnection::checkNext);
-    connect(&m_connection, &Connection::movedToV3, this, [this] {
+    connect(&m_connection, &Connection::apiChanged, this, [this](Api api) {
         qCWarning(logRegistry).noquote()
-            << tr("All members of the cluster have turned off the v2 API. Each resolver keeps its "
-                  "last list until its service has an instance in v3, and then uses v3.");
-        m_api = Api::V3;
+            << (api == Api::V3 ? tr(
+                    "All members of the cluster have turned off the v2 API. Each resolver keeps "
+                    "its last list until its service has an instance in v3, and then uses v3.")
+                               : tr("The cluster now serves the v2 API, so the resolvers use it."));
+        m_api = api;
         Q_EMIT changed();
     });
     open();
@@ -126,10 +127,8 @@ void ResolverConnection::open()
         m_openError.reset();
         if (cluster) {
             m_api = cluster->api;
-            m_watchesNeedSockets = m_api == Api::V2 || !m_connection.transport().isGrpcNext();
         } else {
             m_openError = cluster.error();
-            m_password->noteFailure(cluster.error());
             m_openTimer.begin(cluster.error().code == Error::Code::NoLeader ? 1s : 5s);
             m_openTimer.lengthen();
         }
@@ -148,12 +147,20 @@ std::shared_ptr<WatchRouter> ResolverConnection::routerFor(const ConnectionStrin
     return router;
 }
 
+std::shared_ptr<ResolverConnection::Outage> ResolverConnection::outage()
+{
+    std::shared_ptr<Outage> current = m_outage.lock();
+    if (!current)
+        m_outage = current = std::make_shared<Outage>();
+    return current;
+}
+
 std::shared_ptr<PrefixWatch> ResolverConnection::watch(ConnectionString registry,
                                                        const QString &service)
 {
     registry.api = m_api;
-    auto watch = std::make_shared<PrefixWatch>(forWatching(registry, m_password), service,
-                                               m_connection, m_pulses);
+    auto watch =
+        std::make_shared<PrefixWatch>(withoutWrites(registry), service, m_connection, m_pulses);
     PrefixWatch *added = watch.get();
     added->sync().setDenialPause(
         [this, isWhole = service.isEmpty()]() -> std::chrono::milliseconds {
@@ -174,8 +181,6 @@ std::shared_ptr<PrefixWatch> ResolverConnection::watch(ConnectionString registry
 
 void ResolverConnection::noteStatus(PrefixWatch &watch)
 {
-    if (const std::optional<Error> &error = watch.status().error)
-        m_password->noteFailure(*error);
     if (watch.isDenied())
         m_denied += &watch;
     else
@@ -184,10 +189,9 @@ void ResolverConnection::noteStatus(PrefixWatch &watch)
         m_startTimer.start(0ms);
     if (watch.hasBegun() && !m_roundTimer.isActive()) {
         m_nodes.learnSpares();
+        m_v2.watchForReturn();
         m_roundTimer.start(roundInterval);
     }
-    if (watch.sync().occupiesSocket() && !std::exchange(m_watchesNeedSockets, true))
-        Q_EMIT changed();
 }
 
 void ResolverConnection::startWatches()

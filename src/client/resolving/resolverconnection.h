@@ -2,9 +2,7 @@
 #pragma once
 
 #include "cluster/nodes.h"
-#include "cluster/v2shutdown.h"
-#include "live/passwordguard.h"
-#include "resolving/expirycheck.h"
+#include "cluster/v2availability.h"
 #include "resolving/layouthint.h"
 #include "resolving/prefixwatch.h"
 
@@ -30,8 +28,7 @@ public:
 
     std::optional<Api> api() const { return m_api; } ///< no value: it is not open yet
     const std::optional<Error> &openError() const { return m_openError; }
-    bool watchesNeedSockets() const { return m_watchesNeedSockets; } ///< they use HTTP/1.1
-    ExpiryCheck &expiryCheck() { return m_expiryCheck; }
+    V2Availability &v2() { return m_v2; }
     LayoutHint &layoutHint() { return m_layoutHint; }
     /// The one for the namespace and layout of `registry`, which it shares with other callers.
     std::shared_ptr<WatchRouter> routerFor(const ConnectionString &registry);
@@ -40,8 +37,15 @@ public:
     /// is its turn, and must not outlive this object. Precondition: api() has a value.
     std::shared_ptr<PrefixWatch> watch(ConnectionString registry, const QString &service);
 
+    /// The time during which some of the resolvers are stale for a reason that they all share.
+    struct Outage
+    {
+        bool isLogged = false;
+    };
+    std::shared_ptr<Outage> outage(); ///< the current one, which lasts while a caller holds it
+
 Q_SIGNALS:
-    void changed(); ///< api(), openError() or watchesNeedSockets()
+    void changed(); ///< api() or openError()
 
 private:
     explicit ResolverConnection(ConnectionString access);
@@ -54,16 +58,14 @@ private:
 
     const QThread *const m_thread = QThread::currentThread(); ///< other threads read these two
     const ConnectionString m_access;
-    const std::shared_ptr<PasswordGuard> m_password;
     Connection m_connection;
     Nodes m_nodes{m_connection};
-    V2Shutdown m_v2Shutdown{m_connection};
-    ExpiryCheck m_expiryCheck{m_connection};
+    V2Availability m_v2{m_connection};
     LayoutHint m_layoutHint{m_connection};
     PulseSource m_pulses;
     std::optional<Api> m_api;
     std::optional<Error> m_openError;
-    bool m_watchesNeedSockets = false;
+    std::weak_ptr<Outage> m_outage;
     bool m_listsMembersNext = false;
     QHash<QStringList, std::weak_ptr<WatchRouter>> m_routers; ///< by layout, root and namespace
     std::deque<QPointer<PrefixWatch>> m_unstarted;

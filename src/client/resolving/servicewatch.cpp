@@ -18,6 +18,8 @@ namespace EtcdRegistry {
 /// npm waits 15 s after each refused heartbeat, and may meet two members without v2 in a row.
 constexpr auto expiryMemory = 40s;
 constexpr auto obstacleCheckInterval = 5s;
+/// Owners notice that v2 has returned with their next heartbeat, or up to 10 s later.
+constexpr auto maxMoveTime = 20s;
 
 static bool isSameList(const QList<Instance> &a, const QList<Instance> &b)
 {
@@ -67,6 +69,10 @@ void ServiceWatch::follow(const std::shared_ptr<PrefixWatch> &watch)
     if (watch == (m_next ? m_next : m_source))
         return;
     replace(m_next, watch == m_source ? nullptr : watch);
+    if (m_source && m_source->api() == Api::V3 && watch->api() == Api::V2) {
+        m_moveLimit.setRemainingTime(maxMoveTime);
+        QTimer::singleShot(maxMoveTime, Qt::PreciseTimer, this, &ServiceWatch::statusChanged);
+    }
     instancesChanged();
 }
 
@@ -105,8 +111,13 @@ bool ServiceWatch::isNextReady()
         return false;
     if (!m_source || !m_source->hasBegun())
         return !m_hasListed || m_next->isLive() || m_next->status().error;
-    if (m_source->api() != m_next->api()) // npm's services cannot move, and may still be running
-        return m_next->isLive() && !candidatesIn(*m_next).isEmpty();
+    if (m_source->api() != m_next->api()) {
+        if (m_next->isLive() && !candidatesIn(*m_next).isEmpty())
+            return true;
+        // npm's services cannot move to v3, and may still be running.
+        return m_next->api() == Api::V2 && (m_next->isLive() || m_next->status().error)
+               && (m_moveLimit.hasExpired() || candidatesIn(*m_source).isEmpty());
+    }
     if (!m_source->covers(m_prefix))
         return m_next->isLive() || m_next->status().error;
     // If both are live and differ, one of them is about to receive an event.
@@ -137,6 +148,13 @@ void ServiceWatch::update()
 void ServiceWatch::takeCandidates()
 {
     QList<Instance> candidates = candidatesIn(*m_source);
+    if (candidates.isEmpty() && awaitsV2()) {
+        m_hasChanges = true;
+        return;
+    }
+    if (m_returnCheck == ReturnCheck::Done)
+        m_returnCheck = ReturnCheck::NotStarted;
+    forgetSupersededExpiries(candidates);
     m_mayLackLayout &= candidates.isEmpty();
     if (!m_hasListed && m_mayLackLayout)
         suspectMissingLayout();
@@ -150,8 +168,6 @@ void ServiceWatch::takeCandidates()
             return m_source->api() != Api::V2 || since(each.value().second) > expiryMemory;
         });
     }
-    for (const Instance &each : std::as_const(candidates))
-        m_expired.remove(each.key);
     if (hasLostV2 && !m_expired.isEmpty())
         return keepExpired(*status.error);
     if (candidates.isEmpty() && !m_expired.isEmpty())
@@ -160,25 +176,55 @@ void ServiceWatch::takeCandidates()
     publish(std::move(candidates));
 }
 
+/// The last instance may have left v3 because its owner has noticed first that v2 is back.
+bool ServiceWatch::awaitsV2()
+{
+    if (m_candidates.isEmpty() || m_source->api() != Api::V3)
+        return false;
+    if (m_connection->api() == Api::V2)
+        return true;
+    if (m_returnCheck == ReturnCheck::NotStarted && m_connection->v2().mayReturn()) {
+        m_returnCheck = ReturnCheck::Running;
+        m_connection->v2().checkReturn() | then(this, [this](bool /*isBack*/) {
+            m_returnCheck = ReturnCheck::Done;
+            instancesChanged();
+        });
+    }
+    return m_returnCheck == ReturnCheck::Running;
+}
+
+/// A new registration, or a clean leave of the last instance, shows that owners can write to v2.
+void ServiceWatch::forgetSupersededExpiries(const QList<Instance> &candidates)
+{
+    if (m_expired.isEmpty())
+        return;
+    const auto wasLive = [this](const Instance &each) {
+        return !m_expired.contains(each.key)
+               && std::ranges::binary_search(m_candidates, each.key, {}, &Instance::key);
+    };
+    if (candidates.isEmpty() ? std::ranges::any_of(m_candidates, wasLive)
+                             : !std::ranges::all_of(candidates, wasLive))
+        m_expired.clear();
+}
+
 void ServiceWatch::checkExpiry()
 {
     if (std::exchange(m_isCheckingExpiry, true))
         return;
-    m_connection->expiryCheck().findObstacle()
-        | then(this, [this](const std::optional<Error> &obstacle) {
-              const bool isEmpty = !m_expired.isEmpty() && candidatesIn(*m_source).isEmpty();
-              if (isEmpty && obstacle) {
-                  keepExpired(*obstacle);
-                  update();
-              } else if (isEmpty) {
-                  m_expired.clear();
-                  m_obstacle.reset();
-              }
-              QTimer::singleShot(m_obstacle ? obstacleCheckInterval : 0s, this, [this] {
-                  m_isCheckingExpiry = false;
-                  instancesChanged();
-              });
-          });
+    m_connection->v2().findObstacle() | then(this, [this](const std::optional<Error> &obstacle) {
+        const bool isEmpty = !m_expired.isEmpty() && candidatesIn(*m_source).isEmpty();
+        if (isEmpty && obstacle) {
+            keepExpired(*obstacle);
+            update();
+        } else if (isEmpty) {
+            m_expired.clear();
+            m_obstacle.reset();
+        }
+        QTimer::singleShot(m_obstacle ? obstacleCheckInterval : 0s, this, [this] {
+            m_isCheckingExpiry = false;
+            instancesChanged();
+        });
+    });
 }
 
 void ServiceWatch::keepExpired(const Error &obstacle)

@@ -1,16 +1,15 @@
 // SPDX-License-Identifier: MIT
 #include "resolving/watchrouter.h"
 
-#include "http/managerpool.h"
 #include "layout/layouts.h"
 #include "resolving/resolverconnection.h"
 #include "resolving/servicewatch.h"
 
 namespace EtcdRegistry {
 
-/// Over gRPC a watch costs no socket, and a registry may be far larger than what is needed of it.
-constexpr qsizetype maxNarrowGrpcWatches = 32;
-constexpr qsizetype maxNarrowHttpWatches = ManagerPool::maxRequests; ///< which take one thread
+/// A registry may be far larger than what is needed of it, and in v2 its watch carries everyone's
+/// heartbeats. But over HTTP each watch takes a socket.
+constexpr qsizetype maxNarrowWatches = 32;
 
 WatchRouter::WatchRouter(ResolverConnection &connection, ConnectionString registry)
     : m_connection(connection)
@@ -61,11 +60,9 @@ void WatchRouter::route()
 /// It stays until half the limit, so that a resolver that comes and goes causes no listings.
 void WatchRouter::updateWholeWatch(qsizetype prefixCount)
 {
-    const qsizetype limit =
-        m_connection.watchesNeedSockets() ? maxNarrowHttpWatches : maxNarrowGrpcWatches;
-    if (prefixCount <= limit / 2) {
+    if (prefixCount <= maxNarrowWatches / 2) {
         m_whole.reset();
-    } else if (prefixCount > limit && !m_whole
+    } else if (prefixCount > maxNarrowWatches && !m_whole
                && !KeyScope::isRootless(layoutOf(m_registry).prefix(m_registry.nameSpace))) {
         m_whole = m_connection.watch(m_registry, {});
         connect(m_whole.get(), &PrefixWatch::coverageChanged, &m_timer,

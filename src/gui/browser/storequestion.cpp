@@ -34,13 +34,14 @@ void chooseStore(Session &session, RegistryId registry, StoreQuestion question, 
         if (!choice || !choice->isMissing())
             return next(registry);
         const bool offersV3 = question == StoreQuestion::Either;
-        auto *box = new QMessageBox(
-            QMessageBox::NoIcon, StoreQuestionText::tr("Choose a store"),
-            StoreQuestionText::tr("This cluster requires authentication in v3, but not in v2."),
-            QMessageBox::Cancel, parent);
+        auto *box =
+            new QMessageBox(QMessageBox::NoIcon, StoreQuestionText::tr("Choose a store"),
+                            StoreQuestionText::tr(
+                                "This cluster requires authentication in v3, but v2 may be open."),
+                            QMessageBox::Cancel, parent);
         box->setInformativeText(StoreQuestionText::tr(
             "v3 is protected, but npm's clients do not see it. v2 is the store that they "
-            "use, and is open to clients without a password.\n\nTo choose permanently, "
+            "use, and v3's authentication does not protect it.\n\nTo choose permanently, "
             "add api=v3 or api=v2 to the connection."));
         box->setAttribute(Qt::WA_DeleteOnClose);
         const QPushButton *v3 = offersV3 ? box->addButton(StoreQuestionText::tr("Write to v&3"),

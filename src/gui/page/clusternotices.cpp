@@ -2,8 +2,9 @@
 #include "gui/page/clusternotices.h"
 
 #include "base/plaintext.h"
+#include "cluster/deniedkeys.h"
 #include "cluster/nodes.h"
-#include "cluster/v2shutdown.h"
+#include "cluster/v2availability.h"
 #include "layout/layouts.h"
 #include "model/facts/statustext.h"
 #include "model/session/session.h"
@@ -27,16 +28,17 @@ ClusterNotices::ClusterNotices(Session &session, NoticeBar *bar, QObject *parent
                        "automatically, but other services may need a restart."),
                     tr("Show the &journal"), [this] { Q_EMIT journalRequested(); });
     });
-    connect(&session.registry(), &Registry::movedToV3, this, [this] {
-        m_bar->show(V2Shutdown::announcement(), tr("Show the &journal"),
+    Connection &connection = RegistryAccess::connectionTo(session.registry(), {});
+    connect(&connection, &Connection::apiChanged, this, [this](Api api) {
+        m_bar->show(V2Availability::announcement(api), tr("Show the &journal"),
                     [this] { Q_EMIT journalRequested(); });
     });
-    connect(&RegistryAccess::connectionTo(session.registry(), {}).storeChoice(),
-            &StoreChoice::warned, this, [this](const QString &text) { m_bar->show(text, {}, {}); });
     connect(&RegistryAccess::nodesOf(session.registry()), &Nodes::namedHostsGone, this,
             [this](const QString &text) {
                 m_bar->show(text, tr("Sho&w the nodes"), [this] { Q_EMIT nodesRequested(); });
             });
+    connect(&connection.storeChoice(), &StoreChoice::warned, this,
+            [this](const QString &text) { m_bar->show(text, {}, {}); });
     lookAtNodes();
 }
 
@@ -50,13 +52,17 @@ ClusterNotices::~ClusterNotices()
 
 void ClusterNotices::showErrors()
 {
-    // They follow from a lost connection or quorum, which the banner explains.
+    // They follow from a lost connection, quorum or login, which the banner explains.
     const bool isExplained = m_session.freshness() == Session::Freshness::Stale
-                             && !troubleText(m_session.status(), m_session.nodes()).isEmpty();
+                             && (!troubleText(m_session.status(), m_session.nodes()).isEmpty()
+                                 || needsSignIn(m_session.status().error));
     const QStringList errors = isExplained ? QStringList()
                                            : m_session.errors() + layoutFileErrors()
                                                  + m_session.health().uncheckedMinimums();
-    m_bar->setNextStep(tr("Retry no&w"), [this] { m_session.refresh(); });
+    if (m_session.registries().isLoginRefused())
+        m_bar->setNextStep(tr("Sign in..."), [this] { Q_EMIT signInRequested(); });
+    else
+        m_bar->setNextStep(tr("Retry no&w"), [this] { m_session.refresh(); });
     m_bar->setState(errors.mid(0, 3).join(u'\n'));
 }
 

@@ -26,6 +26,7 @@ public:
 Q_SIGNALS:
     void nodesRequested(); ///< the user wants to see the nodes
     void journalRequested();
+    void signInRequested();
 
 private:
     void showErrors();

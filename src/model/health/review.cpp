@@ -2,6 +2,7 @@
 #include "model/health/review.h"
 
 #include "base/jsonpath.h"
+#include "etcd/leaseid.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
 #include "layout/servicenames.h"
@@ -318,7 +319,8 @@ ServiceReview reviewService(const ServiceId &id, const Rows &rows, const Service
         const PackedInstance &instance = *each.instance;
         const auto isItsRow = [&](const Row &row) { return isSameRow(*row.instance, instance); };
         const Ownership &ownership = ownerships[i];
-        if (ownership.isTest || hasMoved || isIdleNode(instance) || isTextRecord(instance)
+        if (ownership.isTest || hasMoved || markOf(instance.lease).isHandedOver
+            || isIdleNode(instance) || isTextRecord(instance)
             || (!instance.isDrained && !isInTraffic(instance))
             || (drainedKeys.contains(instance.createRevision)
                 && std::ranges::any_of(own, isItsRow)))

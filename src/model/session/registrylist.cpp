@@ -2,6 +2,7 @@
 #include "model/session/registrylist.h"
 
 #include "base/plaintext.h"
+#include "cluster/deniedkeys.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
 #include "layout/succession.h"
@@ -59,9 +60,13 @@ RegistryList::RegistryList(const ConnectionString &connection, LiveCluster &live
         Q_EMIT changed();
     });
     connect(&live, &LiveCluster::opened, this, &RegistryList::opened);
-    connect(&live, &LiveCluster::movedToV3, this, [this](RegistryId own) {
-        m_own = own;
+    connect(&live, &LiveCluster::apiChanged, this, [this](RegistryId own) {
+        const RegistryId former = std::exchange(m_own, own);
         follow(own);
+        // v2 stays while it is off, because npm's services cannot move.
+        if (own.api() == Api::V2 && !m_coversBothStores && isShown(former)
+            && !m_choices.contains(former))
+            unfollow(former);
         summarize();
     });
     using Faults = const QList<LayoutFault> *;
@@ -117,7 +122,6 @@ void RegistryList::start(const Choices &choices)
             live->follow(own);
     });
     QMetaObject::invokeMethod(&m_live, &LiveCluster::start);
-    QMetaObject::invokeMethod(&m_live, &LiveCluster::detectV2Shutdown);
 }
 
 void RegistryList::opened(RegistryId own)
@@ -406,6 +410,12 @@ std::optional<Error> RegistryList::refusal() const
 {
     return m_searchError && m_onlyStore != Api::V2 ? Detection::refusalIn(*m_searchError)
                                                    : m_found.refusal;
+}
+
+bool RegistryList::isLoginRefused() const
+{
+    return needsSignIn(refusal())
+           || std::ranges::any_of(m_statuses, &needsSignIn, &LiveStatus::error);
 }
 
 bool RegistryList::isPartial() const

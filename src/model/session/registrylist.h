@@ -81,7 +81,8 @@ public:
     QStringList notes() const { return m_notes + limits(); } ///< see detectionNotes()
     const QStringList &gaps() const { return m_gaps; }       ///< those about what was not searched
     std::optional<Error> refusal() const;                    ///< see Detection::Found
-    QStringList limits() const; ///< a note if permissions hide keys and gaps() does not say so
+    bool isLoginRefused() const; ///< for the search, or for a registry that is shown
+    QStringList limits() const;  ///< a note if permissions hide keys and gaps() does not say so
 
 Q_SIGNALS:
     void changed();

@@ -46,6 +46,7 @@ void useTheRest(Registry &registry, const Resolver &resolver, const LiveRegistry
 {
     waitFor(registry, &Registry::registrationsChanged);
     waitFor(registry, &Registry::movedToV3);
+    waitFor(registry, &Registry::movedToV2);
     registry.setNodesInterval(std::chrono::seconds(1));
     waitFor(registry, &Registry::nodesChanged);
     waitFor(resolver, &Resolver::statusChanged);
