@@ -41,6 +41,7 @@ etcd_registry_library(cli
         options/diffoptions.cpp options/diffoptions.h
         options/drainfilter.cpp options/drainfilter.h
         options/environment.cpp options/environment.h
+        options/storedpassword.cpp options/storedpassword.h
         options/nodescript.cpp options/nodescript.h
         options/options.h
         options/selection.cpp options/selection.h

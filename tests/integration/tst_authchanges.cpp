@@ -2,8 +2,11 @@
 #include "apitest.h"
 #include "await.h"
 #include "cli.h"
+#include "conditions.h"
 #include "etcdcluster.h"
+#include "layout/nativelayout.h"
 #include "model/session/session.h"
+#include "nginx.h"
 #include "seen.h"
 #include "silencingrelay.h"
 #include "testmain.h"
@@ -11,6 +14,8 @@
 
 #include <QJsonArray>
 #include <QJsonDocument>
+
+#include <deque>
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
@@ -97,6 +102,11 @@ private Q_SLOTS:
     void readsTheRolesOfACertificate();
     void followsChangingRoles_data() { addV3WireRows(); }
     void followsChangingRoles();
+    void keepsAPasswordThatCannotBeReadAgain_data();
+    void keepsAPasswordThatCannotBeReadAgain();
+    void takesAProxysNewPassword_data() { stores(); }
+    void takesAProxysNewPassword();
+    void aStallCausesFewLogins();
 };
 
 /// etcd 3.4 rejects tokens once authentication is disabled; later versions ignore them.
@@ -257,6 +267,94 @@ void TestAuthChanges::followsChangingRoles()
     QVERIFY(seen.changes.isEmpty()); // the others have not left
     QVERIFY(etcd.put(Api::V3, u"services/a/web/2"_s, document));
     QTRY_COMPARE(seen.keys().size(), 2);
+}
+
+static bool writeText(const QString &path, const QByteArray &text)
+{
+    QFile file(path);
+    return file.open(QFile::WriteOnly) && file.write(text) == text.size();
+}
+
+void TestAuthChanges::keepsAPasswordThatCannotBeReadAgain_data()
+{
+    QTest::addColumn<QString>("fate");
+    for (const char *fate : {"empty", "deleted", "pipe"})
+        QTest::newRow(fate) << QString::fromLatin1(fate);
+}
+
+/// The password is refused for a while, and then valid again.
+void TestAuthChanges::keepsAPasswordThatCannotBeReadAgain()
+{
+    QFETCH(QString, fate);
+    EtcdCluster etcd({.v2 = false, .arguments = {u"--bcrypt-cost=4"_s}});
+    QVERIFY2(etcd.start() && etcd.enableAuth(Api::V3, u"ops"_s, u"secret"_s),
+             qPrintable(etcd.error()));
+    const QTemporaryDir folder;
+    const QString file = fate == "pipe"_L1 ? u"/dev/stdin"_s : folder.filePath(u"password"_s);
+    QVERIFY(fate == "pipe"_L1 || writeText(file, "secret\n"));
+    Cli join({u"-e"_s, u"ops@%1?heartbeat=1"_s.arg(etcd.endpoints().constFirst().authority()),
+              u"--password-file"_s, file, u"join"_s, u"web"_s, u"-h"_s, u"h"_s, u"-p"_s, u"1"_s});
+    join.start();
+    join.write("secret\n"); // the pipe stays open, so another read would block
+    const QString key = nativeLayout().encode(web())->key;
+    QTRY_VERIFY(etcd.get(Api::V3, key));
+
+    QVERIFY(fate == "empty"_L1 ? writeText(file, {}) : fate == "pipe"_L1 || QFile::remove(file));
+    QVERIFY(etcd.changePassword(Api::V3, u"ops"_s, u"other"_s) && etcd.remove(Api::V3, key));
+    QTRY_VERIFY(join.errorSoFar().contains("Authentication failed"));
+    QVERIFY(etcd.changePassword(Api::V3, u"ops"_s, u"secret"_s));
+    QTRY_VERIFY(etcd.get(Api::V3, key));
+}
+
+void TestAuthChanges::takesAProxysNewPassword()
+{
+    QFETCH(Api, api);
+    EtcdCluster etcd({.v2 = api == Api::V2});
+    QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+    const QTemporaryDir folder;
+    const QString users = folder.filePath(u"users"_s), file = folder.filePath(u"password"_s);
+    const auto setPassword = [&](const QByteArray &password) {
+        return writeText(users, "ops:{PLAIN}" + password + '\n') && writeText(file, password);
+    };
+    QVERIFY(setPassword("first"));
+    QVERIFY(
+        QFile::setPermissions(folder.path(), QFile::permissions(folder.path()) | QFile::ExeOther));
+    Nginx nginx(etcd.endpoints().constFirst(), {},
+                u"proxy_pass http://%1; proxy_buffering off; proxy_set_header Authorization \"\";"
+                "auth_basic etcd; auth_basic_user_file "_s
+                    + users + u';');
+    QVERIFY(nginx.start());
+    const Held held({u"-e"_s, "ops@"_L1 + nginx.host() + "?heartbeat=1"_L1, u"--password-file"_s,
+                     file, u"join"_s, u"web"_s, u"-h"_s, u"h"_s, u"-p"_s, u"1"_s});
+    const QString key = nativeLayout().encode(web())->key;
+    QVERIFY(held.joined && setPassword("second") && etcd.remove(api, key));
+    QTRY_VERIFY(etcd.get(api, key));
+}
+
+/// Timeouts alone must not make a fleet log in again: each login costs etcd a password hash.
+void TestAuthChanges::aStallCausesFewLogins()
+{
+    constexpr int clientCount = 200;
+    EtcdCluster etcd(optionsFor(Api::V3));
+    QVERIFY2(etcd.start() && etcd.enableAuth(Api::V3, u"ops"_s, u"secret"_s),
+             qPrintable(etcd.error()));
+    std::deque<Registry> clients;
+    for (int port = 1; port <= clientCount; ++port) {
+        clients.emplace_back("ops:secret@"_L1 + etcd.endpoints().constFirst().authority()
+                             + "?api=v3"_L1);
+        QVERIFY(await(clients.back().join("web", {{u"port"_s, port}})));
+    }
+    const int before = callsOf(etcd, "Authenticate");
+    etcd.suspend(0);
+    QTest::qWait(20'000);
+    etcd.resume(0);
+    const QDateTime resumed = QDateTime::currentDateTimeUtc();
+    QTRY_VERIFY(std::ranges::all_of(clients, [&](const Registry &each) {
+        return each.registrations().constFirst().lastBeat > resumed.addSecs(5);
+    }));
+    QTRY_COMPARE(await(clients.front().list())->instances.size(), clientCount);
+    qInfo("%d logins", callsOf(etcd, "Authenticate") - before);
+    QCOMPARE_LE(callsOf(etcd, "Authenticate") - before, clientCount);
 }
 
 QTEST_GUILESS_MAIN(TestAuthChanges)

@@ -2,6 +2,7 @@
 #include "await.h"
 #include "cli.h"
 #include "etcdcluster.h"
+#include "layout/nativelayout.h"
 #include "model/connections/keychain.h"
 #include "model/connections/profiles.h"
 #include "testmain.h"
@@ -27,6 +28,7 @@ class TestKeychain : public QObject
 private Q_SLOTS:
     void saysThatThereIsNone();
     void keepsSecrets();
+    void isReadAgainAfterARefusal();
     void saysThatItIsLocked();
     void cleanupTestCase();
 
@@ -79,6 +81,27 @@ void TestKeychain::keepsSecrets()
     QCOMPARE(await(Keychain::write(profile, Secret::Password, {})), QString()); // there is none
     QVERIFY(await(Keychain::read(profile, Secret::Password)).value().isNull());
     QCOMPARE(await(Keychain::read(profile, Secret::Passphrase)).value(), u"another"_s);
+}
+
+void TestKeychain::isReadAgainAfterARefusal()
+{
+    if (m_keychain.state() != QProcess::Running)
+        QSKIP("gnome-keyring is not installed");
+    EtcdCluster etcd({.v2 = false});
+    QVERIFY(etcd.start() && etcd.enableAuth(Api::V3, u"ops"_s, u"first"_s));
+    const QString connection =
+        etcd.connectionString(u"?heartbeat=1"_s).replace(u"://"_s, u"://ops@"_s);
+    QCOMPARE(Profiles().save({.name = u"us"_s, .connection = connection}), QString());
+    QCOMPARE(await(Keychain::write(u"us"_s, Secret::Password, u"first"_s)), QString());
+    const Held held(
+        {u"--profile"_s, u"us"_s, u"join"_s, u"web"_s, u"-h"_s, u"h"_s, u"-p"_s, u"1"_s});
+    QVERIFY(held.joined);
+
+    const QString key =
+        nativeLayout().encode({.name = u"web"_s, .hostname = u"h"_s, .port = 1})->key;
+    QCOMPARE(await(Keychain::write(u"us"_s, Secret::Password, u"second"_s)), QString());
+    QVERIFY(etcd.changePassword(Api::V3, u"ops"_s, u"second"_s) && etcd.remove(Api::V3, key));
+    QTRY_VERIFY(etcd.get(Api::V3, key));
 }
 
 void TestKeychain::saysThatItIsLocked()

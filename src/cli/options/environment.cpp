@@ -4,7 +4,7 @@
 #include "base/continuation.h"
 #include "base/plaintext.h"
 #include "base/readonlyspelling.h"
-#include "base/userfile.h"
+#include "cli/options/storedpassword.h"
 #include "http/tlsfiles.h"
 #include "model/connections/etcdctlvariables.h"
 #include "model/connections/keychain.h"
@@ -107,13 +107,12 @@ QString kept(const std::optional<QString> &profile, Credentials::Secret secret)
     return text ? *text : QString();
 }
 
-/// The first line of the file.
 Result<QString> passwordIn(const QString &path, QStringList &warnings)
 {
-    const Result<QByteArray> text = readUserFile(path, FileKind::Password);
+    const Result<QString> text = passwordInFile(path);
     if (!text)
         return wrong(u"--password-file: "_s + text.error().detail);
-    const QString password = QString::fromUtf8(text->split('\n').constFirst());
+    const QString &password = *text;
     if (password.isEmpty())
         warnings += CommandLineText::tr("The first line of %1 is empty.").arg(path);
     else if (password != password.trimmed())
@@ -123,22 +122,33 @@ Result<QString> passwordIn(const QString &path, QStringList &warnings)
     return password;
 }
 
-/// The password of the connection's user; null: there is none.
-Result<QString> findPassword(ConnectionString &connection, const ConnectionOptions &options,
-                             EtcdctlVariables &variables)
+struct Password
 {
-    if (options.passwordFile)
-        return passwordIn(*options.passwordFile, connection.warnings);
-    if (connection.credentials)
-        return connection.credentials->ask(Credentials::Secret::Password).result();
+    QString text;          ///< null: there is none
+    bool isStored = false; ///< in a file or the keychain, where it may change
+};
+
+Result<Password> findPassword(ConnectionString &connection, const ConnectionOptions &options,
+                              EtcdctlVariables &variables)
+{
+    if (options.passwordFile || connection.credentials) {
+        const Result<QString> text =
+            options.passwordFile
+                ? passwordIn(*options.passwordFile, connection.warnings)
+                : connection.credentials->ask(Credentials::Secret::Password).result();
+        return text ? Result<Password>({*text, options.passwordFile.has_value()}) : text.error();
+    }
     if (connection.user.isEmpty())
-        return QString();
+        return Password();
     const QString ofEtcdctl = variables.takePassword();
     QString password = qEnvironmentVariable("ETCD_REGISTRY_PASSWORD");
     if (password.isNull())
         password = ofEtcdctl;
-    if (password.isNull())
-        password = kept(options.profile, Credentials::Secret::Password);
+    if (password.isNull()) {
+        if (const QString saved = kept(options.profile, Credentials::Secret::Password);
+            !saved.isNull())
+            return Password{saved, true};
+    }
     if (password.isNull())
         password = typed(CommandLineText::tr("Password for %1: ").arg(connection.user));
     if (password.isNull()) {
@@ -147,7 +157,7 @@ Result<QString> findPassword(ConnectionString &connection, const ConnectionOptio
                 "No password was given for %1: set ETCD_REGISTRY_PASSWORD or use --password-file.")
                 .arg(connection.user);
     }
-    return password;
+    return Password{password};
 }
 
 /// The passphrase of the client certificate's key; null: it needs none, or none is known.
@@ -229,12 +239,17 @@ Result<ConnectionString> connectionFrom(const ConnectionOptions &options)
         return wrong(CommandLineText::tr("ETCDCTL_CERT and ETCDCTL_KEY must be set together."));
     if (const Result<void> files = checkTlsFiles(connection); !files)
         return files.error();
-    const Result<QString> password = findPassword(connection, options, variables);
+    const Result<Password> password = findPassword(connection, options, variables);
     if (!password)
         return password.error();
     const QString passphrase = findPassphrase(connection, options);
-    if (!password->isNull() || !passphrase.isNull())
-        connection.credentials = std::make_shared<KnownSecrets>(*password, passphrase);
+    if (password->isStored) {
+        connection.credentials = std::make_shared<StoredPassword>(
+            password->text, passphrase, options.passwordFile.value_or(QString()),
+            options.profile.value_or(QString()));
+    } else if (!password->text.isNull() || !passphrase.isNull()) {
+        connection.credentials = std::make_shared<KnownSecrets>(password->text, passphrase);
+    }
     if (!options.keepsSecrets)
         removeSecretsFromEnvironment();
     for (const QString &name : variables.left())
