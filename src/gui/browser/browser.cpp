@@ -74,6 +74,7 @@ Browser::Browser(Session &session, Settings &settings, const QString &connection
                          m_keyPages->leasesPage(), m_historyPage});
     m_panels->setBanner(m_instances->banner());
     connect(m_instances->banner(), &Banner::nodesRequested, this, &Browser::showNodes);
+    connect(m_instances->banner(), &Banner::signInRequested, this, &Browser::signInRequested);
     connect(m_tree, &ServiceTree::widthNeeded, m_panels, &Panels::widenTree);
     setUpTabs();
     m_tree->restore(m_view);

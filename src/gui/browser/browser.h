@@ -100,6 +100,7 @@ Q_SIGNALS:
     void selectionChanged();
     void joinRequested();
     void registriesRequested();
+    void signInRequested();
     void leaveRequested(const QList<EtcdRegistry::Instance> &instances);
     void editRequested(const EtcdRegistry::Instance &instance);
     void undoRequested(const EtcdRegistry::Edit &edit);

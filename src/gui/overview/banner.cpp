@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "gui/overview/banner.h"
 
+#include "cluster/deniedkeys.h"
 #include "gui/style/measures.h"
 #include "gui/widgets/announce.h"
 #include "gui/widgets/noticebar.h"
@@ -47,6 +48,7 @@ Banner::Banner(Session &session, QWidget *parent)
     , m_more(m_bar->addButton({}))
     , m_show(m_bar->addButton(tr("Show")))
     , m_retry(m_bar->addButton(tr("Retry no&w")))
+    , m_signIn(m_bar->addButton(tr("Sign in...")))
     , m_fallbacks(new QWidget)
 {
     m_bar->findChild<QLabel *>()->setObjectName(u"cause"_s);
@@ -61,6 +63,7 @@ Banner::Banner(Session &session, QWidget *parent)
             Q_EMIT showRequested(m_subjects);
     });
     connect(m_retry, &QPushButton::clicked, &session, &Session::refresh);
+    connect(m_signIn, &QPushButton::clicked, this, &Banner::signInRequested);
     connect(m_more, &QPushButton::clicked, this, [this] { Q_EMIT showRequested({}); });
     Measures::withoutGaps(new QVBoxLayout(this))->addWidget(m_bar);
     layout()->addWidget(m_fallbacks);
@@ -105,7 +108,9 @@ void Banner::refresh()
     m_more->setToolTip(othersText(headline));
     m_more->setVisible(headline.others() > 0);
     const bool isUnreachable = isNoneThere(m_session.nodes());
-    m_show->setVisible(!isUnreachable);
+    const bool isRefused = !isUnreachable && needsSignIn(m_session.status().error);
+    m_show->setVisible(!isUnreachable && !isRefused);
+    m_signIn->setVisible(isRefused);
     m_retry->setVisible(isUnreachable);
     m_fallbacks->setVisible(headline.text.isEmpty());
     if (std::exchange(m_isAboutCluster, headline.isAboutCluster) != headline.isAboutCluster)

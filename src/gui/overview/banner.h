@@ -31,6 +31,7 @@ Q_SIGNALS:
     void showRequested(const QList<EtcdRegistry::ServiceId> &services);  ///< empty: all problems
     void storyRequested(const QList<EtcdRegistry::ServiceId> &services); ///< of their incident
     void nodesRequested();
+    void signInRequested();
     void aboutClusterChanged();
 
 private:
@@ -41,6 +42,7 @@ private:
     QPushButton *m_more;
     QPushButton *m_show;
     QPushButton *m_retry;
+    QPushButton *m_signIn;
     QWidget *m_fallbacks;
     Scope m_scope;
     QList<ServiceId> m_subjects;

@@ -8,6 +8,7 @@
 #include "model/connections/profiles.h"
 #include "model/connections/sessionsecrets.h"
 #include "model/connections/typedsecrets.h"
+#include "model/session/session.h"
 
 namespace EtcdRegistry {
 
@@ -45,6 +46,18 @@ void SecretPrompter::prompt(Credentials::Secret secret)
             Qt::SingleShotConnection);
         return Q_EMIT postponed();
     }
+    openDialog(secret, false);
+}
+
+void SecretPrompter::signInAgain()
+{
+    m_isRefused = !m_page.connection().user.isEmpty();
+    m_toKeep.clear();
+    openDialog(Credentials::Secret::Password, true);
+}
+
+void SecretPrompter::openDialog(Credentials::Secret secret, bool isOptional)
+{
     const ConnectionString &connection = m_page.connection();
     const bool isPassword = secret == Credentials::Secret::Password;
     const QString offer = m_page.profile().name.isEmpty()
@@ -61,6 +74,8 @@ void SecretPrompter::prompt(Credentials::Secret secret)
          .warning = m_secrets->keychainProblem()},
         m_page.window());
     const auto take = [=, this](const QString &text, bool keep, const QString &typedUser) {
+        if (isOptional && text.isNull())
+            return;
         if (keep && !text.isNull())
             m_toKeep.append({secret, text});
         const QString user = text.isNull() ? m_page.connection().user : typedUser;
@@ -70,6 +85,8 @@ void SecretPrompter::prompt(Credentials::Secret secret)
             return Q_EMIT userChanged(user);
         }
         m_secrets->answer(secret, text);
+        if (isOptional)
+            m_page.session()->refresh();
     };
     connect(dialog, &SecretDialog::answered, this, take);
     connect(this, &QObject::destroyed, dialog, &QObject::deleteLater);

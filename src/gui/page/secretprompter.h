@@ -25,7 +25,9 @@ public:
     /// The cluster has refused the password. Returns whether another attempt prompts again.
     bool refusePassword();
     void prompt(Credentials::Secret secret); ///< a password prompt asks for the user too
-    void accept();                           ///< the cluster has accepted the secrets
+    /// Prompts while the session is open. It goes on as it was if the user cancels.
+    void signInAgain();
+    void accept(); ///< the cluster has accepted the secrets
 
 Q_SIGNALS:
     void keychainFailed(const QString &message);
@@ -35,6 +37,8 @@ Q_SIGNALS:
     void postponed(); ///< a prompt waits for the page's tab to be selected
 
 private:
+    void openDialog(Credentials::Secret secret, bool isOptional);
+
     SessionPage &m_page;
     std::shared_ptr<SessionSecrets> m_secrets;
     QList<std::pair<Credentials::Secret, QString>> m_toKeep;

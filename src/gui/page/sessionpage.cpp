@@ -152,20 +152,21 @@ void SessionPage::open(const ConnectionString &connection, const Profile &profil
     ConnectionString complete = connection;
     if (complete.layout == "all"_L1) // as on the command line; here it is the default
         complete.layout = ConnectionString().layout;
-    if (!complete.credentials || !complete.certFile.isEmpty()
-        || dynamic_cast<SessionSecrets *>(complete.credentials.get())) {
-        m_secrets = new SecretPrompter(*this, complete.credentials.get());
-        connect(m_secrets, &SecretPrompter::keychainFailed, this,
-                [this](const QString &message) { m_notice->show(message, {}, {}); });
-        connect(m_secrets, &SecretPrompter::userChanged, this, [this](const QString &user) {
-            m_connection.user = user;
-            user.isEmpty() ? Q_EMIT failed(
-                tr("%1 requires a user name and password. Connect again to sign in.").arg(name()))
-                           : startSession(m_connection);
-        });
-        connect(m_secrets, &SecretPrompter::postponed, this, &SessionPage::signInNeeded);
-        complete.credentials = m_secrets->credentials();
-    }
+    m_promptsOnOpen = !complete.credentials || !complete.certFile.isEmpty()
+                      || dynamic_cast<SessionSecrets *>(complete.credentials.get());
+    m_secrets = new SecretPrompter(*this, complete.credentials.get());
+    connect(m_secrets, &SecretPrompter::keychainFailed, this,
+            [this](const QString &message) { m_notice->show(message, {}, {}); });
+    connect(m_secrets, &SecretPrompter::userChanged, this, [this](const QString &user) {
+        if (user.isEmpty())
+            return Q_EMIT failed(
+                tr("%1 requires a user name and password. Connect again to sign in.").arg(name()));
+        m_connection.user = user;
+        m_state = State::Opening;
+        startSession(m_connection);
+    });
+    connect(m_secrets, &SecretPrompter::postponed, this, &SessionPage::signInNeeded);
+    complete.credentials = m_secrets->credentials();
     openAs(complete);
 }
 
@@ -251,11 +252,14 @@ void SessionPage::applySettings()
 
 void SessionPage::follow()
 {
+    if (m_state == State::Open && m_secrets && m_session->registries().isCurrent()
+        && !m_session->registries().isLoginRefused())
+        m_secrets->accept(); // after signing in again
     if (m_state != State::Opening)
         return showLoading();
     const bool connecting = m_session->freshness() == Session::Freshness::Connecting;
     if (const std::optional<Error> &error = m_session->status().error;
-        connecting && error && m_secrets) {
+        connecting && error && m_promptsOnOpen) {
         if (error->code == Error::Code::LoginRefused && !error->isTokenRejected()
             && m_secrets->refusePassword())
             return startSession(m_connection);
@@ -394,6 +398,10 @@ void SessionPage::makeBrowser()
     const auto *notices = new ClusterNotices(*m_session, m_trouble, m_browser);
     connect(notices, &ClusterNotices::nodesRequested, m_browser, &Browser::showNodes);
     connect(notices, &ClusterNotices::journalRequested, m_browser, &Browser::showJournal);
+    if (m_secrets) {
+        connect(notices, &ClusterNotices::signInRequested, m_secrets, &SecretPrompter::signInAgain);
+        connect(m_browser, &Browser::signInRequested, m_secrets, &SecretPrompter::signInAgain);
+    }
     m_browser->setClusterName([this] { return m_title; });
     connect(m_browser, &Browser::done, this, &SessionPage::done);
     connect(m_browser, &Browser::joinRequested, this, &SessionPage::joinRequested);

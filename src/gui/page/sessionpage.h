@@ -207,7 +207,8 @@ private:
     QString m_title;
     Profile m_profile;
     ConnectionString m_connection;
-    SecretPrompter *m_secrets = nullptr; ///< null: the connection has its own
+    SecretPrompter *m_secrets = nullptr; ///< null in a demo
+    bool m_promptsOnOpen = false; ///< else a wrong password in the connection string is an error
     std::unique_ptr<DemoSession> m_demo;
     std::unique_ptr<Session> m_session;
     std::unique_ptr<ClusterGuard> m_clusterGuard; ///< null: a demo, or no browser yet

@@ -2,6 +2,7 @@
 #include "model/facts/statustext.h"
 
 #include "base/plaintext.h"
+#include "cluster/deniedkeys.h"
 #include "cluster/nodetexts.h"
 #include "model/base/durationtext.h"
 #include "model/base/timetext.h"
@@ -241,6 +242,10 @@ ClusterTrouble troubleOf(const LiveStatus &status, const QList<Node> &nodes,
     const QString text = troubleText(status, nodes, usesBothApis);
     if (lacksQuorum(status, nodes) || isNoneThere(nodes))
         return {CutOff, text};
+    if (status.isSilent(now) && needsSignIn(status.error))
+        return {CutOff, StatusTexts::tr(
+                            "The cluster refuses access until you sign in. Showing data from %1.")
+                            .arg(recentTimeText(status.heardAt))};
     if (status.isSilent(now)) // statusText() has the error
         return {CutOff,
                 StatusTexts::tr("The services cannot be read at present. Showing data from %1.")
