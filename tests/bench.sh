@@ -18,6 +18,8 @@
 #                  one login, 20 sockets, 20 threads, 1 % of a core when idle, and 1,000 current in 12
 #                  times the time of 100. BASELINE_PROBE may name tests/bench/resolverprobe.cpp built
 #                  with another commit, to compare the requests of one resolver
+#   resolvers-npm  5, 6 and 100 resolvers and the window's model beside 1,000 npm registrations: each
+#                  change after a burst of heartbeats in 3 s, and six with 1.5 times the bytes of five
 #   list-100k      100,000 instances, v2 and v3: until all are in the window's model, against a raw
 #                  read of the same bytes, by HTTP or gRPC
 #   list-1m        1,000,000 instances against `etcdctl get --prefix`, with the server's CPU time
@@ -105,7 +107,7 @@ cd "$(dirname "$0")/.."
 names=("$@")
 [ $# -gt 0 ] || names=(
     list list-100k list-kratos watch-burst watch-behind beats-10k idle start filter-100k expand-100k
-    compare-20k undrain-1k recorder-20k lookup-miss scripts resolver resolvers-1k
+    compare-20k undrain-1k recorder-20k lookup-miss scripts resolver resolvers-1k resolvers-npm
     select-100k palette-100k places-100k hold-10k-v3 hold-5k-v2 failover-list failover-write leases-10k
     status-follower first-verdict compacted-verdict distant-verdict kratos-verdict no-quorum doctor-hung
     ten-clusters overview-5k idle-guest keys-1m history-1m history-start history-backfill list-1m
@@ -117,7 +119,7 @@ build() { cmake --build --preset ci --target "$@" >/dev/null; }
 
 installer/setup.sh --tests
 . installer/environment.sh
-if [[ " ${names[*]} " == *" hold-5k-v2 "* && ! -d tests/interop/node_modules ]]; then
+if [[ " ${names[*]} " =~ " "(hold-5k-v2|resolvers-npm)" " && ! -d tests/interop/node_modules ]]; then
     npm ci --prefix tests/interop --no-audit --no-fund >/dev/null
 fi
 cmake --preset ci >/dev/null
@@ -187,6 +189,10 @@ for name in "${names[@]}"; do
     resolvers-1k)
         build bench_gateway
         build/ci/bin/bench_gateway
+        ;;
+    resolvers-npm)
+        build bench_bursts
+        build/ci/bin/bench_bursts
         ;;
     recorder-20k)
         build bench_recorder

@@ -41,6 +41,9 @@ add_dependencies(bench_resolver etcd-registry)
 
 add_executable(resolverprobe resolverprobe.cpp)
 target_link_libraries(resolverprobe PRIVATE EtcdRegistry::Client)
+add_executable(bench_bursts bench_bursts.cpp)
+target_link_libraries(bench_bursts PRIVATE measure testsupport EtcdRegistry::Model)
+
 add_executable(bench_gateway bench_gateway.cpp)
 target_link_libraries(bench_gateway PRIVATE measure testsupport)
 add_dependencies(bench_gateway resolverprobe)

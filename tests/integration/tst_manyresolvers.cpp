@@ -273,6 +273,71 @@ private Q_SLOTS:
         QVERIFY(crowd.waitForKeys({u"services/web/1"_s, u"services/web/2"_s}));
     }
 
+    void haveNarrowWatchesOnEveryWire_data() { addWireRows(); }
+    void haveNarrowWatchesOnEveryWire()
+    {
+        QFETCH(Api, api);
+        QFETCH(QString, options);
+        constexpr int limit = 32;
+        EtcdCluster etcd;
+        QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+        const QByteArray watchers =
+            api == Api::V2 ? "etcd_debugging_store_watchers" : "etcd_debugging_mvcc_watcher_total";
+        const QString connection = etcd.connectionString(options);
+        const Gateway gateway(connection, limit);
+        QTRY_COMPARE(gateway.currentCount(), limit);
+        QTRY_COMPARE(metricOf(etcd, watchers), limit);
+        const Resolver another(connection, "web");
+        QTRY_COMPARE(metricOf(etcd, watchers), 1);
+    }
+
+    void replaceAWatchThatEtcdMayHaveDropped_data()
+    {
+        QTest::addColumn<int>("count");
+        QTest::newRow("v2, a narrow watch") << 1;
+        QTest::newRow("v2, a shared watch") << serviceCount;
+    }
+    /// etcd does not say that it has dropped a watcher after a burst, even one of mere heartbeats.
+    void replaceAWatchThatEtcdMayHaveDropped()
+    {
+        QFETCH(int, count);
+        EtcdCluster etcd;
+        QVERIFY2(etcd.start() && put(etcd, Api::V2, nameOf(0)), qPrintable(etcd.error()));
+        RecordingRelay relay;
+        relay.setTarget(etcd.endpoints().constFirst().port());
+        const Gateway gateway(relay.url().toString() + "?timeout=30000&deadline=30000"_L1, count);
+        QTRY_COMPARE(gateway.currentCount(), count);
+        const auto watches = [&relay] { return relay.sent().count("wait=true"); };
+        QTRY_COMPARE(watches(), 1);
+
+        QNetworkAccessManager network;
+        network.setProxy(QNetworkProxy::NoProxy);
+        QNetworkRequest heartbeat(
+            etcd.endpoints().constFirst().resolved(QUrl(u"/v2/keys/services/svc0/1"_s)));
+        heartbeat.setHeader(QNetworkRequest::ContentTypeHeader,
+                            u"application/x-www-form-urlencoded"_s);
+        for (int sent = 0; sent < 300; ++sent)
+            network.put(heartbeat, R"(value={"name":"svc0","url":"a:1"})"_ba);
+        QTRY_VERIFY(watches() > 1);
+        QVERIFY(put(etcd, Api::V2, nameOf(0), 2));
+        QTRY_COMPARE(gateway.resolvers[0].instances().size(), 2);
+    }
+
+    void logAnOutageOnce()
+    {
+        EtcdCluster etcd({.v2 = false});
+        QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+        const Gateway gateway(etcd.connectionString());
+        QTest::failOnWarning(QRegularExpression(u"may be out of date"_s));
+        for (int outage = 0; outage < 2; ++outage) {
+            QTRY_COMPARE(gateway.currentCount(), serviceCount);
+            QTest::ignoreMessage(QtWarningMsg, QRegularExpression(u"may be out of date"_s));
+            QVERIFY(etcd.kill(0));
+            QTRY_COMPARE(gateway.currentCount(), 0);
+            QVERIFY(etcd.restart(0));
+        }
+    }
+
     void runInSeveralThreads()
     {
         EtcdCluster etcd({.v2 = false});

@@ -12,6 +12,11 @@ constexpr auto recentListing = 5s;
 constexpr auto toBeRefused = 1s; ///< a watch that is open for longer works
 /// The events that a watch has missed come without a pause: after this one all have come.
 constexpr auto caughtUpAfter = 250ms;
+/// etcd drops a v2 watcher that has so many undelivered events. It still sends those, so the last
+/// that a dropped stream delivers is a burst of this size.
+constexpr size_t maxV2Backlog = 100;
+constexpr auto maxBurstTime = 3s;
+constexpr auto silenceAfterBurst = 500ms;
 
 Follower::Follower(Connection &connection, KeyScope &scope, const LiveTable &table)
     : m_connection(connection)
@@ -23,6 +28,8 @@ Follower::Follower(Connection &connection, KeyScope &scope, const LiveTable &tab
         if (m_awaitsSpare)
             follow();
     });
+    m_silenceTimer.setSingleShot(true);
+    connect(&m_silenceTimer, &QTimer::timeout, this, &Follower::mayBeDropped);
     m_unopenedTimer.setSingleShot(true);
     connect(&m_unopenedTimer, &QTimer::timeout, this, [this] {
         end({.code = Error::Code::Timeout,
@@ -113,7 +120,8 @@ void Follower::watchOn(const QUrl &node)
         if (isCatchingUp() && !news.isEmpty() && news.last().entry.modRevision < m_openedAtRevision)
             m_caughtUpTimer.start(caughtUpAfter);
         Q_EMIT events(news, revision);
-        count(news.size());
+        if (isV2() && m_isOpen)
+            noteV2Events(news.size());
     });
     connect(m_watch.get(), &Watch::ended, this, &Follower::ended);
 }
@@ -124,14 +132,18 @@ void Follower::followLater()
     m_laterTimer.lengthen();
 }
 
-void Follower::count(qsizetype news)
+void Follower::noteV2Events(qsizetype count)
 {
-    if (since(m_secondBegan) > 1s) {
-        m_secondBegan = Clock::now();
-        m_inSecond = 0;
-    }
-    m_inSecond += news;
-    if (m_inSecond > eventsTooMany && isV2())
+    m_arrivals.insert(m_arrivals.end(), std::min(size_t(count), maxV2Backlog), m_received);
+    while (m_arrivals.size() > maxV2Backlog)
+        m_arrivals.pop_front();
+    const auto hasReceived = [this](size_t events, Clock::duration within) {
+        return m_arrivals.size() >= events
+               && m_received - m_arrivals[m_arrivals.size() - events] <= within;
+    };
+    hasReceived(maxV2Backlog, maxBurstTime) ? m_silenceTimer.start(silenceAfterBurst)
+                                            : m_silenceTimer.stop();
+    if (hasReceived(maxV2Backlog / 2 + 1, 1s))
         Q_EMIT flooded();
 }
 
@@ -164,6 +176,8 @@ void Follower::release()
     m_isOpen = false;
     m_unopenedTimer.stop();
     m_caughtUpTimer.stop();
+    m_silenceTimer.stop();
+    m_arrivals.clear();
     if (m_watch) {
         m_watch->disconnect(this); // the watch may be what called us
         m_watch->setParent(this);  // it must not outlive the connection

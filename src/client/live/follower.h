@@ -7,6 +7,7 @@
 #include "live/backofftimer.h"
 #include "live/livetable.h"
 
+#include <deque>
 #include <memory>
 
 namespace EtcdRegistry {
@@ -18,10 +19,6 @@ class Follower : public QObject
     Q_OBJECT
 public:
     using Clock = Instance::Clock;
-
-    /// etcd ends a v2 stream that has 100 undelivered events: half as many in a second make it
-    /// likely.
-    static constexpr int eventsTooMany = 50;
 
     /// Why no watch can go on.
     enum class Obstacle {
@@ -63,6 +60,8 @@ Q_SIGNALS:
     void caughtUp(); ///< see isCatchingUp()
     /// v2: so many events come that etcd is likely to end the stream, without saying why.
     void flooded();
+    /// v2: the stream has gone silent after a burst, so etcd may have ended it.
+    void mayBeDropped();
     void closed(); ///< there is no watch any more, whoever ended it
     void interrupted(const EtcdRegistry::Error &error); ///< the watch has ended, not by drop()
     void stuck(EtcdRegistry::Follower::Obstacle obstacle, const EtcdRegistry::Error &error);
@@ -72,7 +71,7 @@ private:
     QList<QUrl> untried() const;
     void checkBacklog(const QUrl &node);
     void watchOn(const QUrl &node);
-    void count(qsizetype news);
+    void noteV2Events(qsizetype count);
     void ended(const WatchEnd &end);
     void outdated(const Error &error);
     void awaitSpareOrGiveUp();
@@ -109,8 +108,8 @@ private:
     BackOffTimer m_laterTimer{std::chrono::seconds(30), std::chrono::minutes(10)};
     QTimer m_unopenedTimer;
     QTimer m_caughtUpTimer;
-    Clock::time_point m_secondBegan; ///< start of the second in which `m_inSecond` events came
-    qsizetype m_inSecond = 0;
+    std::deque<Clock::time_point> m_arrivals; ///< v2: of the latest events
+    QTimer m_silenceTimer;
 };
 
 } // namespace EtcdRegistry

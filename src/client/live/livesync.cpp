@@ -49,6 +49,12 @@ LiveSync::LiveSync(const ConnectionString &connection, Connection &first, PulseS
         if (!m_isQuiet)
             followByListings();
     });
+    connect(&m_follower, &Follower::mayBeDropped, this, &LiveSync::replaceDroppedWatch);
+    m_replacementTimer.setSingleShot(true);
+    connect(&m_replacementTimer, &QTimer::timeout, this, [this] {
+        m_report.cutOff(
+            failure(Error::Code::Timeout, tr("the listing after a burst of events is overdue")));
+    });
     connect(&m_follower, &Follower::interrupted, this, &LiveSync::watchEnded);
     connect(&m_follower, &Follower::stuck, this, &LiveSync::goOnWithoutWatch);
     connect(&m_pulse, &Pulse::alive, this, &LiveSync::alive);
@@ -167,6 +173,7 @@ void LiveSync::live()
 void LiveSync::cutOff(const Error &error)
 {
     m_wasSilent = false;
+    m_replacementTimer.stop();
     m_follower.drop();
     m_early.clear();
     const ConnectionString &text = m_connection.text();
@@ -234,6 +241,8 @@ void LiveSync::listed(const Result<Listing> &listing, milliseconds sinceLast)
     if (m_lister.isWantedAgain())
         return m_lister.list();
     m_isListingNecessary = m_hasGap = false;
+    if (m_follower.isOpen() || byListings())
+        m_replacementTimer.stop();
     m_listingApplied = Clock::now();
     if (!m_follower.isFollowing())
         m_follower.setListed(m_lister.began());
@@ -357,24 +366,20 @@ void LiveSync::apply(const QList<Event> &events, qint64 revision)
     m_report.countNews(changes);
     tell(changes);
     observe(Observation::Source::Events, changes, wasCurrent);
-    if (m_isQuiet && isV2())
-        noteBurst(newsIn(changes));
     if (m_table.size() > Listing::mostEntries)
         return cutOff(Listing{.endpoint = m_report.status().endpoint}.tooMuch());
     if (m_table.removed() > Listing::mostEntries)
         m_lister.list(); // after which removed keys need not be remembered
 }
 
-/// etcd may have ended the v2 stream silently after a burst. One of mere heartbeats is left to
-/// check(), because clients that started together cause one every few seconds.
-void LiveSync::noteBurst(int news)
+/// A new v2 stream is followed by a listing. If that takes long, the table no longer counts as
+/// current.
+void LiveSync::replaceDroppedWatch()
 {
-    if (news == 0 || std::exchange(m_recentNews, m_recentNews + news) > 0)
-        return;
-    QTimer::singleShot(1s, this, [this] {
-        if (std::exchange(m_recentNews, 0) > Follower::eventsTooMany)
-            restartWatch();
-    });
+    constexpr auto maxReplacementTime = 2s;
+    if (m_report.isLive() && !m_replacementTimer.isActive())
+        m_replacementTimer.start(maxReplacementTime);
+    restartWatch();
 }
 
 void LiveSync::restartWatch()

@@ -50,8 +50,6 @@ public:
         return m_report.hasBegun() && !m_report.isStale()
                && m_pulse.leader() != Pulse::Leader::Missing;
     }
-    /// Whether the watch is open over HTTP/1.1, and so has a socket to itself.
-    bool occupiesSocket() const { return m_follower.isOpen() && !m_follower.detectsSilence(); }
     LiveTable &table() { return m_table; }
     const LiveReport &report() const { return m_report; }
     KeyScope &scope() { return m_scope; }
@@ -93,7 +91,7 @@ private:
     void watchOpened(qint64 revision);
     void apply(const QList<Event> &events, qint64 revision);
     void watchEnded(const Error &error);
-    void noteBurst(int news);
+    void replaceDroppedWatch();
     void restartWatch();
     void setEndpoint(const QString &endpoint);
 
@@ -125,7 +123,6 @@ private:
     QString m_fallbackService;
     std::function<std::chrono::milliseconds()> m_denialPause;
     bool m_isQuiet = false; ///< see followQuietly()
-    int m_recentNews = 0;   ///< v2, if it is quiet: within the current second
     qint64 m_observed = 0;
     qint64 m_latestEvent = 0;
     /// Whether the cluster was out of sight since the last listing. It may have been restored from
@@ -137,6 +134,7 @@ private:
     bool m_wasSilent = false; ///< whether nodes opened no watch in time before the last listing
     QList<std::pair<QList<Event>, qint64>> m_early; ///< v2: events before the first listing
     Clock::time_point m_busy;                       ///< v2: when listings last showed many changes
+    QTimer m_replacementTimer;
     BackOffTimer m_retryTimer{std::chrono::milliseconds(250), std::chrono::seconds(5)};
 };
 
