@@ -44,6 +44,7 @@ etcd_registry_tests(integration
         localetcd
         members
         misconfigured
+        newaddresses
         nodechanges
         npmlife
         npmreadme

@@ -90,7 +90,7 @@ static QFuture<Result<QList<QUrl>>> askPeers(Transport &transport, const QUrl &d
                   .detail = QCoreApplication::translate(
                       "Discovery", "none of the discovered members responded")}));
     }
-    return transport.ask(peers.takeFirst(), {.path = "/members"})
+    return transport.ask(peers.takeFirst(), {.path = "/members", .withLogin = false})
            | then(&transport,
                   [&transport, discovery, peers, deadline](const Result<HttpReply> &reply) {
                       const QList<QUrl> clients =
@@ -147,7 +147,7 @@ static QFuture<Result<QList<QUrl>>> askDns(Transport &transport, const QString &
 static QFuture<Result<QList<QUrl>>> askDiscoveryService(Transport &transport, const QUrl &discovery,
                                                         QDeadlineTimer deadline)
 {
-    return transport.ask(discovery, {.path = pathOf(discovery)})
+    return transport.ask(discovery, {.path = pathOf(discovery), .withLogin = false})
            | then(&transport, [&transport, discovery, deadline](const Result<HttpReply> &reply) {
                  if (!reply)
                      return ready(Result<QList<QUrl>>(reply.error()));

@@ -44,7 +44,8 @@ QFuture<Result<void>> choosePorts(Transport &transport, const ConnectionString &
     QList<QFuture<Result<int>>> tries;
     for (const QUrl &host : std::as_const(hosts))
         tries += openPortOf(transport, host);
-    const auto use = [hosts, &transport](const QList<Result<int>> &ports) -> Result<void> {
+    const auto use = [hosts, connection,
+                      &transport](const QList<Result<int>> &ports) -> Result<void> {
         const auto open = std::ranges::find_if(ports, [](const auto &port) { return bool(port); });
         if (open == ports.end()) {
             Failures failures;
@@ -52,9 +53,14 @@ QFuture<Result<void>> choosePorts(Transport &transport, const ConnectionString &
                 failures.add(port.error());
             return failures.summary({}, {});
         }
-        for (qsizetype i = 0; i < hosts.size(); ++i)
-            transport.pool().replaceSeed(hosts[i],
-                                         withPort(hosts[i], *(ports[i] ? ports[i] : *open)));
+        for (qsizetype i = 0; i < hosts.size(); ++i) {
+            const QUrl chosen = withPort(hosts[i], *(ports[i] ? ports[i] : *open));
+            for (const QUrl &former :
+                 {hosts[i], withPort(hosts[i], ConnectionString::standardPort)}) {
+                if (former == hosts[i] || !connection.endpoints.contains(former))
+                    transport.pool().replaceSeed(former, chosen);
+            }
+        }
         return {};
     };
     return whenAll(tries, &transport) | then(&transport, use);

@@ -37,6 +37,35 @@ SharedConnection::SharedConnection(const ConnectionString &text)
     leaderCheck.header = "Grpc-Metadata-hasleader: true";
     leaderCheck.withLogin = false;
     m_transport.setLeaderCheck(leaderCheck);
+    m_addressTimer.setSingleShot(true);
+    connect(&m_addressTimer, &QTimer::timeout, this, &SharedConnection::findAddressesAgain);
+    connect(&m_transport, &Transport::spareRequested, this, [this] {
+        const bool mayChange = !m_text.discovery.isEmpty() || !m_text.portlessHosts.isEmpty();
+        if (mayChange && (m_v2 || m_v3) && !m_addressTimer.isActive())
+            m_addressTimer.start(std::chrono::seconds(10));
+    });
+}
+
+/// No node has worked for a while, and a new client might find others.
+void SharedConnection::findAddressesAgain()
+{
+    EndpointPool &pool = m_transport.pool();
+    if (pool.hasWorkingNode())
+        return;
+    if (m_text.discovery.isEmpty()) {
+        EtcdRegistry::choosePorts(m_transport, m_text);
+        return;
+    }
+    discover(m_transport, m_text) | then(this, [&pool](const Result<QList<QUrl>> &nodes) {
+        if (!nodes)
+            return;
+        const QList<QUrl> known = pool.order();
+        pool.setMembers(*nodes);
+        for (const QUrl &node : *nodes) {
+            if (!known.contains(node)) // so that another cluster ID counts as a rebuild
+                pool.belongs(node, pool.clusterId());
+        }
+    });
 }
 
 SharedConnection::~SharedConnection()
@@ -125,6 +154,7 @@ QFuture<Result<HttpReply>> SharedConnection::askVersion()
 
 void SharedConnection::close()
 {
+    m_addressTimer.stop();
     m_transport.cancelAll();
     m_clusterWaiters.cancelAll();
     m_waiters.clear();
@@ -172,8 +202,7 @@ QFuture<Result<void>> SharedConnection::unlock()
              });
 }
 
-/// Asks the discovery service for nodes, if the connection string names one, and sets the login
-/// only then: the service must not get it.
+/// Asks the discovery service for nodes, if the connection string names one, and sets the login.
 QFuture<Result<void>> SharedConnection::findNodes()
 {
     if (!m_transport.pool().order().isEmpty())

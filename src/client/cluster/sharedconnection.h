@@ -9,6 +9,7 @@
 #include "http/transport.h"
 
 #include <QDeadlineTimer>
+#include <QTimer>
 
 #include <map>
 #include <memory>
@@ -59,6 +60,7 @@ private:
     QFuture<Result<Cluster>> openFirst(std::optional<Api> api);
     QFuture<Result<void>> unlock();
     QFuture<Result<void>> findNodes();
+    void findAddressesAgain();
     QFuture<Result<void>> logIn();
     QFuture<Result<HttpReply>> askVersion();
     QFuture<Result<void>> chooseCluster(); ///< that of the first host, if there are several
@@ -83,6 +85,7 @@ private:
     QByteArray m_gatewayPath = "/v3";
     QString m_version;
     bool m_hasPorts;
+    QTimer m_addressTimer;
     Api m_automaticApi = Api::V2; ///< see open()
     std::optional<BootClock::time_point> m_v2OffSince;
     std::optional<bool> m_isBehindGrpcProxy;

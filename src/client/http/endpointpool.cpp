@@ -194,14 +194,15 @@ void EndpointPool::setMembers(const QList<QUrl> &members)
             m_members.append(endpoint);
         m_nodes.insert(endpoint, m_nodes.value(endpoint));
     }
-    m_nodes.removeIf([this](QHash<QUrl, Node>::iterator node) {
-        return !m_members.contains(node.key()) && !m_seeds.contains(node.key());
-    });
+    if (m_members.contains(m_spare))
+        m_spare.clear();
+    m_nodes.removeIf(
+        [known = all()](QHash<QUrl, Node>::iterator node) { return !known.contains(node.key()); });
 }
 
 void EndpointPool::setSpare(const QUrl &spare)
 {
-    if (spare == m_spare)
+    if (spare == m_spare || namedHosts().contains(spare))
         return;
     m_nodes.remove(std::exchange(m_spare, spare));
     if (spare.isEmpty())
@@ -228,7 +229,10 @@ void EndpointPool::replaceSeed(const QUrl &former, const QUrl &seed)
     if (index < 0 || former == seed)
         return;
     m_seeds.removeAt(index);
-    m_nodes.remove(former);
+    if (!m_members.contains(former))
+        m_nodes.remove(former);
+    if (seed == m_spare)
+        m_spare.clear();
     if (!m_seeds.contains(seed))
         m_seeds.insert(index, seed);
     m_nodes.insert(seed, m_nodes.value(seed));
