@@ -36,7 +36,7 @@ foreach(class authchanges authenticatednodes clifailures clifindings cliinput co
         crowdedpast elections legibility
         demobuttons demoeffects demonodes demooutages drains everywindow goodguest healthinvariants
         holdingfaults hostile hostilemodels hostilewindow incident invariants livecluster liveproof
-        loading names nodechanges npmlife npmreadme paging quiet referencewindow replay rotation
+        loading names newaddresses nodechanges npmlife npmreadme paging quiet referencewindow replay rotation
         sharedstore siblings simulation stress teamfaults valuerules verdict windowguards wrongnodes)
     set(long_tst_${class} WHOLE)
 endforeach()
@@ -89,6 +89,8 @@ set(long_tst_ownership FIRST joinAndMoveLeaveItAlone yieldsToTheCommand)
 set(long_tst_ownregistrations FIRST actsOnTheRegistrationThatWasClicked offersThePreviousOnes
     joinStartsFromTheLastRegistration)
 set(long_tst_program FIRST takesAPicture endsBySignal)
+set(long_tst_recovery FIRST "agreesWithFreshClients:restore, gateway"
+    "agreesWithFreshClients:v2 off and on, gateway")
 set(long_tst_restore FIRST leavesARunningOwner:gateway yieldsToAReturningOwner
     writeOnlyRefreshesItsKeys exportsAPastRevision)
 set(long_tst_rollback FIRST inKeys:0 inKeys:1 inInspect:0 restoreReplacesOnlyWhatItShowed
@@ -98,8 +100,10 @@ set(long_tst_selection FIRST joinsMovesLeavesAndUndoes deletesNothingWhileItAsks
 set(long_tst_resolver FIRST followsNpmClients followsWeightsAndDrains agreesWithLookup
     takesNoNamespaceForAService "keepsItsListInAnOutage:api=v3, dead" usesOneWatchAndNoLeaseQuery
     reportsBadInput)
-set(long_tst_manyresolvers FIRST shareOneConnection startWithAMissingPermission neverBorrowALogin:gateway)
-set(long_tst_upgrade FIRST "movesRunningClients:v2, the first member" isNotAnOutageBehindAProxy)
+set(long_tst_manyresolvers FIRST shareOneConnection startWithAMissingPermission neverBorrowALogin:gateway
+    replaceAWatchThatEtcdMayHaveDropped)
+set(long_tst_upgrade FIRST "movesRunningClients:v2, the first member" isNotAnOutageBehindAProxy
+    bringsNoDeadInstanceBack)
 set(long_tst_spares FIRST surviveTheOnlyHost excludeATwinCluster:v2 areNotContactedWithoutNeed
     neverBypassAGrpcProxy:spares areFoundAfterTheMembersWereNotServed)
 set(long_tst_sparewindow FIRST staysLive:v3)
@@ -132,6 +136,7 @@ set(test_slots
     tst_inspect=2 tst_wall=2 tst_connections=2 tst_manyrows=2
     tst_installed=4 # compilers
     tst_savedlayouts=3 # status gives up on the past after 30 s
+    tst_recovery=4 tst_recovery_long=4
     tst_team=3 tst_manyresolvers_long=4 tst_upgrade_long=3 # in v2, etcd hashes the password for every request
     tst_doctor=2 tst_releasedcommands=2 tst_releasedstores=2 # one command after another
     tst_demobuttons=4 # three nodes with an election timeout of 0.5 s
@@ -141,7 +146,7 @@ set(serial_tests tst_goodguest tst_holding_long)
 
 # Approximate seconds beside the other tests on two cores, from 30. ctest starts the longest first.
 set(test_seconds
-    tst_apply_long=50 tst_authchanges=50 tst_browser=50 tst_carriers_long=40 tst_cli=110
+    tst_apply_long=50 tst_authchanges=110 tst_browser=50 tst_carriers_long=40 tst_cli=110
     tst_cliconnection=40 tst_clidiff=70 tst_cliedit=60 tst_cliedit_long=60 tst_clifailures=70
     tst_clifindings=80 tst_cliinput=70 tst_clilanguage=40 tst_clilanguage_long=40 tst_cliscripts=100
     tst_cliscripts_long=40 tst_clistatus_long=80 tst_comparewindow_long=40 tst_confirmations=110
@@ -170,4 +175,5 @@ set(test_seconds
     tst_wrongnodes=90 tst_legibility=150 tst_crowdedpast=100 tst_elections=110 tst_historynoise_long=200
     tst_incidents_long=90 tst_team=90 tst_teamfaults=260 tst_sharedstories_long=90
     tst_allowedfields=40 tst_passwords=30 tst_passwords_long=90 tst_otherskeys_long=120
-    tst_sharedhistory_long=70 tst_manyresolvers_long=90 tst_upgrade_long=70)
+    tst_sharedhistory_long=70 tst_manyresolvers_long=90 tst_upgrade_long=150
+    tst_recovery=80 tst_recovery_long=1100 tst_newaddresses=40)

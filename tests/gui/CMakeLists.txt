@@ -80,6 +80,7 @@ etcd_registry_tests(gui
         heartbeatwindow
         hosts
         legibility
+        recovery
 )
 
 etcd_registry_label(debian start)
