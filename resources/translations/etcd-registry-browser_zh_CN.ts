@@ -109,6 +109,10 @@
         <source>it offers no basic authentication</source>
         <translation>它不提供基本认证</translation>
     </message>
+    <message>
+        <source>Deleting a prefix safely needs etcd 3.3 or later. Delete its keys one by one.</source>
+        <translation>安全删除前缀需要 etcd 3.3 或更高版本。请逐个删除其中的键。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::AboutBox</name>
@@ -454,6 +458,10 @@
     <message>
         <source>Retry no&amp;w</source>
         <translation>立即重试(&amp;W)</translation>
+    </message>
+    <message>
+        <source>Sign in...</source>
+        <translation>登录...</translation>
     </message>
 </context>
 <context>
@@ -1864,10 +1872,6 @@
 <context>
     <name>EtcdRegistry::ClusterNotices</name>
     <message>
-        <source>The cluster was rebuilt: its nodes report a new cluster ID. Your instances are re-registered automatically.</source>
-        <translation>集群已被重建：其节点报告了新的集群 ID。你的实例会自动重新注册。</translation>
-    </message>
-    <message>
         <source>Show the &amp;journal</source>
         <translation>显示事件日志(&amp;J)</translation>
     </message>
@@ -1902,6 +1906,14 @@
     <message>
         <source>Another client has registered %1 at the same address, so this app no longer keeps it alive.</source>
         <translation>另一个客户端已在同一地址注册了 %1，因此本应用不再为其保活。</translation>
+    </message>
+    <message>
+        <source>The cluster was rebuilt or restored. Your instances are re-registered automatically, but other services may need a restart.</source>
+        <translation>集群已被重建或从备份恢复。你的实例会自动重新注册，但其他服务可能需要重启。</translation>
+    </message>
+    <message>
+        <source>Sign in...</source>
+        <translation>登录...</translation>
     </message>
 </context>
 <context>
@@ -2802,16 +2814,6 @@ JSON 字段：layout、namespace、name、differences、a、b、fields 和 insta
         <translation>重放 etcd 仍保留的所有事件。这可能阻塞其写入数秒。history 会先输出估算结果，并在终端上请求确认。watch 会重放中断期间错过的事件。</translation>
     </message>
     <message>
-        <source>Covers all detected registries, unless a layout or a namespace is given. A service is down if no instance is in traffic. It is degraded if it has lost instances, is restarting, has late or broken instances, or has fewer than expected. It is unknown if some leases could not be checked.
-It finds earlier losses in the stored history and in etcd&apos;s past revisions, and stores nothing without --record. What they have in common, such as a host, is printed on stderr.
-The exit status is 0 if all services are healthy. It is 1 if a service is not healthy, none is found or the search for registries was incomplete, and 3 if the cluster can&apos;t be read.
-JSON fields: layout, namespace, name, state, instances, late (including expiring), unchecked, broken, drained, versions (a count per version), root, expected, reasons (an array) and confirmed (false if nothing shows that a change is a failure).</source>
-        <translation>除非指定了布局或命名空间，否则涵盖所有检测到的注册中心。没有实例接收流量的服务为 down。丢失实例、反复重启、有心跳延迟或损坏的实例，或实例少于预期的服务为 degraded。部分租约无法检查时为 unknown。
-此命令从已保存的历史和 etcd 的历史修订版本中查找此前丢失的实例，不加 --record 时不保存任何内容。它们的共同点（例如主机）输出到 stderr。
-所有服务都健康时退出状态为 0。有服务不健康、未找到服务或注册中心搜索不完整时为 1，无法读取集群时为 3。
-JSON 字段：layout、namespace、name、state、instances、late（含 expiring）、unchecked、broken、drained、versions（各版本的数量）、root、expected、reasons（数组）和 confirmed（没有证据表明变化是故障时为 false）。</translation>
-    </message>
-    <message>
         <source>Ends the alarm for the instances that it has lost so far, here and in the window. Later losses count again. An absent service also loses its minimum. Nothing is written to etcd. In NAME, * stands for any text. The exit status is 1 if there is nothing to dismiss.</source>
         <translation>在命令行和窗口中结束对目前已丢失实例的告警。之后的丢失会重新计入。不存在的服务还会被移除最少实例数。不会写入 etcd。没有可忽略的内容时退出状态为 1。NAME 中的 * 代表任意文本。</translation>
     </message>
@@ -2976,6 +2978,16 @@ FILE 是 export、list --json、watch --json 或 etcdctl get -w json 的输出�
     <message>
         <source>Whether addresses and IDs count: include or ignore (default: both within one cluster and namespace; elsewhere only addresses, if the sides share most of them).</source>
         <translation>是否比较地址和 ID：include 或 ignore（默认：同一集群和命名空间内两者都比较；否则仅在两侧大部分地址相同时比较地址）。</translation>
+    </message>
+    <message>
+        <source>Covers all detected registries, unless a layout or a namespace is given. A service is down if no instance is in traffic. It is degraded if it has lost instances, is restarting, has late or broken instances, or has fewer than expected. It is unknown if some leases could not be checked.
+It finds earlier losses in the stored history and in etcd&apos;s past revisions, and stores nothing without --record. What they have in common, such as a host, is printed on stderr.
+The exit status is 0 if all services are healthy. It is 1 if a service is not healthy, none is found, etcd has an alarm or the search for registries was incomplete, and 3 if the cluster can&apos;t be read.
+JSON fields: layout, namespace, name, state, instances, late (including expiring), unchecked, broken, drained, versions (a count per version), root, expected, reasons (an array) and confirmed (false if nothing shows that a change is a failure).</source>
+        <translation>除非指定了布局或命名空间，否则涵盖所有检测到的注册中心。没有实例接收流量的服务为 down。丢失实例、反复重启、有心跳延迟或损坏的实例，或实例少于预期的服务为 degraded。部分租约无法检查时为 unknown。
+此命令从已保存的历史和 etcd 的历史修订版本中查找此前丢失的实例，不加 --record 时不保存任何内容。它们的共同点（例如主机）输出到 stderr。
+所有服务都健康时退出状态为 0。有服务不健康、未找到服务、etcd 有告警或注册中心搜索不完整时为 1，无法读取集群时为 3。
+JSON 字段：layout、namespace、name、state、instances、late（含 expiring）、unchecked、broken、drained、versions（各版本的数量）、root、expected、reasons（数组）和 confirmed（没有证据表明变化是故障时为 false）。</translation>
     </message>
 </context>
 <context>
@@ -9900,6 +9912,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>watch events were missing</source>
         <translation>监听事件有缺失</translation>
     </message>
+    <message>
+        <source>the listing after a burst of events is overdue</source>
+        <translation>大量事件之后的列表读取已超时</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::LoadingView</name>
@@ -11412,6 +11428,14 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Look for a member that was started with --force-new-cluster or restored alone. Stop the side with the wrong data, and add its members again.</source>
         <translation>请查找以 --force-new-cluster 启动或被单独恢复的成员。停止数据有误的一方，然后重新添加其成员。</translation>
     </message>
+    <message>
+        <source>Member %1 was removed from the cluster.</source>
+        <translation>成员 %1 已从集群中移除。</translation>
+    </message>
+    <message>
+        <source>Replace its address in the connection with that of a current member.</source>
+        <translation>请在连接中将其地址替换为当前成员的地址。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::NodeModel</name>
@@ -11636,6 +11660,25 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Added, but not started</source>
         <translation>已添加，但尚未启动</translation>
+    </message>
+    <message>
+        <source>Removed</source>
+        <translation>已移除</translation>
+    </message>
+    <message>
+        <source>Removed from the cluster</source>
+        <translation>已从集群中移除</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Nodes</name>
+    <message>
+        <source>was removed from the cluster</source>
+        <translation>已从集群中移除</translation>
+    </message>
+    <message>
+        <source>The cluster&apos;s members have changed, and no host of this connection leads to one. The next start will fail unless you name the current members: %1</source>
+        <translation>集群成员已变更，此连接中的主机均不再指向任何成员。除非改用当前成员的地址，否则下次启动将失败：%1</translation>
     </message>
 </context>
 <context>
@@ -12113,6 +12156,14 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>If it was intended, use &quot;Accept as normal&quot;. If not, start the service again, or use &quot;Must run&quot; to raise an alarm.</source>
         <translation>如果这符合预期，请使用“视为正常”。否则请重新启动该服务，或使用“必须运行”来触发告警。</translation>
+    </message>
+    <message>
+        <source>Missing since the cluster was rebuilt</source>
+        <translation>集群重建后缺失</translation>
+    </message>
+    <message>
+        <source>Restart the services that do not register again, or use &quot;Accept as normal&quot;.</source>
+        <translation>请重启未重新注册的服务，或使用“视为正常”。</translation>
     </message>
 </context>
 <context>
@@ -13582,6 +13633,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>All members of the cluster have turned off the v2 API. Each resolver keeps its last list until its service has an instance in v3, and then uses v3.</source>
         <translation>集群的所有成员都已关闭 v2 API。每个 Resolver 会保留最后的列表，直到其服务在 v3 中有实例，然后改用 v3。</translation>
+    </message>
+    <message>
+        <source>The cluster now serves the v2 API, so the resolvers use it.</source>
+        <translation>集群现已提供 v2 API，因此各 Resolver 改用 v2。</translation>
     </message>
 </context>
 <context>
@@ -15489,16 +15544,20 @@ This can&apos;t be undone.</source>
         <comment>3 nodes, 1 unreachable</comment>
         <translation>%1，%2 个不可达</translation>
     </message>
+    <message>
+        <source>The cluster refuses access until you sign in. Showing data from %1.</source>
+        <translation>集群拒绝访问，请先登录。当前显示的是 %1 的数据。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::StoreChoice</name>
     <message>
-        <source>This cluster requires authentication in v3 but not in v2, so it is unclear which store you mean. Add api=v3 to the connection for the protected store, which npm&apos;s clients do not see. Or add api=v2 for the store that they use, which is open to clients without a password.</source>
-        <translation>此集群的 v3 需要认证，但 v2 不需要，因此无法确定你要使用哪个存储。在连接中添加 api=v3 可使用受保护的存储，但 npm 客户端看不到它；添加 api=v2 可使用这些客户端所用的存储，但没有密码的客户端也能访问它。</translation>
-    </message>
-    <message>
         <source>This cluster now requires authentication in v3, but serves v2 without it. This program keeps using %1. Add api=v3 or api=v2 to the connection before its next start.</source>
         <translation>此集群的 v3 现在需要认证，但 v2 无需认证即可访问。本程序继续使用 %1。请在下次启动前在连接中添加 api=v3 或 api=v2。</translation>
+    </message>
+    <message>
+        <source>This cluster requires authentication in v3, but v2 may be open, so it is unclear which store you mean. Add api=v3 to the connection for the protected store, which npm&apos;s clients do not see. Or add api=v2 for the store that they use, which v3&apos;s authentication does not protect.</source>
+        <translation>此集群的 v3 需要认证，但 v2 可能无需认证，因此无法确定你要使用哪个存储。在连接中添加 api=v3 可使用受保护的存储，但 npm 客户端看不到它；添加 api=v2 可使用这些客户端所用的存储，但它不受 v3 认证的保护。</translation>
     </message>
 </context>
 <context>
@@ -15508,24 +15567,24 @@ This can&apos;t be undone.</source>
         <translation>选择存储</translation>
     </message>
     <message>
-        <source>This cluster requires authentication in v3, but not in v2.</source>
-        <translation>此集群的 v3 需要认证，但 v2 不需要。</translation>
-    </message>
-    <message>
-        <source>v3 is protected, but npm&apos;s clients do not see it. v2 is the store that they use, and is open to clients without a password.
-
-To choose permanently, add api=v3 or api=v2 to the connection.</source>
-        <translation>v3 受到保护，但 npm 客户端看不到它。v2 是这些客户端使用的存储，没有密码的客户端也能访问。
-
-若要永久选择，请在连接中添加 api=v3 或 api=v2。</translation>
-    </message>
-    <message>
         <source>Write to v&amp;3</source>
         <translation>写入 v3(&amp;3)</translation>
     </message>
     <message>
         <source>Write to v&amp;2</source>
         <translation>写入 v2(&amp;2)</translation>
+    </message>
+    <message>
+        <source>This cluster requires authentication in v3, but v2 may be open.</source>
+        <translation>此集群的 v3 需要认证，但 v2 可能无需认证。</translation>
+    </message>
+    <message>
+        <source>v3 is protected, but npm&apos;s clients do not see it. v2 is the store that they use, and v3&apos;s authentication does not protect it.
+
+To choose permanently, add api=v3 or api=v2 to the connection.</source>
+        <translation>v3 受到保护，但 npm 客户端看不到它。v2 是这些客户端使用的存储，但不受 v3 认证的保护。
+
+如需永久选择，请在连接中添加 api=v3 或 api=v2。</translation>
     </message>
 </context>
 <context>
@@ -16544,10 +16603,18 @@ To choose permanently, add api=v3 or api=v2 to the connection.</source>
     </message>
 </context>
 <context>
-    <name>EtcdRegistry::V2Shutdown</name>
+    <name>EtcdRegistry::V2Availability</name>
     <message>
         <source>All members of the cluster have turned off the v2 API. This program and its registrations now use v3.</source>
         <translation>集群的所有成员都已关闭 v2 API。本程序及其注册现已改用 v3。</translation>
+    </message>
+    <message>
+        <source>The cluster now serves the v2 API. This program and its registrations now use v2, as npm&apos;s clients and new ones do.</source>
+        <translation>集群现已提供 v2 API。本程序及其注册现已改用 v2，与 npm 客户端和新启动的客户端一致。</translation>
+    </message>
+    <message>
+        <source>The cluster now serves the v2 API, which npm&apos;s clients and new ones use. This program has used v3 for over an hour, and stays there. Restart it to use v2, or add api=v3 to the connections that should use v3.</source>
+        <translation>集群现已提供 v2 API，npm 客户端和新启动的客户端会使用它。本程序使用 v3 已超过一小时，将继续使用 v3。重启本程序即可改用 v2；对于应使用 v3 的连接，请添加 api=v3。</translation>
     </message>
 </context>
 <context>
