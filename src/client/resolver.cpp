@@ -194,7 +194,7 @@ void Resolver::Private::logFailure(const Error &error)
 {
     const bool isOwn = !watch || error.code == Error::Code::PermissionDenied;
     if (!isOwn) {
-        outage = watch->connection().outage();
+        outage = watch->connection().outage(error);
         if (std::exchange(outage->isLogged, true))
             return;
     }

@@ -40,6 +40,8 @@ V2Availability::V2Availability(Connection &connection)
 
     m_returnTimer.setSingleShot(true);
     connect(&m_returnTimer, &QTimer::timeout, this, [this] {
+        if (!m_connection.v2OffSince()) // the connection may have yet to open
+            return m_returnTimer.start(maxReturnPause);
         const QList<QUrl> hosts = m_transport.pool().order();
         if (m_hasReconnected || m_returnPause < maxReturnPause)
             checkReturnAt(hosts);
@@ -50,7 +52,7 @@ V2Availability::V2Availability(Connection &connection)
     // etcd has to restart to turn v2 on.
     connect(&m_transport, &Transport::reconnected, this, [this] {
         constexpr std::chrono::milliseconds minSpacing = 10s;
-        if (!m_watchesReturn || std::exchange(m_hasReconnected, true))
+        if (!m_connection.v2OffSince() || std::exchange(m_hasReconnected, true))
             return;
         const auto wait = std::max(minSpacing - since(m_returnChecked), 0ms);
         if (m_returnTimer.isActive() && wait < m_returnTimer.remainingTimeAsDuration())
@@ -222,10 +224,8 @@ void V2Availability::watchForReturn()
 
 void V2Availability::scheduleReturnCheck()
 {
-    if (m_watchesReturn && m_connection.v2OffSince())
+    if (m_watchesReturn)
         m_returnTimer.start(m_hasReconnected ? firstReturnPause : m_returnPause);
-    else
-        m_returnTimer.stop();
 }
 
 bool V2Availability::mayReturn() const

@@ -33,7 +33,8 @@ TokenCheck::TokenCheck(Transport &transport, const QByteArray &gatewayPath)
 void TokenCheck::check(const QUrl &endpoint)
 {
     const QByteArray token = m_transport.authorization(Api::V3);
-    if (token.isEmpty() || !m_pause.hasExpired())
+    // Other addresses, such as unverified spares, must not get the token.
+    if (token.isEmpty() || !m_pause.hasExpired() || !m_transport.pool().order().contains(endpoint))
         return;
     m_pause = QDeadlineTimer(QDeadlineTimer::Forever);
     respondsWithoutToken(endpoint) | then(this, [=, this](bool responds) {

@@ -147,11 +147,14 @@ std::shared_ptr<WatchRouter> ResolverConnection::routerFor(const ConnectionStrin
     return router;
 }
 
-std::shared_ptr<ResolverConnection::Outage> ResolverConnection::outage()
+std::shared_ptr<ResolverConnection::Outage> ResolverConnection::outage(const Error &error)
 {
-    std::shared_ptr<Outage> current = m_outage.lock();
+    // A lasting refusal of one resolver must not hide a later outage of all.
+    const bool isLasting = !error.retryable() || error.code == Error::Code::NotServed;
+    std::weak_ptr<Outage> &known = m_outages[isLasting ? error.code : Error::Code::Unavailable];
+    std::shared_ptr<Outage> current = known.lock();
     if (!current)
-        m_outage = current = std::make_shared<Outage>();
+        known = current = std::make_shared<Outage>();
     return current;
 }
 

@@ -9,6 +9,7 @@
 #include <QThread>
 
 #include <deque>
+#include <map>
 
 namespace EtcdRegistry {
 
@@ -42,7 +43,8 @@ public:
     {
         bool isLogged = false;
     };
-    std::shared_ptr<Outage> outage(); ///< the current one, which lasts while a caller holds it
+    /// The current one of this kind, which lasts while a caller holds it.
+    std::shared_ptr<Outage> outage(const Error &error);
 
 Q_SIGNALS:
     void changed(); ///< api() or openError()
@@ -65,7 +67,7 @@ private:
     PulseSource m_pulses;
     std::optional<Api> m_api;
     std::optional<Error> m_openError;
-    std::weak_ptr<Outage> m_outage;
+    std::map<Error::Code, std::weak_ptr<Outage>> m_outages;
     bool m_listsMembersNext = false;
     QHash<QStringList, std::weak_ptr<WatchRouter>> m_routers; ///< by layout, root and namespace
     std::deque<QPointer<PrefixWatch>> m_unstarted;
