@@ -14229,6 +14229,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
 <context>
     <name>EtcdRegistry::SecretPrompter</name>
     <message>
+        <source>Enter the password of %1 for %2.</source>
+        <translation>请输入 %1 在 %2 上的密码。</translation>
+    </message>
+    <message>
         <source>&amp;Save the connection, with this secret in the keychain</source>
         <translation>保存连接，并将密码存入钥匙串(&amp;S)</translation>
     </message>
@@ -15545,8 +15549,8 @@ This can&apos;t be undone.</source>
         <translation>%1，%2 个不可达</translation>
     </message>
     <message>
-        <source>The cluster refuses access until you sign in. Showing data from %1.</source>
-        <translation>集群拒绝访问，请先登录。当前显示的是 %1 的数据。</translation>
+        <source>The cluster denies access. Sign in, or check your permissions. Showing data from %1.</source>
+        <translation>集群拒绝访问。请登录，或检查你的权限。显示的是 %1 的数据。</translation>
     </message>
 </context>
 <context>

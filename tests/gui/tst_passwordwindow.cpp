@@ -2,6 +2,8 @@
 #include "await.h"
 #include "gui/browser/commands.h"
 #include "gui/browser/joindialog.h"
+#include "gui/overview/banner.h"
+#include "gui/page/secretdialog.h"
 #include "isolatedtest.h"
 #include "registryaccess.h"
 #include "testmain.h"
@@ -54,6 +56,44 @@ private Q_SLOTS:
         QVERIFY(await(window->session()->registry().members()));
         QVERIFY(relay.sent().contains("/version"));
         QVERIFY2(!WrongServer::hasPassword(relay.sent()), relay.sent());
+    }
+
+    void offersSignInWhileItIsOpen()
+    {
+        EtcdCluster etcd({.v2 = false});
+        QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+        const TestWindow window;
+        QVERIFY(window.open(etcd.endpoints().constFirst().authority()));
+        QVERIFY(etcd.enableAuth(Api::V3, u"ops"_s, u"secret"_s));
+        QPushButton *offer = button(*window->findChild<Banner *>(), u"Sign in..."_s);
+        QTRY_VERIFY(offer->isVisible());
+
+        offer->click();
+        QTRY_VERIFY(window->findChild<SecretDialog *>());
+        const auto answer = [&window](const QString &password) {
+            auto *dialog = window->findChild<SecretDialog *>();
+            dialog->findChild<QLineEdit *>()->setText(u"ops"_s);
+            child(*dialog, u"secret"_s)->setText(password);
+            password.isEmpty() ? dialog->reject() : dialog->accept();
+            drainEvents();
+        };
+        answer(u"secret"_s);
+        const auto isCurrent = [&] {
+            return window->session() && window->session()->registries().isCurrent();
+        };
+        QTRY_VERIFY(isCurrent());
+        const Session *session = window->session();
+        QCOMPARE(session->connection().user, u"ops"_s);
+
+        QVERIFY(etcd.changePassword(Api::V3, u"ops"_s, u"second"_s));
+        offer = button(*window->findChild<Banner *>(), u"Sign in..."_s);
+        for (const QString &typed : {QString(), u"wrong"_s, u"second"_s}) {
+            QTRY_VERIFY(offer->isVisible());
+            offer->click();
+            answer(typed);
+        }
+        QTRY_VERIFY(isCurrent() && !offer->isVisible());
+        QCOMPARE(window->session(), session);
     }
 
     void asksForTheStoreBeforeItWrites()

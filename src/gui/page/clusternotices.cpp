@@ -59,7 +59,7 @@ void ClusterNotices::showErrors()
     const QStringList errors = isExplained ? QStringList()
                                            : m_session.errors() + layoutFileErrors()
                                                  + m_session.health().uncheckedMinimums();
-    if (m_session.registries().isLoginRefused())
+    if (m_session.registries().isLoginRefused() && !m_session.connection().user.isEmpty())
         m_bar->setNextStep(tr("Sign in..."), [this] { Q_EMIT signInRequested(); });
     else
         m_bar->setNextStep(tr("Retry no&w"), [this] { m_session.refresh(); });

@@ -51,7 +51,7 @@ void SecretPrompter::prompt(Credentials::Secret secret)
 
 void SecretPrompter::signInAgain()
 {
-    m_isRefused = !m_page.connection().user.isEmpty();
+    m_isRefused = true;
     m_toKeep.clear();
     openDialog(Credentials::Secret::Password, true);
 }
@@ -65,9 +65,12 @@ void SecretPrompter::openDialog(Credentials::Secret secret, bool isOptional)
                               : tr("Save in the system &keychain");
     const QString &file = connection.keyFile.isEmpty() ? connection.certFile : connection.keyFile;
     auto *dialog = new SecretDialog(
-        {.question = isPassword ? tr("%1 requires a user name and password.").arg(m_page.title())
-                                : tr("The key in %1 is encrypted.").arg(file),
-         .user = isPassword ? std::optional(connection.user) : std::nullopt,
+        {.question =
+             isOptional
+                 ? tr("Enter the password of %1 for %2.").arg(connection.user, m_page.title())
+             : isPassword ? tr("%1 requires a user name and password.").arg(m_page.title())
+                          : tr("The key in %1 is encrypted.").arg(file),
+         .user = isPassword && !isOptional ? std::optional(connection.user) : std::nullopt,
          .isPassphrase = !isPassword,
          .isRetry = isPassword && m_isRefused,
          .saveOffer = Keychain::isBuiltIn() ? offer : QString(),
@@ -78,7 +81,7 @@ void SecretPrompter::openDialog(Credentials::Secret secret, bool isOptional)
             return;
         if (keep && !text.isNull())
             m_toKeep.append({secret, text});
-        const QString user = text.isNull() ? m_page.connection().user : typedUser;
+        const QString user = text.isNull() || isOptional ? m_page.connection().user : typedUser;
         if (isPassword && (user.isEmpty() || user != m_page.connection().user)) {
             m_secrets->answer(secret, {}); // ends the requests of the previous user
             m_secrets->answer(secret, text);

@@ -25,7 +25,7 @@ public:
     /// The cluster has refused the password. Returns whether another attempt prompts again.
     bool refusePassword();
     void prompt(Credentials::Secret secret); ///< a password prompt asks for the user too
-    /// Prompts while the session is open. It goes on as it was if the user cancels.
+    /// Prompts for the same user while the session is open. Cancelling changes nothing.
     void signInAgain();
     void accept(); ///< the cluster has accepted the secrets
 

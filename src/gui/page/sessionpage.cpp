@@ -162,7 +162,6 @@ void SessionPage::open(const ConnectionString &connection, const Profile &profil
             return Q_EMIT failed(
                 tr("%1 requires a user name and password. Connect again to sign in.").arg(name()));
         m_connection.user = user;
-        m_state = State::Opening;
         startSession(m_connection);
     });
     connect(m_secrets, &SecretPrompter::postponed, this, &SessionPage::signInNeeded);
@@ -290,6 +289,15 @@ void SessionPage::follow()
     }
 }
 
+/// A session cannot change its user, so one without any has to connect again, which prompts.
+void SessionPage::signIn()
+{
+    if (m_connection.user.isEmpty())
+        whenClosable(false, [this] { Q_EMIT reconnectRequested(); });
+    else
+        m_secrets->signInAgain();
+}
+
 void SessionPage::makeCommands()
 {
     m_commands = new Commands(*m_session, m_settings, m_notice, this);
@@ -398,10 +406,8 @@ void SessionPage::makeBrowser()
     const auto *notices = new ClusterNotices(*m_session, m_trouble, m_browser);
     connect(notices, &ClusterNotices::nodesRequested, m_browser, &Browser::showNodes);
     connect(notices, &ClusterNotices::journalRequested, m_browser, &Browser::showJournal);
-    if (m_secrets) {
-        connect(notices, &ClusterNotices::signInRequested, m_secrets, &SecretPrompter::signInAgain);
-        connect(m_browser, &Browser::signInRequested, m_secrets, &SecretPrompter::signInAgain);
-    }
+    connect(notices, &ClusterNotices::signInRequested, this, &SessionPage::signIn);
+    connect(m_browser, &Browser::signInRequested, this, &SessionPage::signIn);
     m_browser->setClusterName([this] { return m_title; });
     connect(m_browser, &Browser::done, this, &SessionPage::done);
     connect(m_browser, &Browser::joinRequested, this, &SessionPage::joinRequested);

@@ -164,7 +164,8 @@ Q_SIGNALS:
     void offersChanged(); ///< or refusals()
     void titleChanged();
     void becameCurrent();
-    void selectRequested();            ///< an Inspect window is about to show something in it
+    void selectRequested(); ///< an Inspect window is about to show something in it
+    void reconnectRequested();
     void signInNeeded();               ///< while it is not current
     void done(const QString &message); ///< see Commands::done()
     void statusChanged();              ///< the session's status, which the status line shows
@@ -178,6 +179,7 @@ private:
     void openAs(const ConnectionString &connection);
     void startSession(const ConnectionString &connection);
     void follow();
+    void signIn();
     void makeCommands();
     void makeGuard();
     void followQuiet();

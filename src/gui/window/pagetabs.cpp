@@ -97,6 +97,13 @@ void PageTabs::attach(ClusterTab *tab)
         showCurrent();
         tab->openDemo(demoOptions(m_settings));
     });
+    connect(page, &SessionPage::reconnectRequested, this, [this, tab, page] {
+        const ConnectionString connection = page->connection();
+        const Profile profile = page->profile();
+        tab->end();
+        showCurrent();
+        tab->open(connection.toString(), connection, profile);
+    });
     connect(page, &SessionPage::selectRequested, this, [this, page] { select(page); });
     connect(page, &SessionPage::registryRequested, this,
             [this, page](const ConnectionString &registry) {

@@ -243,8 +243,8 @@ ClusterTrouble troubleOf(const LiveStatus &status, const QList<Node> &nodes,
     if (lacksQuorum(status, nodes) || isNoneThere(nodes))
         return {CutOff, text};
     if (status.isSilent(now) && needsSignIn(status.error))
-        return {CutOff, StatusTexts::tr(
-                            "The cluster refuses access until you sign in. Showing data from %1.")
+        return {CutOff, StatusTexts::tr("The cluster denies access. Sign in, or check your "
+                                        "permissions. Showing data from %1.")
                             .arg(recentTimeText(status.heardAt))};
     if (status.isSilent(now)) // statusText() has the error
         return {CutOff,
