@@ -170,9 +170,9 @@ void TestDiagnosis::findsFaults_data()
             node.version = u"3.6.0"_s;
     });
     row("too old for v3", {Check::Version}, [](Observations &seen) {
-        seen.opened = Cluster{Api::V3, u"3.2.9"_s};
+        seen.opened = Cluster{Api::V3, u"3.0.9"_s};
         for (Node &node : seen.nodes)
-            node.version = u"3.2.9"_s;
+            node.version = u"3.0.9"_s;
     });
     row("a clock is ahead", {Check::Clock},
         [](Observations &seen) { seen.nodes[1].clockAhead = 3s; });
