@@ -191,7 +191,7 @@ void TestDrains::waitsForTheOwner()
     const qint64 lease = RawKeys::grant(m_cli->etcd, 900);
     QVERIFY(m_cli->put(microKey, microValue, lease));
     QVERIFY2(m_cli->run("drain web --yes") == 0, m_cli->printed);
-    QVERIFY2(m_cli->run("--layout all list") == 0 && m_cli->printed.contains("web"),
+    QVERIFY2(m_cli->run("--layout all list --json") == 0 && m_cli->printed.contains("web"),
              m_cli->printed);
     if (isFirstFormat) {
         const QString path = QDirIterator(m_cli->data.path(), {u"*.json"_s}, QDir::Files,
