@@ -290,71 +290,75 @@ bool hasExpired(Site &site)
 
 /// Each returns as soon as the cluster is usable again.
 using Disturbance = std::function<bool(Site &, Clients &)>;
-const std::map<QString, Disturbance> disturbances{
-    {u"restore"_s,
-     [](Site &site, Clients &) { return site.etcd.restoreSnapshot() && site.protectV2(); }},
-    {u"restore with a new ID"_s,
-     [](Site &site, Clients &) {
-         return site.etcd.restoreSnapshot(u"restored"_s) && site.protectV2();
-     }},
-    {u"rebuild"_s,
-     [](Site &site, Clients &) {
-         site.etcd.wipe(0, u"new"_s);
-         return site.etcd.restart(0) && site.protect();
-     }},
-    {u"v2 off and on"_s,
-     [](Site &site, Clients &running) {
-         const auto hasMoved = [&] {
-             const InstancePtr picked = running.resolver.pick();
-             return picked && picked->api == Api::V3
-                    && running.window->session()->registries().own().api() == Api::V3;
-         };
-         return site.v2.restartWithoutV2(site.etcd, 0) && eventually(hasMoved)
-                && site.v2.restartWithV2(site.etcd, 0);
-     }},
-    {u"a proxy's 404"_s,
-     [](Site &site, Clients &running) {
-         site.proxy.setTarget(site.noRoute.url().port());
-         // Long enough for each periodic request to meet it
-         const bool isNoticed = eventually([&] { return running.resolver.isStale(); })
-                                && hasExpired(site) && site.noRoute.waitForRequests(100);
-         site.proxy.setTarget(site.etcd.endpoints().constFirst().port());
-         return isNoticed;
-     }},
-    {u"authentication on"_s, [](Site &site, Clients &) { return site.protect(); }},
-    {u"authentication off"_s,
-     [](Site &site, Clients &) {
-         return site.administerV2("DELETE", u"enable"_s) && site.etcd.setAuthEnabled(false);
-     }},
-    {u"changed password"_s,
-     [](Site &site, Clients &running) {
-         const QString next = u"second"_s;
-         return (site.api == Api::V3 || site.etcd.changePassword(Api::V2, site.user, next))
-                && site.etcd.changePassword(Api::V3, site.user, next)
-                && site.etcd.remove(site.api, Site::instance(1).key)
-                && eventually([&] { return !running.isWindowLive(); }) && site.setPassword(next)
-                && running.signIn();
-     }},
-    {u"permission revoked and granted"_s,
-     [](Site &site, Clients &running) {
-         return site.setRole(u"revoke"_s) && site.etcd.remove(site.api, Site::instance(1).key)
-                && eventually([&] { return running.resolver.isStale() && !running.isWindowLive(); })
-                && site.setRole(u"grant"_s);
-     }},
-    {u"replaced certificates"_s,
-     [](Site &site, Clients &) { return site.etcd.replaceCertificates(); }},
-    {u"all members replaced"_s,
-     [](Site &site, Clients &running) {
-         // A client cannot follow members that it had no time to learn of.
-         const auto replace = [&](int member) {
-             constexpr int learningTime = 15'000;
-             QTest::qWait(learningTime);
-             return site.etcd.replace(member)
-                    && eventually([&] { return site.etcd.areAllHealthy(); });
-         };
-         return replace(2) && replace(1) && replace(0) && running.join->processId() > 0;
-     }},
-};
+std::map<QString, Disturbance> disturbances()
+{
+    return {
+        {u"restore"_s,
+         [](Site &site, Clients &) { return site.etcd.restoreSnapshot() && site.protectV2(); }},
+        {u"restore with a new ID"_s,
+         [](Site &site, Clients &) {
+             return site.etcd.restoreSnapshot(u"restored"_s) && site.protectV2();
+         }},
+        {u"rebuild"_s,
+         [](Site &site, Clients &) {
+             site.etcd.wipe(0, u"new"_s);
+             return site.etcd.restart(0) && site.protect();
+         }},
+        {u"v2 off and on"_s,
+         [](Site &site, Clients &running) {
+             const auto hasMoved = [&] {
+                 const InstancePtr picked = running.resolver.pick();
+                 return picked && picked->api == Api::V3
+                        && running.window->session()->registries().own().api() == Api::V3;
+             };
+             return site.v2.restartWithoutV2(site.etcd, 0) && eventually(hasMoved)
+                    && site.v2.restartWithV2(site.etcd, 0);
+         }},
+        {u"a proxy's 404"_s,
+         [](Site &site, Clients &running) {
+             site.proxy.setTarget(site.noRoute.url().port());
+             // Long enough for each periodic request to meet it
+             const bool isNoticed = eventually([&] { return running.resolver.isStale(); })
+                                    && hasExpired(site) && site.noRoute.waitForRequests(100);
+             site.proxy.setTarget(site.etcd.endpoints().constFirst().port());
+             return isNoticed;
+         }},
+        {u"authentication on"_s, [](Site &site, Clients &) { return site.protect(); }},
+        {u"authentication off"_s,
+         [](Site &site, Clients &) {
+             return site.administerV2("DELETE", u"enable"_s) && site.etcd.setAuthEnabled(false);
+         }},
+        {u"changed password"_s,
+         [](Site &site, Clients &running) {
+             const QString next = u"second"_s;
+             return (site.api == Api::V3 || site.etcd.changePassword(Api::V2, site.user, next))
+                    && site.etcd.changePassword(Api::V3, site.user, next)
+                    && site.etcd.remove(site.api, Site::instance(1).key)
+                    && eventually([&] { return !running.isWindowLive(); }) && site.setPassword(next)
+                    && running.signIn();
+         }},
+        {u"permission revoked and granted"_s,
+         [](Site &site, Clients &running) {
+             return site.setRole(u"revoke"_s) && site.etcd.remove(site.api, Site::instance(1).key)
+                    && eventually(
+                        [&] { return running.resolver.isStale() && !running.isWindowLive(); })
+                    && site.setRole(u"grant"_s);
+         }},
+        {u"replaced certificates"_s,
+         [](Site &site, Clients &) { return site.etcd.replaceCertificates(); }},
+        {u"all members replaced"_s,
+         [](Site &site, Clients &running) {
+             // A client cannot follow members that it had no time to learn of.
+             const auto replace = [&](int member) {
+                 constexpr int learningTime = 15'000;
+                 QTest::qWait(learningTime);
+                 return site.etcd.replace(member)
+                        && eventually([&] { return site.etcd.areAllHealthy(); });
+             };
+             return replace(2) && replace(1) && replace(0) && running.join->processId() > 0;
+         }},
+    };
+}
 
 class TestRecovery : public IsolatedTest
 {
@@ -364,7 +368,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("disturbance");
         QTest::addColumn<QString>("wire");
-        for (const auto &[name, disturb] : disturbances) {
+        for (const auto &[name, disturb] : disturbances()) {
             for (const QString &wire : {u"grpc"_s, u"gateway"_s, u"v2"_s}) {
                 if (wire == "v2"_L1 ? !name.startsWith(wire)
                                     : ConnectionString::parse("host?wire="_L1 + wire).has_value())
@@ -390,7 +394,7 @@ private Q_SLOTS:
         QCOMPARE(running->awaitInstances({1}, false), QString());
         QTRY_VERIFY2(running->recorder->errorSoFar().contains(sharingLog),
                      running->recorder->errorSoFar().constData());
-        QVERIFY(disturbances.at(disturbance)(site, *running));
+        QVERIFY(disturbances().at(disturbance)(site, *running));
 
         QElapsedTimer timer;
         timer.start();
