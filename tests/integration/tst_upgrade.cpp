@@ -234,18 +234,18 @@ private Q_SLOTS:
     {
         EtcdCluster etcd;
         QVERIFY2(etcd.start(), qPrintable(etcd.error()));
-        FakeServer noRoute;
-        noRoute.on("/", FakeServer::reply(404, "404 page not found\n", "text/plain"));
-        noRoute.on("/v3", FakeServer::hang());
         RecordingRelay proxy;
         proxy.setTarget(etcd.endpoints().constFirst().port());
         Registry registry(proxy.url().toString() + "?heartbeat=1&wire=gateway"_L1);
         const QSignalSpy moved(&registry, &Registry::movedToV3);
         QVERIFY(await(registry.join("web", {{u"port"_s, 1}})));
 
-        proxy.setTarget(noRoute.url().port());
-        QVERIFY(noRoute.waitForRequests(1, "/v3"));
-        proxy.setTarget(etcd.endpoints().constFirst().port());
+        proxy.rewrite([hasRoute = false](QByteArray &request) mutable {
+            hasRoute |= request.contains("/maintenance/status");
+            if (!hasRoute)
+                request.replace(" /v2/", " /v0/"); // etcd's 404 is the same as Traefik's
+        });
+        QTRY_VERIFY(proxy.sent().contains("/maintenance/status"));
         QVERIFY(waitForTtl(etcd, Api::V2, 3s));
         QVERIFY(moved.isEmpty());
     }
