@@ -543,6 +543,10 @@ void TestLiveRegistry::beginsAnewAfterAnOutage()
     has(5, {{"web/c", {4, "{}"}}});
     QTRY_COMPARE(listener.has, QStringList{u"web/c={}"_s});
     QVERIFY(listener.events.contains(Kind::Replaced));
+    if (api == Api::V2) // there the outage ends before a quorum read shows the rebuild
+        return;
+    QTRY_COMPARE(listener.events.constLast(), Kind::Recovered);
+    QCOMPARE(listener.counts.constLast(), 3); // two have vanished, and one is new
 }
 
 void TestLiveRegistry::isNotFooledByALaggingNode()

@@ -43,7 +43,7 @@ QString causeText(const Registration &registration)
     case Registration::Cause::DirectoryGone:
         return RegistrationText::tr("Its v2 directory expired or was deleted.");
     case Registration::Cause::LeaseGone:
-        return RegistrationText::tr("Its lease was revoked by another client.");
+        return RegistrationText::tr("Another client revoked its lease, or etcd was restored.");
     case Registration::Cause::Permanent:
         return registration.found && registration.found->modRevision == 0
                    ? RegistrationText::tr("Its key exists, and read permission is needed to see "

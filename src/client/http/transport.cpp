@@ -147,8 +147,9 @@ void Transport::send(const HttpRequest &request, Done done)
         renewBasicAuthorization() | then(this, [=, this] {
             // An attempt that was given up before the refusal may have been carried out.
             const bool mayRepeat = !result || !result->uncertain || !request.isWrite();
-            mayRepeat &&m_channels.basicAuthorization() != sent ? enqueue(request, done)
-                                                                : done(result);
+            if (mayRepeat && m_channels.basicAuthorization() != sent)
+                return enqueue(request, done);
+            done(result);
         });
     });
 }

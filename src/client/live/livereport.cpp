@@ -3,7 +3,6 @@
 
 #include "base/duration.h"
 #include "base/log.h"
-#include "live/changekinds.h"
 
 #include <algorithm>
 
@@ -15,10 +14,10 @@ void LiveReport::heard(Clock::time_point at)
     m_status.heardAt = QDateTime::currentDateTime().addMSecs(-since(m_status.heard).count());
 }
 
-void LiveReport::countNews(const QList<Change> &changes)
+void LiveReport::countNews(int count)
 {
     if (isStale())
-        m_newsWhileStale += newsIn(changes);
+        m_newsWhileStale += count;
 }
 
 void LiveReport::tellStatus()

@@ -32,7 +32,7 @@ public:
         m_status.isOnSpare = isSpare;
     }
     void heard(Clock::time_point at = Clock::now()); ///< the cluster gave a sign of life
-    void countNews(const QList<Change> &changes);    ///< counts what an outage had hidden
+    void countNews(int count);                       ///< counts what an outage had hidden
 
     void tellStatus();
     void happen(LiveEvent::Kind kind, int count = 0, const std::optional<Error> &error = {});

@@ -2,6 +2,7 @@
 #include "live/livesync.h"
 
 #include "base/continuation.h"
+#include "base/errordetails.h"
 #include "cluster/deniedkeys.h"
 #include "etcd/etcderror.h"
 #include "layout/layouts.h"
@@ -302,11 +303,14 @@ void LiveSync::reconcile(const Listing &listing, milliseconds sinceLast)
                           : isV2() && isCurrent() ? Source::Events
                                                   : Source::Listing;
     observe(source, changes, true);
-    if (isRebuilt)
-        return m_report.happen(LiveEvent::Kind::Replaced, int(m_table.size()));
     const int news = newsIn(changes);
+    if (isRebuilt) {
+        m_report.countNews(
+            news + int(std::ranges::count(changes, Change::Kind::Forgotten, &Change::kind)));
+        return m_report.happen(LiveEvent::Kind::Replaced, int(m_table.size()));
+    }
     if (m_report.isStale())
-        m_report.countNews(changes);
+        m_report.countNews(news);
     else if (m_isListingNecessary && (news > 0 || (!isV2() && !m_hasGap)))
         m_report.happen(LiveEvent::Kind::Resynchronised, news, m_report.status().error);
     else if (news > 0 && m_follower.isOpen())
@@ -330,7 +334,9 @@ void LiveSync::watchOpened(qint64 revision)
         m_report.happen(LiveEvent::Kind::Streaming);
         m_report.tellStatus();
     } else if (moved && (m_report.status().error || hasReturned)) {
-        m_report.happen(LiveEvent::Kind::Moved, 0, m_report.status().error);
+        const std::optional<Error> &reason = m_report.status().error;
+        if (!reason || reason->detail != ErrorDetail::v2IsOffInCluster) // else v2 has returned
+            m_report.happen(LiveEvent::Kind::Moved, 0, reason);
     }
     if (isV2())
         return resynchronise(); // for what was written before the stream opened
@@ -363,7 +369,7 @@ void LiveSync::apply(const QList<Event> &events, qint64 revision)
         Q_EMIT othersAdded(others);
     if (wasInterrupted)
         m_table.forgetAbsences(changes);
-    m_report.countNews(changes);
+    m_report.countNews(newsIn(changes));
     tell(changes);
     observe(Observation::Source::Events, changes, wasCurrent);
     if (m_table.size() > Listing::mostEntries)

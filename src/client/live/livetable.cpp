@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "live/livetable.h"
 
+#include "etcd/leaseid.h"
 #include "layout/nativelayout.h"
 #include "live/changekinds.h"
 #include "live/firstlisting.h"
@@ -272,7 +273,7 @@ std::optional<Change> LiveTable::remove(const QString &key, qint64 revision, Clo
     const PackedLiveInstance gone = m_instances.take(key);
     if (m_gone.size() >= mostAway)
         m_gone.removeIf([now](auto each) { return now - each.value() > longestAway; });
-    if (m_gone.size() < mostAway)
+    if (m_gone.size() < mostAway && !markOf(gone.instance->lease).isHandedOver)
         m_gone.insert(key, now);
     const auto kind = how ? *how : howItWent(gone, now);
     return Change{.kind = kind, .live = gone, .before = {}, .at = now, .revision = revision};

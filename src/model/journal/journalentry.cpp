@@ -84,7 +84,8 @@ QString oursText(const JournalEntry &entry)
                    "an external client deleted or overwrote the key of %1; re-registering")
             .arg(who);
     case What::LeaseRevoked:
-        return JournalEntryText::tr("an external client revoked the lease of %1; re-registering")
+        return JournalEntryText::tr(
+                   "the lease of %1 was revoked, or etcd was restored; re-registering")
             .arg(who);
     case What::LetGo:
         return JournalEntryText::tr("an external client deleted or overwrote the key of %1; this "
