@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: MIT
+#include "base/errordetails.h"
 #include "hanglimit.h"
 #include "model/edit/editlog.h"
 #include "model/edit/editplan.h"
+#include "model/history/clusternotes.h"
 #include "model/journal/journal.h"
 #include "testmain.h"
 
@@ -78,6 +80,7 @@ private Q_SLOTS:
     void knowsWhatIsOurs();
     void tellsWhoseLeaveItWas();
     void tellsOfTheCluster();
+    void endsAnOutageInEitherApi();
     void tellsHowOurBeatsFare();
     void tellsOfNodesWhatIsNew();
     void tellsOfFlappingOnce();
@@ -193,6 +196,26 @@ void TestJournal::tellsOfTheCluster()
     QCOMPARE(several.texts(), QStringList{u"watch: connected to a:1"_s});
 }
 
+/// etcd restarts without v2, so the registry that was cut off never recovers.
+void TestJournal::endsAnOutageInEitherApi()
+{
+    using enum LiveEvent::Kind;
+    Fixture fixture;
+    const auto record = [&](LiveEvent::Kind kind, Api api, const std::optional<Error> &error = {}) {
+        fixture.journal.recordEvent({.kind = kind, .error = error, .at = Clock::now()},
+                                    RegistryId(api, u"native"_s));
+    };
+    record(Connected, Api::V2);
+    record(CutOff, Api::V2, Error{.code = Error::Code::Unavailable});
+    record(Connected, Api::V3);
+    record(CutOff, Api::V2,
+           Error{.code = Error::Code::NotServed, .detail = ErrorDetail::v2IsOffOnNode});
+    fixture.journal.flush();
+    const QList<HistorySummary> outages = clusterSummaries(fixture.recorded);
+    QCOMPARE(outages.size(), 1);
+    QVERIFY(!outages.constFirst().isOngoing);
+}
+
 void TestJournal::tellsHowOurBeatsFare()
 {
     Fixture fixture;
@@ -232,7 +255,7 @@ void TestJournal::tellsHowOurBeatsFare()
     each.rejoins = 2;
     QCOMPARE(become(State::Alive), is(u"a:80 was missing and was re-registered by this app"_s));
     QCOMPARE(become(State::Rejoining, Cause::LeaseGone),
-             is(u"an external client revoked the lease of a:80; re-registering"_s));
+             is(u"the lease of a:80 was revoked, or etcd was restored; re-registering"_s));
     QCOMPARE(
         become(State::Left, Cause::KeyGone),
         is(u"an external client deleted or overwrote the key of a:80; this app will not re-register it"_s));

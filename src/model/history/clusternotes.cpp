@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/history/clusternotes.h"
 
+#include "base/errordetails.h"
 #include "base/plaintext.h"
 #include "model/health/rules.h"
 
@@ -32,6 +33,8 @@ QList<Silence> silencesIn(const QList<JournalEntry> &notes, bool isShared)
     for (const JournalEntry &note : notes) {
         if (note.isShared != isShared)
             continue;
+        if (note.what == CutOff && note.error && ErrorDetail::saysV2IsOff(note.error->detail))
+            continue; // etcd has responded
         if (note.what == CutOff || note.what == NoLeader) {
             open = open.value_or(Silence{.began = note.time, .isShared = isShared});
             open->lacksLeader |= note.what == NoLeader;

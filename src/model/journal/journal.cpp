@@ -205,6 +205,14 @@ void Journal::recordLate(const LiveInstance &live, Clock::time_point at, bool is
 void Journal::recordEvent(const LiveEvent &event, RegistryId registry)
 {
     const bool isConnect = event.kind == LiveEvent::Kind::Connected;
+    if (isConnect && m_isCutOff) { // as in v3, when etcd has restarted without v2
+        LiveEvent recovery = event;
+        recovery.kind = LiveEvent::Kind::Recovered;
+        recovery.count = 0;
+        return recordEvent(recovery, registry);
+    }
+    if (event.kind == LiveEvent::Kind::CutOff || event.kind == LiveEvent::Kind::Recovered)
+        m_isCutOff = event.kind == LiveEvent::Kind::CutOff;
     if (isConnect && m_lastEvents.contains(event.kind)) // each registry reports it
         return;
     const int count = isConnect ? 0 : event.count;

@@ -70,6 +70,7 @@ private:
     Node m_leader;
     QDateTime m_leaderSeenAt;
     QHash<LiveEvent::Kind, std::pair<RegistryId, Clock::time_point>> m_lastEvents;
+    bool m_isCutOff = false;
 };
 
 } // namespace EtcdRegistry
