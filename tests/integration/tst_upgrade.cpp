@@ -11,6 +11,7 @@
 #include "registryaccess.h"
 #include "resolvercrowd.h"
 #include "seen.h"
+#include "teamfixture.h"
 #include "testclock.h"
 #include "testmain.h"
 #include "v2switch.h"
@@ -305,6 +306,43 @@ private Q_SLOTS:
         QVERIFY(await(registry.leaveAll()));
         QTRY_VERIFY(!resolver.pick() && seen.now.empty());
         QCOMPARE(returned.size(), 1);
+    }
+
+    void reportsNoMoveAsALoss_data() { onlyV2(); }
+    void reportsNoMoveAsALoss()
+    {
+        const V2Switch v2;
+        EtcdCluster etcd({.program = v2.program()});
+        QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+        TeamMachine machine(etcd.connectionString(u"?ttl=600&heartbeat=1"_s));
+        const auto watch = machine.command(u"watch --record --verbose"_s);
+        watch->start();
+        QTRY_VERIFY(watch->errorSoFar().contains("Watching"));
+        const auto count = [&watch](const char *text) {
+            return (watch->output += watch->readAllStandardOutput()).count(text);
+        };
+        Registry registry(machine.connection);
+        const Result<Registration> web = await(registry.join("web", {{u"port"_s, 1}}));
+        QTRY_COMPARE(count("joined "), 1);
+
+        QVERIFY(web && v2.restartWithoutV2(etcd, 0));
+        QTRY_COMPARE(count("joined "), 2);
+        QTRY_VERIFY2(machine.run(u"status"_s) == 1 && machine.printed.contains("add api=v3"),
+                     machine.printed);
+        const QString automatic =
+            std::exchange(machine.connection, etcd.connectionString(u"?api=v3"_s));
+        QCOMPARE(machine.run(u"status"_s), 0);
+        machine.connection = automatic;
+
+        QVERIFY(v2.restartWithV2(etcd, 0));
+        QTRY_VERIFY2(machine.run(u"history"_s) == 0 && machine.output.contains("(moved to v2)"),
+                     machine.printed);
+        QTRY_VERIFY2(watch->errorSoFar().contains("up to date again"), watch->errorSoFar());
+        QVERIFY(etcd.put(Api::V3, u"services/last/1"_s, R"({"name":"last"})"));
+        QTRY_COMPARE(count(" last"), 1);
+        QCOMPARE(count("left ") + count("gone "), 0);
+        QVERIFY(await(registry.leaveAll()));
+        QTRY_COMPARE(count("left ") + count("gone "), 1);
     }
 
     void keepsAKeyInV3UntilItIsInV2_data() { onlyV2(); }

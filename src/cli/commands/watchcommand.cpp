@@ -13,6 +13,7 @@
 #include "cli/output/table.h"
 #include "cluster/nodes.h"
 #include "cluster/v2availability.h"
+#include "etcd/leaseid.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
 #include "live/changekinds.h"
@@ -38,6 +39,13 @@ constexpr auto lateInterval = 200ms;
 constexpr auto uncheckedPatience = 10s;
 constexpr auto recorderPatience = 10s;
 constexpr auto reconnectPatience = 1s; ///< a move to another node takes less, and is not reported
+constexpr auto handoverPatience = 20s; ///< until an instance that moved to v2 is listed there
+
+/// v2 has no leading slash.
+static QString keyInEitherStore(const QString &key)
+{
+    return key.startsWith(u'/') ? key.sliced(1) : key;
+}
 
 CommandFactory WatchCommand::parse(CommandLine &line)
 {
@@ -115,6 +123,8 @@ WatchCommand::WatchCommand(const Options &options, Request request)
                 }
             });
     connect(&m_lateTimer, &QTimer::timeout, this, &WatchCommand::tellLate);
+    m_handoverTimer.setSingleShot(true);
+    connect(&m_handoverTimer, &QTimer::timeout, this, &WatchCommand::reportUnseenHandovers);
     m_reconnectTimer.setSingleShot(true);
     connect(&m_reconnectTimer, &QTimer::timeout, this,
             [this] { reportOutage(m_registries.status()); });
@@ -315,10 +325,27 @@ void WatchCommand::apply(const QList<Change> &changes)
             continue;
         if (!std::exchange(other, true))
             m_ownChanges.reload();
+        if (isGone(change.kind) && markOf(instance.lease).isHandedOver
+            && !m_options.connection.api) {
+            m_handovers.insert(keyInEitherStore(instance.key), change);
+            m_handoverTimer.start(handoverPatience);
+            continue;
+        }
+        m_handovers.remove(keyInEitherStore(instance.key));
         tell(eventWord(change.kind), instance, &change);
     }
     if (other)
         lookAtLeases();
+}
+
+/// An instance that has moved to v2 has not left, unless this command cannot see it there.
+void WatchCommand::reportUnseenHandovers()
+{
+    QHash<QString, Change> unseen = std::exchange(m_handovers, {});
+    for (auto id = m_instances.keyBegin(); id != m_instances.keyEnd(); ++id)
+        unseen.remove(keyInEitherStore(id->key));
+    for (const Change &change : std::as_const(unseen))
+        tell(eventWord(change.kind), *change.live.instance, &change);
 }
 
 /// Reports the instances that a rebuilt or restored cluster lacks.
@@ -398,6 +425,10 @@ void WatchCommand::reportGaps()
         if (!before.contains(gap))
             complain(gap);
     }
+    if (m_registries.hasStaleRegistry())
+        m_hasReportedStaleness = true;
+    else if (m_registries.isCurrent() && std::exchange(m_hasReportedStaleness, false))
+        complain(tr("The registries are up to date again."));
 }
 
 void WatchCommand::tellStatus(const LiveStatus &status)

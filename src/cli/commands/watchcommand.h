@@ -43,6 +43,7 @@ private:
     void tellLate();
     void reportIfLate(const InstanceId &id, const PackedLiveInstance &live);
     void tellVanished();
+    void reportUnseenHandovers();
     void tellStatus(const LiveStatus &status);
     void reportOutage(const LiveStatus &status, bool isNewState = false);
     void reportGaps();
@@ -75,9 +76,12 @@ private:
     QHash<InstanceId, PackedLiveInstance> m_instances; ///< those that the user asked for
     QSet<InstanceId> m_late;                           ///< instances that were told to be late
     QHash<RegistryId, Instance::Clock::time_point> m_looked;
-    QSet<QString> m_relisted;       ///< keys whose registry is being listed with another layout
-    QList<InstancePtr> m_forgotten; ///< in the latest changes
+    QSet<QString> m_relisted;           ///< keys whose registry is being listed with another layout
+    QList<InstancePtr> m_forgotten;     ///< in the latest changes
+    QHash<QString, Change> m_handovers; ///< departures from v3 to v2, by key; not printed
+    QTimer m_handoverTimer;
     QStringList m_reportedGaps;
+    bool m_hasReportedStaleness = false;
     QDeadlineTimer m_uncheckedNotice; ///< until leases that stay unchecked are reported
     LiveStatus::Freshness m_freshness = LiveStatus::Freshness::Connecting;
     std::optional<ExitStatus> m_result; ///< while the last changes are being stored

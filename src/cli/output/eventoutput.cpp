@@ -2,6 +2,7 @@
 #include "cli/output/eventoutput.h"
 
 #include "cli/output/output.h"
+#include "etcd/leaseid.h"
 #include "model/base/documentdifference.h"
 #include "model/history/historyevent.h"
 #include "model/rows/registrytitles.h"
@@ -14,6 +15,16 @@ static bool namesLayout(const Instance &instance, const Options &options)
 {
     return instance.registry.layout() != options.connection.layout
            || (options.coversAll() && options.namesLayout);
+}
+
+static bool isDeletion(const QString &event)
+{
+    return event == "left"_L1 || event == "expired"_L1 || event == "gone"_L1;
+}
+
+static bool isMoveToV2(const QString &event, const Instance &instance)
+{
+    return isDeletion(event) && markOf(instance.lease).isHandedOver;
 }
 
 QString eventWord(Change::Kind kind)
@@ -52,8 +63,9 @@ Json::Fields eventFields(const QString &event, const Instance &instance, const I
         fields.append({u"before"_s, documentJson(*before)});
     if (ownChange != OwnChange::None)
         fields.append({u"action"_s, Json::quoted(ownChangeWord(ownChange))});
-    const bool isDeleted = event == "left"_L1 || event == "expired"_L1 || event == "gone"_L1;
-    return isDeleted ? fields : fields + permanenceFields(instance);
+    if (isMoveToV2(event, instance))
+        fields.append({u"movedTo"_s, Json::quoted(u"v2"_s)});
+    return isDeletion(event) ? fields : fields + permanenceFields(instance);
 }
 
 QStringList eventColumns(const QString &event, const Instance &instance, const Instance *before,
@@ -69,6 +81,8 @@ QStringList eventColumns(const QString &event, const Instance &instance, const I
         columns += differenceText(instanceDifference(*before, instance));
     if (ownChange != OwnChange::None)
         columns += u"(%1 by this app)"_s.arg(ownChangeWord(ownChange));
+    if (isMoveToV2(event, instance))
+        columns += u"(moved to v2)"_s;
     return columns;
 }
 

@@ -30,8 +30,10 @@ ClusterNotices::ClusterNotices(Session &session, NoticeBar *bar, QObject *parent
     });
     Connection &connection = RegistryAccess::connectionTo(session.registry(), {});
     connect(&connection, &Connection::apiChanged, this, [this](Api api) {
-        m_bar->show(V2Availability::announcement(api), tr("Show the &journal"),
-                    [this] { Q_EMIT journalRequested(); });
+        m_bar->inform(
+            V2Availability::announcement(api), tr("Show the &journal"),
+            [this] { Q_EMIT journalRequested(); },
+            api == Api::V3 ? std::optional(InstanceState::Broken) : std::nullopt);
     });
     connect(&RegistryAccess::nodesOf(session.registry()), &Nodes::namedHostsGone, this,
             [this](const QString &text) {

@@ -444,6 +444,14 @@ bool RegistryList::mayBeHere(const LayoutFault &fault) const
               });
 }
 
+bool RegistryList::hasStaleRegistry() const
+{
+    return m_status.freshness == LiveStatus::Freshness::Live
+           && std::ranges::any_of(m_statuses, [](const LiveStatus &each) {
+                  return each.freshness == LiveStatus::Freshness::Stale && each.error;
+              });
+}
+
 QStringList RegistryList::errors() const
 {
     QStringList errors;
@@ -462,10 +470,16 @@ QStringList RegistryList::errors() const
     for (auto each = m_statuses.cbegin(); each != m_statuses.cend(); ++each) {
         if (!each->error || each->freshness == LiveStatus::Freshness::CatchingUp)
             continue;
-        errors.append(
-            (each->freshness == LiveStatus::Freshness::Stale ? tr("%1 is not up to date. %2")
-                                                             : tr("%1 can't be shown. %2"))
-                .arg(RegistryTitles(shown()).registry(each.key()), each->error->message()));
+        const bool isV2Off = each.key().api() == Api::V2 && m_own.api() == Api::V3
+                             && each->error->code == Error::Code::NotServed;
+        const QString reason =
+            isV2Off ? tr("etcd no longer serves the v2 API, which npm's services need. Start it "
+                         "with --enable-v2 or, if v2 is retired, add api=v3 to the connection.")
+                    : each->error->message();
+        errors.append((each->freshness == LiveStatus::Freshness::Stale
+                           ? tr("%1 is not up to date. %2")
+                           : tr("%1 can't be shown. %2"))
+                          .arg(RegistryTitles(shown()).registry(each.key()), reason));
     }
     return errors;
 }

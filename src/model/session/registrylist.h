@@ -78,6 +78,7 @@ public:
     bool isCurrent() const;
     /// A sentence for each registry that is missing or out of date while others are live.
     QStringList errors() const;
+    bool hasStaleRegistry() const; ///< whether errors() names one that is out of date
     QStringList notes() const { return m_notes + limits(); } ///< see detectionNotes()
     const QStringList &gaps() const { return m_gaps; }       ///< those about what was not searched
     std::optional<Error> refusal() const;                    ///< see Detection::Found
