@@ -4,6 +4,7 @@
 #include "gui/browser/joindialog.h"
 #include "gui/overview/banner.h"
 #include "gui/page/secretdialog.h"
+#include "gui/page/sessionpage.h"
 #include "isolatedtest.h"
 #include "registryaccess.h"
 #include "testmain.h"
@@ -87,10 +88,12 @@ private Q_SLOTS:
 
         QVERIFY(etcd.changePassword(Api::V3, u"ops"_s, u"second"_s));
         offer = button(*window->findChild<Banner *>(), u"Sign in..."_s);
+        const QSignalSpy messages(window->findChild<SessionPage *>(), &SessionPage::done);
         for (const QString &typed : {QString(), u"wrong"_s, u"second"_s}) {
             QTRY_VERIFY(offer->isVisible());
             offer->click();
             answer(typed);
+            QTRY_COMPARE(messages.isEmpty(), typed.isEmpty());
         }
         QTRY_VERIFY(isCurrent() && !offer->isVisible());
         QCOMPARE(window->session(), session);

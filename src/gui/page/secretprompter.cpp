@@ -56,6 +56,18 @@ void SecretPrompter::signInAgain()
     openDialog(Credentials::Secret::Password, true);
 }
 
+/// A further refusal changes nothing in the window, so it is announced.
+void SecretPrompter::tryNewPassword()
+{
+    constexpr std::chrono::seconds loginTime(3);
+    Session *session = m_page.session();
+    session->refresh();
+    QTimer::singleShot(loginTime, session, [page = &m_page, session] {
+        if (session->registries().isLoginRefused())
+            Q_EMIT page->done(tr("etcd has not accepted this password. Sign in again."));
+    });
+}
+
 void SecretPrompter::openDialog(Credentials::Secret secret, bool isOptional)
 {
     const ConnectionString &connection = m_page.connection();
@@ -72,7 +84,7 @@ void SecretPrompter::openDialog(Credentials::Secret secret, bool isOptional)
                           : tr("The key in %1 is encrypted.").arg(file),
          .user = isPassword && !isOptional ? std::optional(connection.user) : std::nullopt,
          .isPassphrase = !isPassword,
-         .isRetry = isPassword && m_isRefused,
+         .isRetry = isPassword && m_isRefused && !isOptional,
          .saveOffer = Keychain::isBuiltIn() ? offer : QString(),
          .warning = m_secrets->keychainProblem()},
         m_page.window());
@@ -89,7 +101,7 @@ void SecretPrompter::openDialog(Credentials::Secret secret, bool isOptional)
         }
         m_secrets->answer(secret, text);
         if (isOptional)
-            m_page.session()->refresh();
+            tryNewPassword();
     };
     connect(dialog, &SecretDialog::answered, this, take);
     connect(this, &QObject::destroyed, dialog, &QObject::deleteLater);

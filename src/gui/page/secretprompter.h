@@ -37,6 +37,7 @@ Q_SIGNALS:
     void postponed(); ///< a prompt waits for the page's tab to be selected
 
 private:
+    void tryNewPassword();
     void openDialog(Credentials::Secret secret, bool isOptional);
 
     SessionPage &m_page;
