@@ -1654,6 +1654,10 @@
         <source>The cluster has not been read completely, so the files for Prometheus are not up to date. Run doctor, or give --for more time.</source>
         <translation>集群尚未读取完整，因此 Prometheus 文件不是最新的。请运行 doctor，或为 --for 指定更长的时间。</translation>
     </message>
+    <message>
+        <source>The registries are up to date again.</source>
+        <translation>各注册中心已恢复为最新状态。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Cli::WriteCommand</name>
@@ -8012,10 +8016,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>外部客户端删除或覆盖了 %1 的键；正在重新注册</translation>
     </message>
     <message>
-        <source>an external client revoked the lease of %1; re-registering</source>
-        <translation>外部客户端撤销了 %1 的租约；正在重新注册</translation>
-    </message>
-    <message>
         <source>an external client deleted or overwrote the key of %1; this app will not re-register it</source>
         <translation>外部客户端删除或覆盖了 %1 的键；本应用不会重新注册</translation>
     </message>
@@ -8276,6 +8276,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>%1 moved to another address by this app</source>
         <translation>%1 已由本应用移至其他地址</translation>
+    </message>
+    <message>
+        <source>the lease of %1 was revoked, or etcd was restored; re-registering</source>
+        <translation>%1 的租约被撤销，或 etcd 已从备份恢复；正在重新注册</translation>
     </message>
 </context>
 <context>
@@ -12744,10 +12748,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>其 v2 目录已过期或被删除。</translation>
     </message>
     <message>
-        <source>Its lease was revoked by another client.</source>
-        <translation>其租约被其他客户端撤销。</translation>
-    </message>
-    <message>
         <source>%1 was taken from another client&apos;s lease, %2. That client no longer keeps the key alive, and may not re-register until it restarts.</source>
         <translation>%1 已从其他客户端的租约 %2 上接管。该客户端不再为此键保活，且在重启前可能不会重新注册。</translation>
     </message>
@@ -12774,6 +12774,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Its key is a permanent entry, which stays as it is. Waiting until that entry is deleted.</source>
         <translation>其键是永久条目，将保持不变。正在等待该条目被删除。</translation>
+    </message>
+    <message>
+        <source>Another client revoked its lease, or etcd was restored.</source>
+        <translation>其租约被其他客户端撤销，或 etcd 已从备份恢复。</translation>
     </message>
 </context>
 <context>
@@ -13213,6 +13217,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>The file of the layout %1 is faulty, so its services may be missing.</source>
         <translation>布局 %1 的文件有误，因此可能缺少其服务。</translation>
+    </message>
+    <message>
+        <source>etcd no longer serves the v2 API, which npm&apos;s services need. Start it with --enable-v2 or, if v2 is retired, add api=v3 to the connection.</source>
+        <translation>etcd 已不再提供 v2 API，而 npm 的服务需要它。请使用 --enable-v2 启动 etcd；如果 v2 已停用，请在连接中添加 api=v3。</translation>
     </message>
 </context>
 <context>
@@ -14251,6 +14259,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>The secret was not saved, so you will be prompted for it. %1</source>
         <translation>密码未保存，连接时会提示输入。%1</translation>
+    </message>
+    <message>
+        <source>etcd has not accepted this password. Sign in again.</source>
+        <translation>etcd 未接受此密码。请重新登录。</translation>
     </message>
 </context>
 <context>
