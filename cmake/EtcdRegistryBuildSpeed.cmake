@@ -55,6 +55,7 @@ function(etcd_registry_precompile name)
         VERBATIM)
     add_dependencies(pch-${name} system-updates)
     target_sources(pch-${name} PRIVATE ${header}.pch.sum)
+    file(APPEND ${header}.cxx "") # CMake may look for this source before it has written it
     set_property(SOURCE ${header}.cxx APPEND PROPERTY OBJECT_DEPENDS ${header}.pch.sum)
     if(CMAKE_CXX_COMPILER_ID MATCHES Clang)
         set_target_properties(pch-${name} PROPERTIES CXX_COMPILER_LAUNCHER "")
