@@ -20,6 +20,7 @@ etcd_registry_library(client
         base/jsonparser.h
         base/jsonpath.cpp base/jsonpath.h
         base/jsonreader.h
+        base/keyvalues.h
         base/localaddress.cpp base/localaddress.h
         base/log.cpp base/log.h
         base/parallel.h

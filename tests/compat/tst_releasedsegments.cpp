@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "base/keyvalues.h"
 #include "files.h"
 #include "layout/layouts.h"
 #include "model/base/savefile.h"
@@ -98,7 +99,7 @@ private Q_SLOTS:
             byRegistry[registryOfSegment(each.key)] += each;
             QVERIFY(m_etcd.remove(Api::V3, each.key));
         }
-        for (const auto &[registry, segments] : byRegistry.asKeyValueRange()) {
+        for (const auto &[registry, segments] : keyValues(byRegistry)) {
             qint64 budget = maxSharedCost;
             for (auto batches = decodeBatches(segments, 0, budget); DecodedBatch & each : batches) {
                 each.batch.shiftTimes(shift);
@@ -144,7 +145,7 @@ private Q_SLOTS:
             for (const QJsonArray all = QJsonDocument::fromJson(bytesInFile(path)).array();
                  const auto &target : all) {
                 const QVariantMap own = target[u"labels"].toObject().toVariantMap();
-                for (const auto &[name, value] : own.asKeyValueRange())
+                for (const auto &[name, value] : keyValues(own))
                     labels += target[u"targets"][0].toString() + name + u'=' + value.toString();
             }
             return labels;

@@ -2,6 +2,7 @@
 #include "fuzz.h"
 
 #include "base/json.h"
+#include "base/keyvalues.h"
 #include "base/secrets.h"
 #include "layout/instanceorder.h"
 #include "layout/nativelayout.h"
@@ -29,7 +30,7 @@ static void checkAgainstQt(const QByteArray &text, const Json::Fields &fields)
     for (const Json::Field &field : fields)
         last.insert(field.name, field.value);
     HOLDS(object.size() == last.size());
-    for (const auto &[name, value] : last.asKeyValueRange()) {
+    for (const auto &[name, value] : keyValues(last)) {
         const QJsonValue theirs = object.value(name);
         HOLDS(theirs.isString() == value.startsWith('"'));
         HOLDS(!theirs.isString() || theirs.toString() == Json::text(value));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "everywindow.h"
 
+#include "base/keyvalues.h"
 #include "gui/scenario/scenariodialog.h"
 #include "gui/style/colors.h"
 #include "gui/style/measures.h"
@@ -309,7 +310,7 @@ static void addRestless(QStringList &found, const QString &name, QWidget &window
     window.update();
     for (int turn = 0; turn < turns; ++turn)
         QCoreApplication::sendPostedEvents(); // no timers, so no animations
-    for (const auto &[widget, counts] : counter.paints.asKeyValueRange()) {
+    for (const auto &[widget, counts] : keyValues(counter.paints)) {
         if (std::ranges::max(counts) >= turns / 3) // such a repaint takes two turns
             found.append(u"%1: %2"_s.arg(name, widget));
     }

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "base/keyvalues.h"
 #include "base/ready.h"
 #include "fakeserver.h"
 #include "gui/page/secretdialog.h"
@@ -226,7 +227,7 @@ struct Clients
         for (const QDeadlineTimer limit(hangLimit); !limit.hasExpired(); QTest::qWait(500)) {
             differences.clear();
             const QMap<QString, QString> seen = views(ports.constLast());
-            for (const auto &[name, expected] : truth.asKeyValueRange()) {
+            for (const auto &[name, expected] : keyValues(truth)) {
                 if (seen[name] != expected)
                     differences += u"%1: '%2' instead of '%3'. "_s.arg(name, seen[name], expected);
             }

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "base/keyvalues.h"
 #include "cli.h"
 #include "doccommands.h"
 #include "docpage.h"
@@ -256,7 +257,8 @@ void TestDocs::settingsDefaults()
         if (row[1].startsWith(u'`'))
             documented += unquoted(row[0] + u'=' + row[1]);
     }
-    for (const auto &[key, value] : settings.store().values().asKeyValueRange())
+    const auto values = settings.store().values();
+    for (const auto &[key, value] : keyValues(values))
         actual += key + u'=' + value.toString();
     QCOMPARE(mismatch(documented, actual), QString());
 }

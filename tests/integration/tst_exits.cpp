@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: MIT
+#include "base/keyvalues.h"
+
 #include "await.h"
 #include "etcdcluster.h"
 #include "hanglimit.h"
@@ -81,7 +83,7 @@ private Q_SLOTS:
             wires.insert("gRPC", u"?api=v3&wire=grpc"_s);
         if (m_plain.servesV2())
             wires.insert("v2", u"?api=v2"_s);
-        for (const auto [wire, options] : wires.asKeyValueRange()) {
+        for (const auto [wire, options] : keyValues(wires)) {
             const QString all = options + "&timeout=30000&deadline=30000"_L1; // for a busy machine
             for (const char *way : {"static", "exit", "thread"}) {
                 QTest::addRow("%s, %s", wire.constData(), way)

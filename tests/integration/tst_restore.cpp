@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "await.h"
+#include "base/keyvalues.h"
 #include "commandtest.h"
 #include "conditions.h"
 #include "etcd/leaseid.h"
@@ -120,7 +121,7 @@ void TestRestore::survivorsKeepTheirLeases()
         for (const QString &mode : {u""_s, u" --let-go"_s, u" --no-take-over"_s, u" --write-only"_s,
                                     u" --write-only --no-take-over"_s}) {
             QMap<QString, qint64> before;
-            for (const auto &[key, value] : values.asKeyValueRange()) {
+            for (const auto &[key, value] : keyValues(values)) {
                 QVERIFY(m_etcd->put(m_api, key, value, random.bounded(2) * 3600));
                 before.insert(key, ownerOf(key.toUtf8()));
             }
@@ -137,11 +138,11 @@ void TestRestore::survivorsKeepTheirLeases()
             const bool isHeld = !mode.contains("write-only"_L1);
             const QString line = "import -"_L1 + mode;
             const Process cli = isHeld ? hold(line, backup->output) : run(line, backup->output);
-            for (const auto &[key, value] : values.asKeyValueRange())
+            for (const auto &[key, value] : keyValues(values))
                 QVERIFY2(m_etcd->get(m_api, key) == value,
                          key.toUtf8() + '\n' + backup->output + cli->error);
             QCOMPARE(isHeld ? stop(cli) : cli->status(), 0);
-            for (const auto &[key, owner] : before.asKeyValueRange()) {
+            for (const auto &[key, owner] : keyValues(before)) {
                 const qint64 now = ownerOf(key.toUtf8());
                 const bool isKept = owner == 0 || !deleted.contains(key);
                 const QByteArray context = u"%1 | %2: %3"_s.arg(output, line, key).toUtf8();

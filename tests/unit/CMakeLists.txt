@@ -149,6 +149,10 @@ set_tests_properties(lifetimes_wrong PROPERTIES PASS_REGULAR_EXPRESSION
     "application: thread_local QString text.std::thread")
 set_tests_properties(lifetimes lifetimes_wrong PROPERTIES LABELS unit)
 
+add_test(NAME keyvalues COMMAND ${CMAKE_COMMAND}
+    "-DSOURCES=${PROJECT_SOURCE_DIR}/src;${PROJECT_SOURCE_DIR}/tests" -P ${PROJECT_SOURCE_DIR}/tests/keyvalues.cmake)
+set_tests_properties(keyvalues PROPERTIES LABELS unit)
+
 add_test(NAME filedialogs COMMAND
     ${CMAKE_COMMAND} -DSOURCES=${PROJECT_SOURCE_DIR}/src -P ${PROJECT_SOURCE_DIR}/tests/filedialogs.cmake)
 set_tests_properties(filedialogs PROPERTIES LABELS unit)

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "base/connectionoptions.h"
+#include "base/keyvalues.h"
 #include "cli/options/nodescript.h"
 #include "cli/usage/help.h"
 #include "cli/usage/invocation.h"
@@ -85,7 +86,7 @@ void TestCommandTable::takesTheScriptsOfNpm()
                                            {u"app/index.js"_s, ""},
                                            {u"bin/www"_s, "#!/usr/bin/env node\n"},
                                            {u"bin/plain"_s, "require('../app')"}};
-    for (const auto &[name, content] : files.asKeyValueRange()) {
+    for (const auto &[name, content] : keyValues(files)) {
         QFile file(name);
         QVERIFY(file.open(QIODevice::WriteOnly) && file.write(content) == content.size());
     }

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "base/keyvalues.h"
 #include "healthstory.h"
 #include "model/health/judgement.h"
 #include "model/health/ownership.h"
@@ -107,7 +108,7 @@ public:
                 const int shard = victims.takeAt(random.bounded(victims.size()));
                 steps += u"l%1"_s.arg(100 * shard + 1);
                 longest = std::max(longest, depths[shard]);
-                for (const auto &[older, chain] : atStart[shard].asKeyValueRange())
+                for (const auto &[older, chain] : keyValues(atStart[shard]))
                     generations[older] = std::max(generations[older], chain + 1);
             }
             add(random.bounded(1, 4));

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "base/keyvalues.h"
 #include "live/changekinds.h"
 #include "model/rows/servicestate.h"
 #include "seededrandom.h"
@@ -263,7 +264,7 @@ class TestSimulation : public QObject
 private Q_SLOTS:
     void cleanup()
     {
-        for (const auto &[kind, count] : m_errors.asKeyValueRange())
+        for (const auto &[kind, count] : keyValues(m_errors))
             qInfo("%5.1f %% of %d: %s", 100.0 * count / m_incidents, m_incidents, kind.constData());
         m_errors.clear();
     }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "base/connectionstring.h"
+#include "base/keyvalues.h"
 #include "files.h"
 #include "model/base/savefile.h"
 #include "model/connections/profiles.h"
@@ -216,10 +217,10 @@ void TestStoredFiles::qtReadsOurSettings()
     for (const QString &text : texts)
         values.insert(u"texts/%1"_s.arg(values.size()), text);
     const QString file = path(u"settings"_s);
-    for (const auto &[key, value] : values.asKeyValueRange())
+    for (const auto &[key, value] : keyValues(values))
         SettingsStore(file).set(key, value);
     const QSettings read(file, QSettings::IniFormat);
-    for (const auto &[key, value] : values.asKeyValueRange())
+    for (const auto &[key, value] : keyValues(values))
         QCOMPARE(read.value(key), value);
     Settings(file).lastView.panels.set({});
     QCOMPARE(Settings(file).lastView.panels.value(), QStringList());

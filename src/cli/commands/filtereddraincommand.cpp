@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "cli/commands/filtereddraincommand.h"
 
+#include "base/keyvalues.h"
 #include "base/plaintext.h"
 #include "cli/options/drainfilter.h"
 #include "cli/output/editoutput.h"
@@ -176,7 +177,7 @@ void FilteredDrainCommand::conclude(const EditPlan &plan, ExitStatus statusIfCom
             spared[step.message] +=
                 u"  %1  %2"_s.arg(listedName(step.edit.instance), addressText(step.edit.instance));
     }
-    for (const auto &[reason, lines] : spared.asKeyValueRange()) {
+    for (const auto &[reason, lines] : keyValues(spared)) {
         complain(reason);
         for (const QString &line : std::as_const(lines))
             complain(line);

@@ -3,6 +3,7 @@
 
 #include "base/json.h"
 #include "base/jsonpath.h"
+#include "base/keyvalues.h"
 #include "cli/output/output.h"
 #include "layout/layouts.h"
 #include "layout/nativelayout.h"
@@ -40,7 +41,7 @@ public:
         QStringList warnings;
         if (file.isTruncated)
             warnings += tr("The file is incomplete: etcdctl was run with --limit.");
-        for (const auto &[note, seen] : m_notes.asKeyValueRange())
+        for (const auto &[note, seen] : keyValues(m_notes))
             warnings += sentenceOf(note).arg(seen.count).arg(seen.firstLine);
         return ImportedServices{m_services, warnings, m_used};
     }

@@ -2,6 +2,7 @@
 #include "cli/commands/prometheusfiles.h"
 
 #include "base/databasefile.h"
+#include "base/keyvalues.h"
 #include "base/plaintext.h"
 #include "cli/output/output.h"
 #include "layout/layouts.h"
@@ -129,7 +130,7 @@ std::vector<ServiceStatus> PrometheusFiles::services()
     for (const ServiceStatus &each : services)
         m_seen.insert(each.service.id(), renewed);
     std::vector<std::pair<QDeadlineTimer, ServiceId>> finished;
-    for (const auto &[id, limit] : m_seen.asKeyValueRange()) {
+    for (const auto &[id, limit] : keyValues(m_seen)) {
         if (limit != renewed)
             finished.emplace_back(limit, id);
     }

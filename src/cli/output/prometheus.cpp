@@ -2,6 +2,7 @@
 #include "cli/output/prometheus.h"
 
 #include "base/jsonpath.h"
+#include "base/keyvalues.h"
 #include "base/plaintext.h"
 #include "cli/options/selection.h"
 #include "cli/output/output.h"
@@ -41,7 +42,7 @@ Labels serviceLabels(const ServiceId &id)
 QByteArray labelsText(const Labels &labels)
 {
     QByteArrayList pairs;
-    for (const auto &[name, value] : labels.asKeyValueRange()) {
+    for (const auto &[name, value] : keyValues(labels)) {
         // Prometheus takes a NUL for the end of the input.
         const QByteArray escaped = value.toUtf8()
                                        .replace('\0', "\\0")
@@ -210,7 +211,7 @@ QByteArray lastKnownMetrics(const QByteArray &earlier, const Session &session,
     if (samples.isEmpty())
         return {};
     QByteArray text = prometheusMetrics({}, session, options);
-    for (const auto &[metric, lines] : samples.asKeyValueRange()) {
+    for (const auto &[metric, lines] : keyValues(samples)) {
         const QByteArray type = "# TYPE " + metric + " gauge\n";
         text.replace(type, QByteArray(type + lines));
     }
@@ -263,7 +264,7 @@ bool PrometheusTargets::update(const Rows &rows, const Options &options)
             m_allowed.try_emplace(instance.registry, instance.registry, m_further).first->second;
         addFieldLabels(labels, instance.registry, allowed.fields(instance), m_further);
         Json::Fields fields;
-        for (const auto &[name, value] : labels.asKeyValueRange())
+        for (const auto &[name, value] : keyValues(labels))
             fields.append({metaPrefix + name, Json::quoted(value)});
         if (url.scheme() == "https"_L1) // otherwise the job's own scheme applies
             fields.append({u"__scheme__"_s, Json::quoted(url.scheme())});

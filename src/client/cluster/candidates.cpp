@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "cluster/candidates.h"
 
+#include "base/keyvalues.h"
 #include "layout/claims.h"
 #include "layout/inference.h"
 #include "layout/layouts.h"
@@ -106,7 +107,7 @@ std::multimap<int, Entry> rankedSamples(const QList<Entry> &entries, qsizetype m
     for (const Entry &entry : entries)
         directories[directoryOf(entry.key)].push_back(&entry);
     QMap<QString, QList<const Directory *>> kinds;
-    for (const auto &[name, keys] : std::as_const(directories).asKeyValueRange())
+    for (const auto &[name, keys] : keyValues(std::as_const(directories)))
         kinds[QString(name).replace(id, u"0"_s)] += &keys;
     const QList<QList<const Directory *>> all = kinds.values();
     std::multimap<int, Entry> ranked;

@@ -2,6 +2,7 @@
 #include "cluster/detectionv2.h"
 
 #include "base/continuation.h"
+#include "base/keyvalues.h"
 #include "layout/claims.h"
 #include "layout/layouts.h"
 
@@ -63,7 +64,7 @@ QFuture<QList<FoundRegistry>> DetectionV2::decide(const QList<Entry> &samples)
     const QList<CandidatePtr> candidates = candidatesFor(samples, Api::V2);
     // Where several subdirectories are registries of their own, the others may be too.
     for (const auto all = std::exchange(m_unsampled, {});
-         const auto &[parent, rest] : all.asKeyValueRange()) {
+         const auto &[parent, rest] : keyValues(all)) {
         const auto isBelow = [prefix = rootedKey(parent, Api::V2)](const CandidatePtr &each) {
             return isInferred(each->found.id()) && each->found.root.startsWith(prefix);
         };

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "cluster/detectionv3.h"
 
+#include "base/keyvalues.h"
 #include "cluster/keyscope.h"
 #include "layout/claims.h"
 #include "layout/layout.h"
@@ -120,7 +121,7 @@ void DetectionV3::vote()
     for (const Entry &entry : std::as_const(m_values))
         bySubtree[placeOf(entry.key)].append(entry);
     QList<Entry> rest;
-    for (const auto &[subtree, entries] : bySubtree.asKeyValueRange()) {
+    for (const auto &[subtree, entries] : keyValues(bySubtree)) {
         for (const auto all = frameworkCandidates(entries, Api::V3, rest); const auto &each : all)
             add(each, subtree);
     }
@@ -206,7 +207,7 @@ FoundRegistry DetectionV3::counted(const Winner &winner, QSet<QString> &ownKeys)
             ++instances;
         }
         qint64 keys = entries.size();
-        for (const auto &[directory, count] : m_overview.skipped.asKeyValueRange())
+        for (const auto &[directory, count] : keyValues(m_overview.skipped))
             keys += directory.startsWith(prefix) ? count : 0;
         found.hasMoreServices |= keys > entries.size() || m_overview.hasMore;
         found.keys += keys;
@@ -237,7 +238,7 @@ Detection::Found DetectionV3::result() const
             rest += m_values.value(entry.key, entry);
     }
     found.addUnrecognised(rest, Api::V3);
-    for (const auto &[program, count] : m_overview.programs.asKeyValueRange())
+    for (const auto &[program, count] : keyValues(m_overview.programs))
         found.others.append({program, count});
     return found;
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "cluster/servicescan.h"
 
+#include "base/keyvalues.h"
 #include "base/plaintext.h"
 #include "cluster/elsewhere.h"
 #include "etcd/gatewayjson.h"
@@ -184,7 +185,7 @@ QStringList namespaceHints(const QList<Instance> &services, const QString &nameS
     }
     const QString store = otherStore == Api::V2 ? u"v2"_s : u"v3"_s;
     QStringList hints;
-    for (const auto &[namespaceName, names] : inside.asKeyValueRange()) {
+    for (const auto &[namespaceName, names] : keyValues(inside)) {
         const QString plain = plainLine(namespaceName);
         hints +=
             Elsewhere::tr("%1 is a namespace. Write it after the hosts, as in HOST/%2, and use "

@@ -2,6 +2,7 @@
 #include "cluster/sparefailover.h"
 
 #include "base/duration.h"
+#include "base/keyvalues.h"
 #include "base/log.h"
 #include "cluster/v2availability.h"
 #include "etcd/apiv3.h"
@@ -68,7 +69,7 @@ void SpareFailover::poll()
     const QMap<QUrl, QString> spares = m_spares.accepted();
     const auto current = std::make_shared<Poll>(
         Poll{.pending = spares.size(), .isLate = since(m_searchBegan) > maxCatchUpTime});
-    for (const auto &[address, memberId] : spares.asKeyValueRange()) {
+    for (const auto &[address, memberId] : keyValues(spares)) {
         voteOf(address, memberId) | then(this, [this, current](const std::optional<Vote> &vote) {
             --current->pending;
             if (vote)

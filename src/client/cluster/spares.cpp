@@ -2,6 +2,7 @@
 #include "cluster/spares.h"
 
 #include "base/address.h"
+#include "base/keyvalues.h"
 #include "base/log.h"
 #include "cluster/connection.h"
 
@@ -60,7 +61,7 @@ void Spares::update(const QList<Member> &members)
         m_members = members;
         const QMap<QUrl, QString> listed =
             candidatesAmong(members, m_connection.transport().pool().namedHosts(), m_minVoters);
-        for (const auto &[address, memberId] : listed.asKeyValueRange()) {
+        for (const auto &[address, memberId] : keyValues(listed)) {
             Candidate candidate = known.value(address);
             if (candidate.memberId != memberId)
                 candidate = {.memberId = memberId};
@@ -111,7 +112,7 @@ void Spares::clear()
 QMap<QUrl, QString> Spares::accepted() const
 {
     QMap<QUrl, QString> spares;
-    for (const auto &[address, candidate] : m_candidates.asKeyValueRange()) {
+    for (const auto &[address, candidate] : keyValues(m_candidates)) {
         if (candidate.isAccepted)
             spares.insert(address, candidate.memberId);
     }

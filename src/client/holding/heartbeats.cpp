@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "holding/heartbeats.h"
 
+#include "base/keyvalues.h"
+
 #include <QRandomGenerator>
 
 using namespace std::chrono_literals;
@@ -50,7 +52,7 @@ void Heartbeats::beatNow(Heartbeat &heartbeat)
 
 void Heartbeats::beatAllNow()
 {
-    for (const auto &[id, member] : m_members.asKeyValueRange()) {
+    for (const auto &[id, member] : keyValues(m_members)) {
         if (!member.isBeating)
             m_pacer.dueAt(id, Pacer::Clock::now());
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 // The part of Transport that decides, when an attempt ends, to answer, retry or give up.
 #include "base/errordetails.h"
+#include "base/keyvalues.h"
 #include "base/log.h"
 #include "http/grpc.h"
 #include "http/transport.h"
@@ -143,7 +144,7 @@ void Transport::answered(const Run &run, const std::shared_ptr<Operation> &opera
     if (operation->request.hasFallback)
         m_lastNoLeader.reset();
     const QHash<QUrl, Error> defectors = std::exchange(m_defectors, {});
-    for (const auto &[defector, error] : defectors.asKeyValueRange()) {
+    for (const auto &[defector, error] : keyValues(defectors)) {
         if (m_pool.isForeign(defector))
             Q_EMIT strangerFound(defector, error);
     }

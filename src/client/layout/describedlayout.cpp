@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "layout/describedlayout.h"
 
+#include "base/keyvalues.h"
 #include "base/localaddress.h"
 #include "layout/entryreader.h"
 #include "layout/lockkeys.h"
@@ -245,7 +246,7 @@ Result<Layout::Record> DescribedLayout::encode(const Service &service) const
     KeyPattern::Values values = m_about.usualParts;
     if (!service.nameSpace.isEmpty())
         values[u"namespace"_s] = service.nameSpace.split(u'/', Qt::SkipEmptyParts).join(u'/');
-    for (const auto &[part, usual] : m_about.usualParts.asKeyValueRange()) {
+    for (const auto &[part, usual] : keyValues(m_about.usualParts)) {
         if (const QString given = takeText(further, QLatin1StringView(part.toLatin1()));
             !given.isEmpty())
             values[part] = given;
@@ -326,7 +327,7 @@ QByteArray DescribedLayout::furtherFields(const Instance &instance) const
     further.removeIf([this](const Json::Field &field) { return writes(field.name); });
     KeyPattern::Parts parts;
     if (split(instance.key, parts)) {
-        for (const auto &[name, usual] : m_about.usualParts.asKeyValueRange()) {
+        for (const auto &[name, usual] : keyValues(m_about.usualParts)) {
             const qsizetype part = m_about.key.indexOf(name);
             if (part >= 0 && name != "namespace"_L1 && name != "protocol"_L1)
                 further.append({name, Json::quoted(m_about.key.textOf(part, parts[part]))});

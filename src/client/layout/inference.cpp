@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "layout/inference.h"
 
+#include "base/keyvalues.h"
 #include "layout/addresssearch.h"
 #include "layout/inferredlayout.h"
 #include "layout/keyroles.h"
@@ -194,7 +195,7 @@ QSet<QString> groupsNamedByField(const QMap<QString, NameGroup> &groups)
         if (group.names.size() > 1)
             merged += group.names;
     }
-    for (const auto &[segment, group] : groups.asKeyValueRange()) {
+    for (const auto &[segment, group] : keyValues(groups)) {
         if (!group.names.isEmpty())
             (group.names.intersects(merged) ? found : undecided) += segment;
     }
@@ -226,7 +227,7 @@ std::vector<Reading> readingsOf(const std::vector<Applicant> &applicants, Api ap
     };
     for (const auto &[registry, groups] : bySegment) {
         const QSet<QString> named = groupsNamedByField(groups);
-        for (const auto &[segment, group] : groups.asKeyValueRange()) {
+        for (const auto &[segment, group] : keyValues(groups)) {
             const bool fieldWins =
                 named.contains(segment)
                 || (groups.size() == 1 && std::ranges::any_of(group.entries, [&](qsizetype i) {

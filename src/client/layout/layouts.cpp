@@ -2,6 +2,7 @@
 #include "layout/layouts.h"
 
 #include "base/databasefile.h"
+#include "base/keyvalues.h"
 #include "base/sentence.h"
 #include "base/userfile.h"
 #include "layout/claims.h"
@@ -408,7 +409,7 @@ const QMap<QString, QString> &knownPrefixes()
 
 QString programOf(const QString &key)
 {
-    for (const auto &[program, prefix] : knownPrefixes().asKeyValueRange()) {
+    for (const auto &[program, prefix] : keyValues(knownPrefixes())) {
         if (key.startsWith(prefix))
             return program;
     }

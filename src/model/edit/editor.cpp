@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/edit/editor.h"
 
+#include "base/keyvalues.h"
 #include "base/ready.h"
 #include "cluster/connection.h"
 #include "etcd/etcderror.h"
@@ -49,7 +50,7 @@ Result<EditSurvey> surveyFrom(const SurveyReplies &replies)
     if (replies.outage)
         return *replies.outage;
     EditSurvey survey = replies.survey;
-    for (const auto &[keys, listing] : replies.listings.asKeyValueRange()) {
+    for (const auto &[keys, listing] : keyValues(replies.listings)) {
         if (!listing)
             return listing.error();
         if (const std::optional<Error> &noLeader = listing->noLeader) // it may be out of date
@@ -65,7 +66,7 @@ Result<EditSurvey> surveyFrom(const SurveyReplies &replies)
             survey.byHost.insert(instance.host, instance.id());
         }
     }
-    for (const auto &[lease, time] : replies.leases.asKeyValueRange()) {
+    for (const auto &[lease, time] : keyValues(replies.leases)) {
         if (time)
             survey.leases.insert(lease, *time);
         else if (time.error().code == Error::Code::NotFound)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/edit/edittexts.h"
 
+#include "base/keyvalues.h"
 #include "base/plaintext.h"
 #include "layout/editrules.h"
 #include "model/edit/editplan.h"
@@ -134,7 +135,7 @@ QList<Obstacle> obstaclesOf(const QList<EditStep> &steps, const RegistryTitles &
             spared.messages += step.message;
     }
     QList<Obstacle> obstacles;
-    for (const auto &[reason, spared] : byReason.asKeyValueRange()) {
+    for (const auto &[reason, spared] : keyValues(byReason)) {
         const bool areRegistries =
             !spared.byRegistry.isEmpty() && spared.byService.size() > maxNamedServices;
         const QMap<QString, int> &counts = areRegistries ? spared.byRegistry : spared.byService;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/health/expectedservices.h"
 
+#include "base/keyvalues.h"
 #include "base/plaintext.h"
 #include "layout/inferredlayout.h"
 #include "layout/layouts.h"
@@ -125,7 +126,7 @@ ResolvedExpectations resolveExpectations(const ExpectedServices &entries,
         };
         if (entry.isPattern) {
             const QRegularExpression pattern = namePattern(entry.name);
-            for (const auto &[name, candidates] : std::as_const(byName).asKeyValueRange()) {
+            for (const auto &[name, candidates] : keyValues(std::as_const(byName))) {
                 for (const Candidate &each : candidates) {
                     if (fits(each) && name.contains(pattern))
                         resolved.services.try_emplace(each.id, entry.expectation);

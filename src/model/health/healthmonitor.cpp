@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/health/healthmonitor.h"
 
+#include "base/keyvalues.h"
 #include "layout/layouts.h"
 #include "layout/nativelayout.h"
 #include "layout/semantics.h"
@@ -175,7 +176,7 @@ void HealthMonitor::restore(const ServiceRecords &records)
         touch(id).dismissal = dismissal;
     m_cluster.ownExits = records.ownExits.value_or(m_cluster.ownExits);
     m_hasOwnNews |= records.ownExits.has_value();
-    for (const auto &[key, own] : records.claims.asKeyValueRange()) {
+    for (const auto &[key, own] : keyValues(records.claims)) {
         if (!m_cluster.claims.contains(key, own)) {
             m_cluster.claims.insert(key, own);
             m_hasOwnNews = true;

@@ -2,6 +2,7 @@
 #include "model/health/incidenttracker.h"
 
 namespace EtcdRegistry {
+#include "base/keyvalues.h"
 
 static bool continues(const Cause &former, const Cause &cause)
 {
@@ -42,7 +43,7 @@ void IncidentTracker::note(const Cause &cause, const QList<qsizetype> &members,
     qsizetype target = -1;
     QList<qsizetype> taken;
     QSet<qsizetype> donors{-1};
-    for (const auto &[index, shared] : overlaps.asKeyValueRange()) {
+    for (const auto &[index, shared] : keyValues(overlaps)) {
         Incident &former = m_incidents[index];
         if (!continues(former.cause, cause)) {
             if (supersedes(cause, hasNews, former, shared, hasRecovered))

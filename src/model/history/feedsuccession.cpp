@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/history/feedsuccession.h"
 
+#include "base/keyvalues.h"
 #include "etcd/gatewayjson.h"
 #include "layout/inference.h"
 #include "layout/layouts.h"
@@ -52,7 +53,7 @@ RegistryMoves recordedRegistries(Database &database)
         const RegistryId current = detectedRegistry(stored, each.sample);
         moves.insert({stored, current.isNull() ? successorOf(stored) : current});
     }
-    for (const auto &[feed, registry] : feeds.asKeyValueRange()) {
+    for (const auto &[feed, registry] : keyValues(feeds)) {
         if (!examined.contains(feed))
             moves.insert({registry, registry});
     }
@@ -68,7 +69,7 @@ QList<RegistryId> recordedInferences(Database &database)
             samples[each.name.registry.api()] += each.sample;
     }
     QList<RegistryId> registries;
-    for (const auto &[api, entries] : samples.asKeyValueRange()) {
+    for (const auto &[api, entries] : keyValues(samples)) {
         for (const auto all = inferRegistries(entries, api); const InferredRegistry &each : all)
             registries += registryOf(each.claim, api);
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/history/history.h"
 
+#include "base/keyvalues.h"
 #include "etcd/etcderror.h"
 #include "layout/layouts.h"
 #include "live/livecluster.h"
@@ -289,7 +290,7 @@ QString History::fullReplayWarning() const
 void History::replayAll()
 {
     const qint64 approved = std::max(skippedBytes() * 3 / 2, PastBudget::maxReplayBytes);
-    for (auto [id, status] : m_statuses.asKeyValueRange()) {
+    for (auto [id, status] : keyValues(m_statuses)) {
         if (status.skippedBytes <= 0)
             continue;
         status = {RecorderStatus::State::Backfilling};

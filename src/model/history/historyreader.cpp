@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/history/historyreader.h"
 
+#include "base/keyvalues.h"
 #include "layout/layouts.h"
 #include "layout/succession.h"
 #include "live/changekinds.h"
@@ -105,7 +106,7 @@ HistoryReader::HistoryReader(Database &database, const QList<HistorySource> &sou
         }
     }
     for (const HistorySource &source : sources) {
-        for (const auto &[registry, key] : formers[source.registry].asKeyValueRange()) {
+        for (const auto &[registry, key] : keyValues(formers[source.registry])) {
             for (auto feeds = Feed::all(database, {registry, key, source.viewer});
                  Feed & feed : feeds) {
                 feed.former = std::exchange(feed.source, source);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/history/pastreader.h"
 
+#include "base/keyvalues.h"
 #include "etcd/gatewayjson.h"
 #include "layout/layouts.h"
 #include "model/health/review.h"
@@ -112,7 +113,7 @@ RegistryPast readRegistryPast(const Feed &feed, const QHash<qint64, ServiceId> &
                 GatewayJson::keyFrom(row.bytes(2)), storedStart(feed, row.integer(0)));
     }
     const ServiceTtls ttls = storedTtls(feed);
-    for (const auto &[service, id] : services.asKeyValueRange()) {
+    for (const auto &[service, id] : keyValues(services)) {
         ServicePast &known = past.services[id];
         known.ttl = ttls.value(id);
         if (auto row = feed.database->query(

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/history/summarytexts.h"
 
+#include "base/keyvalues.h"
 #include "base/plaintext.h"
 #include "holding/registrationtexts.h"
 #include "layout/semantics.h"
@@ -217,7 +218,7 @@ QString SummaryTexts::effect(const HistorySummary &summary, int missing) const
                        : (isOne ? tr("%1 was smaller") : tr("%1 were smaller"));
     };
     QStringList parts;
-    for (const auto &[effect, own] : services.asKeyValueRange()) {
+    for (const auto &[effect, own] : keyValues(services)) {
         const bool isShort = effect >= IsShort;
         QString part = phrase(effect, own.size() == 1).arg(namesOf(own, isShort ? 1 : 2));
         parts += effect == WasDown && summary.cause.isLoop() ? tr("%1 at times").arg(part) : part;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/history/thinning.h"
 
+#include "base/keyvalues.h"
 #include "model/history/changerater.h"
 
 #include <QSet>
@@ -93,7 +94,7 @@ bool deleteOldVersions(Database &database, qint64 era, qint64 end)
         database.run("UPDATE versions SET until = ? WHERE id = ?", {until, id});
         addThinnedRange(database, feed, from, until - 1);
     }
-    for (const auto &[feed, revision] : plan.lastRevisions.asKeyValueRange()) {
+    for (const auto &[feed, revision] : keyValues(plan.lastRevisions)) {
         database.run("DELETE FROM marks WHERE feed = ? AND revision <= ? AND time NOT IN (SELECT "
                      "began FROM versions WHERE feed = ? AND revision <= ? UNION SELECT ended FROM "
                      "versions WHERE feed = ? AND until <= ?)",
@@ -121,7 +122,7 @@ bool deleteOldEntries(Database &database)
 bool deleteOldChanges(Database &database, const QHash<qint64, qint64> &ends)
 {
     bool hasDeleted = deleteOldEntries(database);
-    for (const auto &[era, end] : ends.asKeyValueRange())
+    for (const auto &[era, end] : keyValues(ends))
         hasDeleted |= deleteOldVersions(database, era, end);
     return hasDeleted && !database.hasFailed();
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "model/history/timeline.h"
 
+#include "base/keyvalues.h"
+
 #include <algorithm>
 #include <map>
 #include <numeric>
@@ -224,7 +226,7 @@ FeedColumns addCounts(Timeline &timeline, const Feed &feed, const ServicesByRow 
         ++delta[columnOf(row.integer(1))];
         --delta[columnOf(row.integer(2))];
     }
-    for (const auto &[service, delta] : deltas.asKeyValueRange()) {
+    for (const auto &[service, delta] : keyValues(deltas)) {
         const ServiceId id = services.value(service);
         Timeline::Series &series =
             all.try_emplace(id,

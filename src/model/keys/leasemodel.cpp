@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/keys/leasemodel.h"
 
+#include "base/keyvalues.h"
 #include "base/plaintext.h"
 #include "base/typedtext.h"
 #include "model/base/durationtext.h"
@@ -153,7 +154,7 @@ bool LeaseModel::matches(qint64 id, const Item &item) const
 QList<qint64> LeaseModel::wantedRows() const
 {
     std::vector<std::tuple<bool, qint64, qint64>> order;
-    for (const auto &[id, item] : m_leases.asKeyValueRange()) {
+    for (const auto &[id, item] : keyValues(m_leases)) {
         if (matches(id, item))
             order.emplace_back(!item.details,
                                item.details ? item.details->time.left.count() : item.position, id);

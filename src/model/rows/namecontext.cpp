@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/rows/namecontext.h"
 
+#include "base/keyvalues.h"
 #include "layout/layouts.h"
 #include "layout/succession.h"
 #include "model/rows/registrytitles.h"
@@ -36,7 +37,7 @@ NameContext::NameContext(QString nameSpace, RegistryId own)
 static void decide(QHash<QString, QString> &results,
                    const QHash<QString, QSet<QString>> &candidates)
 {
-    for (const auto &[layout, values] : candidates.asKeyValueRange()) {
+    for (const auto &[layout, values] : keyValues(candidates)) {
         if (!results.contains(layout))
             results.insert(layout, values.size() == 1 ? *values.begin() : QString());
     }

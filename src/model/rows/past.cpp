@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/rows/past.h"
 
+#include "base/keyvalues.h"
 #include "etcd/leaseid.h"
 #include "layout/allowlist.h"
 #include "layout/usability.h"
@@ -153,7 +154,7 @@ void ServicePast::merge(const ServicePast &other)
         }
         known.checkpoint = std::max(known.checkpoint, added.checkpoint);
     }
-    for (const auto &[key, start] : other.starts.asKeyValueRange()) {
+    for (const auto &[key, start] : keyValues(other.starts)) {
         if (Stamp &known = starts[key];
             known.revision < start.revision
             || (known.revision == start.revision && !known.isExact() && start.isExact()))

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/session/ownrecords.h"
 
+#include "base/keyvalues.h"
 #include "model/base/clusterfile.h"
 #include "model/base/savefile.h"
 
@@ -65,7 +66,7 @@ Result<KeyClaims> readClaims(const QString &folder)
 QString addClaims(const QString &folder, const KeyClaims &keys)
 {
     QJsonArray records;
-    for (const auto &[key, own] : keys.asKeyValueRange())
+    for (const auto &[key, own] : keyValues(keys))
         records.append(QJsonArray{key, QString::number(own.lease), own.time, own.createRevision,
                                   int(own.kind)});
     return addOwnRecords(folder, "keys"_L1, records);

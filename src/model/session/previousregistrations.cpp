@@ -2,6 +2,7 @@
 #include "model/session/previousregistrations.h"
 
 #include "base/continuation.h"
+#include "base/keyvalues.h"
 #include "base/plaintext.h"
 #include "layout/layouts.h"
 #include "model/base/clusterfile.h"
@@ -174,7 +175,7 @@ void PreviousRegistrations::write(const Records &removed, const Records &added)
         if (!m_running.isLocked())
             m_running.tryLock(0);
         QJsonArray records;
-        for (const auto &[id, record] : known->asKeyValueRange()) {
+        for (const auto &[id, record] : keyValues(*known)) {
             if (removed.value(id) != record && !added.contains(id))
                 records.append(record);
         }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/session/settingsstore.h"
 
+#include "base/keyvalues.h"
 #include "base/plaintext.h"
 #include "base/sentence.h"
 #include "base/typedtext.h"
@@ -90,14 +91,14 @@ QString iniValue(const QVariant &value)
 QByteArray iniText(const QVariantMap &values)
 {
     QMap<QByteArray, QByteArray> sections;
-    for (const auto &[key, value] : values.asKeyValueRange()) {
+    for (const auto &[key, value] : keyValues(values)) {
         const QByteArray path = key.toLatin1().toPercentEncoding("/");
         const qsizetype slash = path.indexOf('/');
         sections[slash < 0 ? "General"_ba : path.first(slash)] +=
             path.sliced(slash + 1).replace('/', '\\') + '=' + iniValue(value).toUtf8() + '\n';
     }
     QByteArrayList texts;
-    for (const auto &[name, lines] : sections.asKeyValueRange())
+    for (const auto &[name, lines] : keyValues(sections))
         texts.append('[' + name + "]\n" + lines);
     return texts.join('\n');
 }
