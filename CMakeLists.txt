@@ -1,5 +1,4 @@
-cmake_minimum_required(VERSION 3.21)
-include(${CMAKE_CURRENT_LIST_DIR}/cmake/EtcdRegistryCompiler.cmake)
+cmake_minimum_required(VERSION 4.4)
 project(etcd-registry-browser VERSION 1.5.0 LANGUAGES CXX
     DESCRIPTION "See every service registered in an etcd cluster")
 

@@ -1,9 +1,17 @@
 # How everything of ours is compiled and linked, as the target EtcdRegistry::Options.
+
+# The Windows packages are built with Debian's MinGW, which is older.
+if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16 AND NOT MINGW)
+    message(FATAL_ERROR "${CMAKE_CXX_COMPILER} is GCC ${CMAKE_CXX_COMPILER_VERSION}, but the build "
+        "needs GCC 16 or later. Delete ${CMAKE_BINARY_DIR}, then run installer/setup.sh, or set CXX.")
+endif()
+
 add_library(etcd-registry-options INTERFACE)
 add_library(EtcdRegistry::Options ALIAS etcd-registry-options)
 
-target_compile_features(etcd-registry-options INTERFACE cxx_std_20)
+target_compile_features(etcd-registry-options INTERFACE cxx_std_23)
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF) # there are none, and a scanned source cannot join a unity build
 # Who links the client into a library of his own does not export what it has.
 set(CMAKE_CXX_VISIBILITY_PRESET hidden)
 set(CMAKE_VISIBILITY_INLINES_HIDDEN ON)
@@ -13,9 +21,13 @@ target_compile_definitions(etcd-registry-options INTERFACE
     QT_NO_KEYWORDS QT_NO_CONTEXTLESS_CONNECT)
 # Designated initializers leave fields out on purpose.
 target_compile_options(etcd-registry-options INTERFACE -Wall -Wextra -Wno-missing-field-initializers)
-if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
+if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
     # It reports every call such as layoutOf(temporary), whose result does not refer to the argument.
     target_compile_options(etcd-registry-options INTERFACE -Wno-dangling-reference)
+endif()
+if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND LINUX)
+    # The systems that run the programs have an older C++ runtime than the compiler.
+    target_link_options(etcd-registry-options INTERFACE -static-libstdc++)
 endif()
 if(ETCD_REGISTRY_WARNINGS_AS_ERRORS)
     target_compile_options(etcd-registry-options INTERFACE -Werror)

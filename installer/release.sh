@@ -29,6 +29,7 @@ fi
 cd "$(dirname "$0")/.."
 
 installer/setup.sh --packaging
+. installer/environment.sh
 cmake --preset "$preset" >/dev/null
 cmake --build --preset "$preset" --target etcd-registry-browser documentation
 cpack --config "build/$preset/CPackConfig.cmake" -B "$output" >/dev/null

@@ -11,6 +11,7 @@
 #   --wine        --windows, and Wine for tests/windows.sh
 #   --peers       --tests, and Go, dig, Patroni and PostgreSQL for tests/peers.sh (1 GB)
 # It uses Debian's packages if it can, then tools that are already installed, then conda-forge's.
+# A compiler, CMake or Node.js that is too old for the project is replaced by conda-forge's.
 # Options other than --tests need Debian's packages.
 # It never enables or starts a service: servers are only unpacked, by installer/unpack.sh.
 set -euo pipefail
@@ -28,14 +29,15 @@ fi
 
 . installer/linux/environment.sh
 . installer/apt.sh
+. installer/toolchain.sh
 
 required=(
     cmake fonts-dejavu-core g++ libjemalloc-dev libnghttp2-dev libqt6sql6-sqlite ninja-build
     openssl qt6-base-dev qt6-l10n-tools qt6-qpa-plugins qt6-svg-dev qtkeychain-qt6-dev
 )
-# ccache, clang and lld change the build commands: installing them later would rebuild everything.
+# ccache and lld change the build commands: installing them later would rebuild everything.
 packages=(
-    ccache clang dpkg-dev file libsecret-1-0 lld qt6-gtk-platformtheme qt6-translations-l10n qt6-wayland
+    ccache dpkg-dev file libsecret-1-0 lld qt6-gtk-platformtheme qt6-translations-l10n qt6-wayland
 )
 declare -A servers=() # the package of each program
 for_tests=false needs_debian=false
@@ -47,12 +49,11 @@ for option in "$@"; do
         packages+=(curl dbus-daemon etcd-client fish libnss-wrapper openssh-client zsh)
         servers+=([gnome-keyring-daemon]=gnome-keyring [nginx]=nginx [sshd]=openssh-server)
         servers+=([prometheus]=prometheus [promtool]=prometheus)
-        command -v npm >/dev/null || packages+=(nodejs npm)
         [ "$option" = --peers ] || continue
         packages+=(bind9-dnsutils golang-etcd-server-dev golang-go python3-etcd)
         servers+=([patroni]=patroni)
         ;;
-    --sanitizers) packages+=(libclang-rt-dev) ;;
+    --sanitizers) packages+=(clang libclang-rt-dev) ;;
     --lint) packages+=(clang-format clang-tidy clazy git) ;;
     --pictures) packages+=(fonts-inter fonts-wqy-microhei) ;;
     --valgrind) packages+=(valgrind) ;;
@@ -73,6 +74,8 @@ for option in "$@"; do
         ;;
     esac
 done
+
+conda_advice="put micromamba, mamba or conda in PATH ($micromamba_url)"
 
 stop() {
     printf '%s\n' "$@" >&2
@@ -102,6 +105,9 @@ use_system_tools() {
     if has_apt && apt_has_qt; then
         uses_apt=true
         install_missing "${required[@]}" "${packages[@]}" || install_missing "${required[@]}" || return 1
+        provide_toolchain || stop \
+            "The build needs GCC 16 and CMake 4.4, or later ones, and this system's are older." \
+            "Put them in PATH, as c++ and cmake. Or, to use conda-forge's, $conda_advice."
         has_etcd || unpack_server etcd etcd-server
         ! $for_tests || command -v etcdctl >/dev/null || unpack_server etcdctl etcd-client
     else
@@ -117,7 +123,6 @@ print_apt_command() {
 }
 
 stop_with_advice() {
-    local conda_advice="put micromamba, mamba or conda in PATH ($micromamba_url)"
     local other_way="Or, without root, $conda_advice, and try again."
     [ -z "${configure_error-}" ] || echo "$configure_error" >&2
     if [ -n "${update_failed-}" ]; then
@@ -131,14 +136,14 @@ stop_with_advice() {
             "$(print_apt_command "${required[@]}" "${packages[@]}")" "$other_way"
     elif command -v dnf >/dev/null; then
         stop "Something that the build needs is missing. Run this, then try again:" \
-            "    sudo dnf install ccache clang cmake dejavu-sans-fonts etcd gcc-c++ jemalloc-devel libnghttp2-devel ninja-build openssl qt6-linguist qt6-qtbase-devel qt6-qtsvg-devel qt6-qttranslations qt6-qtwayland qtkeychain-qt6-devel" \
+            "    sudo dnf install ccache cmake dejavu-sans-fonts etcd gcc-c++ jemalloc-devel libnghttp2-devel ninja-build openssl qt6-linguist qt6-qtbase-devel qt6-qtsvg-devel qt6-qttranslations qt6-qtwayland qtkeychain-qt6-devel" \
             "$other_way"
     elif command -v pacman >/dev/null; then
         stop "Something that the build needs is missing. Run this, then try again:" \
-            "    sudo pacman -S --needed ccache clang cmake etcd gcc jemalloc libnghttp2 ninja openssl qt6-base qt6-svg qt6-tools qt6-translations qt6-wayland qtkeychain-qt6 ttf-dejavu" \
+            "    sudo pacman -S --needed ccache cmake etcd gcc jemalloc libnghttp2 ninja openssl qt6-base qt6-svg qt6-tools qt6-translations qt6-wayland qtkeychain-qt6 ttf-dejavu" \
             "$other_way"
     fi
-    stop "The build needs a C++20 compiler, Qt 6.4 or later and etcd 3.4 or later (the tests also OpenSSL 3), which set-up cannot get from this system's packages." \
+    stop "The build needs GCC 16, CMake 4.4, Qt 6.4 or later and etcd 3.4 or later (the tests also OpenSSL 3), which set-up cannot get from this system's packages." \
         "To use conda-forge's (3 GB), $conda_advice, and try again." \
         "To use your own, see docs/start/installation.md."
 }
@@ -146,6 +151,8 @@ stop_with_advice() {
 if [ -n "${ETCD_BINARY-}" ] && ! has_etcd; then
     stop "ETCD_BINARY ($ETCD_BINARY) is not etcd 3.4 or later. Correct or unset it, and try again."
 fi
+! $for_tests || provide_node ||
+    echo "The tests with npm's client need Node.js 26. Put it in PATH, or $conda_advice." >&2
 uses_apt=false
 if [ -d "$linux_cache/tools" ] || ! use_system_tools; then
     [ -d "$linux_cache/tools" ] || find_conda >/dev/null || stop_with_advice

@@ -15,12 +15,15 @@ options=("$@")
 
 [ "$(id -u)" -ne 0 ] || installer/setup.sh --packaging
 make_tree "$suite" "$cache/$suite"
+# For the compiler, CMake and Node.js, where that Debian's are too old
+install -D -t "$cache/$suite/usr/local/bin" "$(type -P micromamba)" || cannot_make_tree "micromamba is missing."
+install -D -m 644 -t "$cache/$suite/usr/local/share/ca-certificates" /etc/ssl/certs/ca-certificates.crt
 in_tree "$cache/$suite" bash -euc '
     cd /source
-    installer/setup.sh --tests
+    MAMBA_SSL_VERIFY=/usr/local/share/ca-certificates/ca-certificates.crt installer/setup.sh --tests
     . installer/environment.sh
     . /etc/os-release
-    echo "On $PRETTY_NAME: $(g++ --version | head -n 1), Qt $(qmake6 -query QT_VERSION)"
+    echo "On $PRETTY_NAME: $(c++ --version | head -n 1), Qt $(qmake6 -query QT_VERSION)"
     cmake -S . -B /build -G Ninja -DCMAKE_BUILD_TYPE=Debug -DCMAKE_CXX_FLAGS_DEBUG= -DETCD_REGISTRY_WARNINGS_AS_ERRORS=ON >/dev/null
     cmake --build /build -- -k 0
     ctest --test-dir /build --output-on-failure -j6 "$@"

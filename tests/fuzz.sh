@@ -13,6 +13,7 @@ names=("$@")
 [ $# -gt 0 ] || names=(connectionstring documents linesplitter segments v2 v3)
 
 installer/setup.sh --sanitizers
+. installer/environment.sh
 cmake --preset asan
 cmake --build --preset asan --target fuzz
 

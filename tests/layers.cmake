@@ -3,7 +3,7 @@
 # that it may include besides itself:
 #   cmake -DSOURCES=src -P tests/layers.cmake
 # It fails with file and line of each include that runs the wrong way.
-cmake_minimum_required(VERSION 3.21)
+cmake_minimum_required(VERSION 4.4)
 cmake_path(ABSOLUTE_PATH SOURCES)
 
 macro(room name)

@@ -65,7 +65,7 @@ done
 
 # The include paths and definitions of all targets together, one word a line
 {
-    printf '%s\n' -std=c++20 -fPIC -Wall -Wextra -Wno-missing-field-initializers -Wno-unused-const-variable
+    printf '%s\n' -std=c++2b -fPIC -Wall -Wextra -Wno-missing-field-initializers -Wno-unused-const-variable
     grep -oE ' -(I|D|isystem )[^ ]+' $commands | grep -vE 'QT_(GUI|WIDGETS)_LIB' |
         sed 's/ //g; s/\\//g' | sort -u
 } >$work/flags

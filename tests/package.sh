@@ -12,6 +12,7 @@ release=$(mktemp -d)
 trap 'rm -rf "$release"' EXIT
 
 installer/setup.sh --tests
+. installer/environment.sh
 installer/release.sh --linux --preset "$preset" "$release"
 cmake --build --preset "$preset" --target reference-cluster
 (cd "$release" && sha256sum --check --quiet SHA256SUMS)

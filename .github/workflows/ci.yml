@@ -18,12 +18,16 @@ jobs:
       options: --init # the tests leave orphans to be reaped
     timeout-minutes: 180
     steps:
-      - name: Install git, without which the checkout has no history
-        run: apt-get update && apt-get install --yes --no-install-recommends ca-certificates git
+      - name: Install what the actions need
+        run: apt-get update && apt-get install --yes --no-install-recommends bzip2 ca-certificates git
       - uses: actions/checkout@v4
         with:
           fetch-depth: 0 # lint compares with an earlier commit
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: mamba-org/setup-micromamba@v2 # for the compiler, CMake and Node.js
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
       - run: .ci/run
 
   gate:

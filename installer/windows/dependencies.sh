@@ -84,11 +84,13 @@ build_qt() {
     cmake --install build/qt
 }
 
-# With clock_gettime, this version leaves time_now_sec undefined.
+# With clock_gettime, this version leaves time_now_sec undefined. It also asks for the policies of a
+# CMake that is no longer supported.
 build_nghttp2() {
     cmake -S sources/nghttp2/tree -B build/nghttp2 -G Ninja \
         -DCMAKE_TOOLCHAIN_FILE="$toolchain" -DCMAKE_INSTALL_PREFIX="$WINDOWS_PREFIX" \
-        -DCMAKE_BUILD_TYPE=Release -DENABLE_LIB_ONLY=ON -DENABLE_DOC=OFF -DHAVE_CLOCK_GETTIME=0
+        -DCMAKE_BUILD_TYPE=Release -DENABLE_LIB_ONLY=ON -DENABLE_DOC=OFF -DHAVE_CLOCK_GETTIME=0 \
+        -DCMAKE_POLICY_VERSION_MINIMUM=3.5
     cmake --build build/nghttp2 --parallel "$jobs"
     cmake --install build/nghttp2
 }

@@ -127,10 +127,9 @@ set_tests_properties(layers_wrong PROPERTIES PASS_REGULAR_EXPRESSION
     "wrong.h:4: #include \"etcd/store.h\" is not for http.*wrong.h:6: #  include \"etcd/store.h\"")
 set_tests_properties(layers layers_wrong PROPERTIES LABELS unit)
 
-add_test(NAME compiler COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/tst_compiler.sh)
 add_test(NAME setup COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/tst_setup.sh)
 add_test(NAME updates COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/tst_updates.sh ${CMAKE_CXX_COMPILER})
-set_tests_properties(compiler setup updates PROPERTIES LABELS unit)
+set_tests_properties(setup updates PROPERTIES LABELS unit)
 
 set(futures ${PROJECT_SOURCE_DIR}/tests/futures.cmake)
 add_test(NAME futures COMMAND ${CMAKE_COMMAND}

@@ -17,7 +17,7 @@ program() { # NAME BODY
 new_system() { # NAME
     system=$work/$1
     mkdir -p "$system/bin"
-    for name in awk cat dirname env grep ln mkdir mktemp realpath rm sed uname; do
+    for name in awk cat chmod dirname env grep ln mkdir mktemp realpath rm sed sort uname; do
         ln -s "$(type -P $name)" "$system/bin"
     done
     program id 'echo 1000'
@@ -32,6 +32,11 @@ add_apt() { # QT_VERSION
 
 add_conda() { # NAME
     program "$1" 'echo "$0 $*"; while [ "$1" != --prefix ]; do shift; done; mkdir -p "$2/bin"'
+}
+
+add_toolchain() { # GCC_VERSION CMAKE_VERSION
+    program c++ "echo $1"
+    program cmake "echo cmake version $2"
 }
 
 expect() { # STATUS PATTERN [OPTION...]
@@ -52,6 +57,7 @@ expect 1 '*as root*apt-get install*qt6-base-dev*'
 add_conda micromamba
 expect 1 '*need Debian*' --lint
 expect 0 '*micromamba create*--override-channels --channel conda-forge*qt6-main*'
+program node 'echo v26.0.0'
 expect 0 'Using conda-forge*' --tests # it is not installed again
 [[ $(env -i HOME="$system" bash -c '. installer/environment.sh; cat "$CMAKE_TOOLCHAIN_FILE"') == *conda-linux-gnu-g++* ]]
 
@@ -63,14 +69,31 @@ expect 1 '*mamba failed*'
 add_conda mamba
 expect 0 '*mamba create*'
 
+new_system old-toolchain
+add_apt 6.4.2
+program dpkg-query '[[ $* == *Version* ]] && echo 6.4.2 || echo installed'
+program etcd 'echo --log-level'
+add_toolchain 16.1.0 4.10.0
+expect 0 ''
+add_toolchain 12 4.4.0
+expect 1 '*GCC 16 and CMake 4.4*micromamba*'
+add_toolchain 16 3.25.1
+expect 1 '*GCC 16 and CMake 4.4*micromamba*'
+add_toolchain 9 4.4.0
+add_conda micromamba
+expect 0 'Installing*micromamba create*gxx_impl_linux-*=16'
+[[ $(env -i HOME="$system" bash -c '. installer/environment.sh; cat "$(type -P c++)"') == *conda-linux-gnu-g++* ]]
+
 new_system dead-source
 add_apt 6.4.2
+add_toolchain 16 4.4.0
 program id 'echo 0'
 program etcd 'echo --log-level'
 program apt-get '[[ $* != *update ]] || { echo "E: The repository has no Release file." >&2; exit 100; }; echo "apt-get $*"'
 expect 0 'E: The repository*Continuing*apt-get*install*qt6-base-dev*'
 program apt-cache '[ "$2" = g++ ] || echo "  Candidate: 6.4.2"'
 expect 1 'E: The repository*apt lacks the lists*/etc/apt*micromamba*'
+rm "$system/bin/cmake"
 program apt-cache 'echo "  Candidate: (none)"'
 expect 1 'E: The repository*apt lacks the lists*/etc/apt*micromamba*'
 add_conda micromamba
@@ -91,6 +114,9 @@ program etcdctl ''
 program openssl 'echo -x509' # 1.1
 expect 1 '*sudo dnf install*openssl*' --tests
 program openssl 'echo -x509 -CAkey'
+program node 'echo v18.20.4'
+expect 0 '*need Node.js 26*micromamba*' --tests
+program node 'echo v26.0.0'
 expect 0 '' --tests
 
 new_system arch

@@ -12,7 +12,7 @@ mkdir system
 export CPLUS_INCLUDE_PATH=$work/system CCACHE_DIR=$work/ccache
 
 cat >CMakeLists.txt <<EOF
-cmake_minimum_required(VERSION 3.21)
+cmake_minimum_required(VERSION 4.4)
 project(sample LANGUAGES CXX)
 list(APPEND CMAKE_MODULE_PATH "$modules")
 add_library(etcd-registry-options INTERFACE)

@@ -8,8 +8,8 @@
 
 namespace EtcdRegistry {
 
-/// A value, or the Error that says why there is none: the part of C++23's std::expected that we
-/// use, to be replaced by it. Reading the value of a failed result is a programming error.
+/// A value, or the Error that says why there is none: a subset of std::expected, which the C++20
+/// programs that use the library lack. Reading the value of a failed result is a programming error.
 template <typename T>
 class [[nodiscard]] Result
 {

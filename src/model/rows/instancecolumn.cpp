@@ -161,8 +161,9 @@ constexpr auto specs = std::to_array<Spec>({
      .compare = compareViews<PackedInstance::Port>,
      .exported = [](const Row &row, const Now &) {
          const QString port = row.instance->port();
-         return Json::fault(port.toUtf8()) ? textCell(u"port"_s, port)
-                                           : Json::Fields{{u"port"_s, port.toUtf8()}};
+         if (Json::fault(port.toUtf8()))
+             return textCell(u"port"_s, port);
+         return Json::Fields{{u"port"_s, port.toUtf8()}};
      }},
 
     {.title = QT_TRANSLATE_NOOP("EtcdRegistry::InstanceModel", "Address"),
