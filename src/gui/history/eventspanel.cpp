@@ -16,7 +16,7 @@ namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
 
-static QList<ColumnModel<HistoryLine>::ColumnSpec> historyColumns(const RegistryTitles *titles)
+static QList<ColumnModel<HistoryLine>::ColumnSpec> historyColumns(RegistryTitles *titles)
 {
     auto columns = EventColumns::of<HistoryLine>(titles);
     columns.insert(

@@ -9,7 +9,7 @@ namespace EtcdRegistry {
 
 static QList<ColumnModel<NodeChange>::ColumnSpec> nodeChangeColumns()
 {
-    static const RegistryTitles none;
+    static RegistryTitles none;
     auto columns = EventColumns::of<NodeChange>(&none);
     columns[JournalModel::Text].sign = {};
     columns[JournalModel::Text].shown = &NodeChange::sentence;

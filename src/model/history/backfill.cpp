@@ -38,16 +38,15 @@ void Backfill::start()
 {
     const auto readGaps = [source = m_source](HistoryStore &store) {
         return store.read([&](Database &database) {
-            // On the stack, GCC 12 wrongly reports its optional member as uninitialised.
-            const auto writer = std::make_unique<FeedWriter>(database, source);
+            FeedWriter writer(database, source);
             Gaps gaps;
-            for (const RevisionGap &gap : writer->feed().gaps()) {
+            for (const RevisionGap &gap : writer.feed().gaps()) {
                 if (gap.reason == GapReason::Pending)
                     gaps.pending = gap;
                 else if (gap.reason == GapReason::TooOld || gap.reason == GapReason::Unreadable)
                     gaps.skipped += gap;
             }
-            gaps.lastEvent = gaps.pending ? writer->lastEvent(gaps.pending->from) : 0;
+            gaps.lastEvent = gaps.pending ? writer.lastEvent(gaps.pending->from) : 0;
             return gaps;
         });
     };

@@ -198,7 +198,7 @@ qint64 FeedWriter::latestEnd(const QByteArray &key, qint64 revision, qint64 aliv
 const FeedWriter::SpanStarts &FeedWriter::narrowerSpans()
 {
     if (!m_narrowerSpans) {
-        m_narrowerSpans.emplace();
+        m_narrowerSpans = std::make_unique<SpanStarts>();
         for (auto row = m_database.query(
                  "SELECT prefix, first FROM spans WHERE feed = ? AND length(prefix) > length(?)",
                  {m_feed.id, notNull(m_feed.source.prefix)});

@@ -6,6 +6,7 @@
 #include "model/rows/serviceid.h"
 
 #include <map>
+#include <memory>
 #include <set>
 
 namespace EtcdRegistry {
@@ -98,7 +99,7 @@ private:
     Feed m_feed;
     bool m_isEmpty = false; ///< the first baseline is being written, so no key has a version
     QHash<ServiceId, qint64> m_services;
-    std::optional<SpanStarts> m_narrowerSpans;
+    std::unique_ptr<SpanStarts> m_narrowerSpans;
 };
 
 } // namespace EtcdRegistry

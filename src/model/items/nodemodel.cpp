@@ -148,7 +148,7 @@ QString shownDatabase(const Node &node)
 
 } // namespace
 
-QList<NodeModel::ColumnSpec> NodeModel::columns(const NodeModel *model)
+QList<NodeModel::ColumnSpec> NodeModel::columns(NodeModel *model)
 {
     const auto ifReachable = [](auto text) {
         return [text](const Node &node) {

@@ -51,7 +51,7 @@ private:
         bool isOlder = false; ///< it had begun when the node was first seen
     };
 
-    static QList<ColumnSpec> columns(const NodeModel *model);
+    static QList<ColumnSpec> columns(NodeModel *model);
     static Outage outageOf(const Node &node);
     QString troubleOf(const Node &node) const;
 

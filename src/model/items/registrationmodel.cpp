@@ -40,7 +40,7 @@ bool hasExpired(const Registration &registration)
 } // namespace
 
 QList<RegistrationModel::ColumnSpec> RegistrationModel::columns(const ConnectionString &connection,
-                                                                const RegistryTitles *titles)
+                                                                RegistryTitles *titles)
 {
     using Item = const Registration &;
     using Format = ColumnFormat;

@@ -23,8 +23,7 @@ public:
     void setTitles(const RegistryTitles &titles) { m_titles = titles; }
 
 private:
-    static QList<ColumnSpec> columns(const ConnectionString &connection,
-                                     const RegistryTitles *titles);
+    static QList<ColumnSpec> columns(const ConnectionString &connection, RegistryTitles *titles);
 
     RegistryTitles m_titles;
 };

@@ -14,9 +14,9 @@ class EventColumns
     Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::EventColumns)
 public:
     /// `Line` is JournalLine or HistoryLine. `titles` spells the places, and must outlive the
-    /// columns.
+    /// columns. It may be constructed after this call, which GCC reports if it is const.
     template <typename Line>
-    static QList<typename ColumnModel<Line>::ColumnSpec> of(const RegistryTitles *titles)
+    static QList<typename ColumnModel<Line>::ColumnSpec> of(RegistryTitles *titles)
     {
         const auto name = [](const Line &line) {
             return line.service() ? line.service()->name : line.subject();

@@ -12,7 +12,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-QList<JournalModel::ColumnSpec> journalColumns(const RegistryTitles *titles)
+QList<JournalModel::ColumnSpec> journalColumns(RegistryTitles *titles)
 {
     QList<JournalModel::ColumnSpec> columns = EventColumns::of<JournalLine>(titles);
     columns[JournalModel::Subject].format.minWidth = 28; // the journal shares the window's width
