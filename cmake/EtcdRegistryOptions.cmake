@@ -3,7 +3,8 @@
 # The Windows packages are built with Debian's MinGW, which is older.
 if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16 AND NOT MINGW)
     message(FATAL_ERROR "${CMAKE_CXX_COMPILER} is GCC ${CMAKE_CXX_COMPILER_VERSION}, but the build "
-        "needs GCC 16 or later. Delete ${CMAKE_BINARY_DIR}, then run installer/setup.sh, or set CXX.")
+        "needs GCC 16 or later. Delete ${CMAKE_BINARY_DIR}. Then set CXX to such a compiler, or "
+        "unset it and run: installer/setup.sh && . installer/environment.sh")
 endif()
 
 add_library(etcd-registry-options INTERFACE)

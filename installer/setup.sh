@@ -106,8 +106,8 @@ use_system_tools() {
         uses_apt=true
         install_missing "${required[@]}" "${packages[@]}" || install_missing "${required[@]}" || return 1
         provide_toolchain || stop \
-            "The build needs GCC 16 and CMake 4.4, or later ones, and this system's are older." \
-            "Put them in PATH, as c++ and cmake. Or, to use conda-forge's, $conda_advice."
+            "The build needs GCC 16 and CMake 4.4, but found GCC $(c++ -dumpversion) and $(cmake --version | sed 1q)." \
+            "Put newer ones in PATH, as c++ and cmake. Or, to use conda-forge's, $conda_advice."
         has_etcd || unpack_server etcd etcd-server
         ! $for_tests || command -v etcdctl >/dev/null || unpack_server etcdctl etcd-client
     else

@@ -16,6 +16,7 @@ install_tool() {
     local prefix=$cache/toolchain/${1%=*} program
     find_conda >/dev/null || return 1
     echo "Installing conda-forge's ${1/=/ } into $prefix."
+    echo "To use it in your own shell, run: . installer/environment.sh"
     create_conda_environment "$prefix" "$1"
     mkdir -p "$cache/toolchain/bin"
     for program in "${@:2}"; do
@@ -24,12 +25,17 @@ install_tool() {
     hash -r
 }
 
-# It is to use the system's libraries, which lack its C++ runtime.
+# Its programs must run without the cache. So they use the system's libraries and libgcc_s, contain
+# the C++ runtime, and get no run path.
 install_compiler() {
     local package=gxx_impl_$conda_platform
+    local prefix=$cache/toolchain/$package
     install_tool "$package=16" || return 1
-    printf '#!/bin/bash\nexec %q --sysroot=/ -static-libstdc++ "$@"\n' \
-        "$cache/toolchain/$package/bin/$triplet-g++" >"$cache/toolchain/bin/c++"
+    sed --in-place 's/%{!static:-rpath [^}]*}//' "$prefix"/lib/gcc/*/*/specs
+    mkdir "$prefix/system"
+    echo "GROUP ( /lib/$(uname -m)-linux-gnu/libgcc_s.so.1 -lgcc )" >"$prefix/system/libgcc_s.so"
+    printf '#!/bin/bash\nexec %q --sysroot=/ -static-libstdc++ -L%q "$@"\n' \
+        "$prefix/bin/$triplet-g++" "$prefix/system" >"$cache/toolchain/bin/c++"
     chmod +x "$cache/toolchain/bin/c++"
     forget_compilers "$cache/toolchain/bin/c++"
 }

@@ -31,7 +31,8 @@ add_apt() { # QT_VERSION
 }
 
 add_conda() { # NAME
-    program "$1" 'echo "$0 $*"; while [ "$1" != --prefix ]; do shift; done; mkdir -p "$2/bin"'
+    program "$1" 'echo "$0 $*"; while [ "$1" != --prefix ]; do shift; done; mkdir -p "$2"/{bin,lib/gcc/target/16}
+        echo "-lc %{!static:-rpath $2/lib}" >"$2/lib/gcc/target/16/specs"'
 }
 
 add_toolchain() { # GCC_VERSION CMAKE_VERSION
@@ -76,13 +77,14 @@ program etcd 'echo --log-level'
 add_toolchain 16.1.0 4.10.0
 expect 0 ''
 add_toolchain 12 4.4.0
-expect 1 '*GCC 16 and CMake 4.4*micromamba*'
+expect 1 '*GCC 16 and CMake 4.4*found GCC 12*micromamba*'
 add_toolchain 16 3.25.1
 expect 1 '*GCC 16 and CMake 4.4*micromamba*'
 add_toolchain 9 4.4.0
 add_conda micromamba
 expect 0 'Installing*micromamba create*gxx_impl_linux-*=16'
 [[ $(env -i HOME="$system" bash -c '. installer/environment.sh; cat "$(type -P c++)"') == *conda-linux-gnu-g++* ]]
+[ "$(cat "$system"/.cache/*/toolchain/*/lib/gcc/target/16/specs)" = '-lc ' ]
 
 new_system dead-source
 add_apt 6.4.2
