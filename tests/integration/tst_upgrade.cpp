@@ -363,6 +363,27 @@ private Q_SLOTS:
         QTRY_VERIFY(!etcd.get(Api::V3, web->key));
     }
 
+    /// Qt hides a restart during a request: it sends the request again on a new connection.
+    void checksAfterARepeatedRequest_data() { onlyV2(); }
+    void checksAfterARepeatedRequest()
+    {
+        const V2Switch v2;
+        EtcdCluster etcd({.program = v2.program()});
+        QVERIFY2(etcd.start() && v2.restartWithoutV2(etcd, 0), qPrintable(etcd.error()));
+        RecordingRelay relay;
+        relay.setTarget(etcd.endpoints().constFirst().port());
+        const auto checks = [&relay] { return relay.sent().count("GET /v2/members"); };
+        Registry registry(relay.url().toString()
+                          + "?wire=gateway&ttl=7200&heartbeat=1&timeout=60000&deadline=60000"_L1);
+        QVERIFY(await(registry.join("web", {{u"port"_s, 1}})) && waitForHeartbeats(registry, 2));
+        const qsizetype before = checks();
+        relay.dropOnceAt("/lease/keepalive");
+        QVERIFY(waitForHeartbeats(registry, 2));
+        advanceClock(10s);
+        QVERIFY(waitForHeartbeats(registry, 2));
+        QCOMPARE(checks(), before + 1);
+    }
+
     void checksSeldomAndStaysAfterAnHour_data() { onlyV2(); }
     void checksSeldomAndStaysAfterAnHour()
     {

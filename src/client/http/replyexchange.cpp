@@ -178,7 +178,10 @@ void ReplyExchange::observe(QNetworkReply &reply)
         connected();
     });
     connect(&reply, &QNetworkReply::requestSent, this, [this] {
-        m_call->isFresh |= ++m_sends > 1;
+        if (++m_sends > 1) { // Qt has reconnected, without socketStartedConnecting()
+            m_call->isFresh = true;
+            m_route.noteLostConnection(m_endpoint);
+        }
         connected();
     });
     // Our own signals may delete the exchange; discard() then keeps the call for later.
