@@ -22,6 +22,7 @@ using namespace std::chrono_literals;
 constexpr auto shareInterval = 5s;
 constexpr auto shareLockTtl = 15s;
 constexpr auto standbyInterval = 2s;
+constexpr auto sharerPoll = 200ms;
 
 static QFuture<Result<void>> sharingDone(const Result<void> &result = {})
 {
@@ -104,7 +105,7 @@ void HistorySharer::step()
     const bool isReady = isSteady() && m_session.knowsPast() && m_session.history().isSettled();
     // A recorder that ends at once still shares what it has.
     if (!isReady && (!m_stopped || (!m_hasWorked && !m_session.status().error)))
-        return m_timer.start(200ms);
+        return m_timer.start(sharerPoll);
     m_isBusy = true;
     m_isLast = m_stopped.has_value();
     const QString problem = spaceProblem();
@@ -140,13 +141,16 @@ void HistorySharer::conclude(const Result<void> &result)
         if (error.code != Error::Code::Conflict) // the next step shows who has the lock
             setState(State::Failing, news);
     }
+    // A timeout has taken its pause already.
+    const bool hasTimedOut = !result && result.error().code == Error::Code::Timeout;
     // With another lease, a write that etcd carries out late fails.
-    (result && !m_isLast ? sharingDone() : release()) | then(this, [this](const Result<void> &) {
+    (result && !m_isLast ? sharingDone() : release()) | then(this, [=, this](const Result<void> &) {
         m_isBusy = false;
         if (m_isLast)
             m_stopped->finish();
         else
             m_timer.start(m_stopped                   ? 0s
+                          : hasTimedOut               ? sharerPoll
                           : m_state == State::Standby ? standbyInterval
                                                       : shareInterval);
     });
