@@ -8,7 +8,10 @@ etcd_registry_tests(compat
         releasedsegments
         releasedstores
 )
-add_dependencies(compat_tests etcd-registry)
+add_library(earlierdate MODULE earlierdate.cpp)
+set_target_properties(earlierdate PROPERTIES PREFIX "" AUTOMOC OFF CXX_VISIBILITY_PRESET default
+    LINK_LIBRARIES "" LIBRARY_OUTPUT_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}) # no sanitizers
+add_dependencies(compat_tests earlierdate etcd-registry)
 if(ETCD_REGISTRY_GUI)
     add_dependencies(compat_tests etcd-registry-browser)
     target_compile_definitions(compat_tests PRIVATE WITH_WINDOW)

@@ -51,9 +51,12 @@ static QJsonArray arrayIn(const QString &path, QStringView field)
     return QJsonDocument::fromJson(bytesInFile(path)).object().value(field).toArray();
 }
 
-/// A release's etcd store, with the files that belong to it in a new home folder.
+/// A release's etcd store, with the files that belong to it in a new home folder. Verdicts
+/// change as a history ages, so while it exists, commands run two days after that history's end.
 struct ReleasedHome
 {
+    ~ReleasedHome() { qunsetenv("TEST_SECONDS_BACK"); }
+
     /// `member`: options for etcdctl that give the restored node the cluster ID of the sample.
     bool restore(const char *version, const QString &member = {})
     {
@@ -86,6 +89,10 @@ struct ReleasedHome
         history = install("history.sqlite", u"etcd-registry-browser/journal/%1.sqlite"_s.arg(name));
         services = install("services.json", u"services/%1.json"_s.arg(name));
         install("edits.json", u"services/edits/%1.json"_s.arg(name));
+        Database database(history, Database::Mode::ReadOnly);
+        const QDateTime date = JournalTable().last(database, 1).constLast().time.addDays(2);
+        qputenv("TEST_SECONDS_BACK", QByteArray::number(date.secsTo(QDateTime::currentDateTime())));
+        qputenv("LD_PRELOAD", programPath("earlierdate.so").toUtf8());
         return true;
     }
 
