@@ -202,7 +202,11 @@ void RegistrationReporter::tellAlive(const Registration &registration, Told &tol
     told.refusal.reset();
     const auto name = [&] { return nameOf(registration, m_registry.connection()); };
     QStringList sentences;
-    if (std::exchange(told.waits, false))
+    const bool isDrained = registration.cause == Registration::Cause::Drained;
+    const bool wasDrained = std::exchange(told.isDrained, isDrained);
+    if (isDrained && !wasDrained)
+        sentences += tr("%1 is drained. %2").arg(name(), causeText(registration));
+    else if (std::exchange(told.waits, false) || (wasDrained && !isDrained))
         sentences += tr("%1 is registered now.").arg(name());
     else if (before.intersects({State::Late, State::Lost, State::Rejoining}))
         sentences += tr("%1 is alive again.").arg(name());

@@ -49,6 +49,7 @@ private:
         std::optional<Error::Code> refusal; ///< the last one that was told in that time
         bool contested = false;
         bool takenLease = false;
+        bool isDrained = false;
         bool waits = false;
         bool owesKey = false; ///< it has promised to give the key back
         bool givenBack = false;

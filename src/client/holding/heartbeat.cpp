@@ -71,6 +71,7 @@ QFuture<Result<Swapped>> Heartbeat::swap(Swap swap)
             kept.value = kept.confirmed = *swap.value;
             m_changedInBeat.insert(key);
             m_withheld.remove(key);
+            m_drained.remove(key);
         } else if (!isDone && !swap.value) {
             m_withheld.remove(key);
         }
@@ -167,8 +168,15 @@ QStringList Heartbeat::keys() const
     return m_keyList;
 }
 
+bool Heartbeat::isDrained(const QString &key) const
+{
+    return m_drained.value(key, -1) == lease().id && m_lease.isGranted();
+}
+
 void Heartbeat::release(const QString &key)
 {
+    m_hasLeftDrained |= isDrained(key);
+    m_drained.remove(key);
     m_keys.remove(key);
     m_keyList.clear();
     m_writes.forget(key);
@@ -182,6 +190,7 @@ bool Heartbeat::moveOn()
     if (formerLease())
         return false;
     m_lease.moveOn();
+    m_hasLeftDrained = false;
     const QStringList all = keys();
     m_changed.unite(QSet(all.begin(), all.end()));
     return true;
@@ -268,14 +277,20 @@ void Heartbeat::beaten(Clock::time_point sent, const Result<Renewal> &renewal)
     if (!self)
         return;
     m_changedInBeat.unite(m_changed); // a key that is just being joined has not been taken
-    if ((renewal->needsNewLease || (lease().term > 0 && renewal->term > lease().term)) && !m_paused)
+    const bool mayLook = lease().id != 0 && m_noLook.hasExpired();
+    const bool looksForDrains = m_acceptsDrains && mayLook && !renewal->needsNewLease;
+    const bool shouldMove = renewal->needsNewLease || m_hasLeftDrained
+                            || (lease().term > 0 && renewal->term > lease().term);
+    if (shouldMove && !m_paused && !looksForDrains)
         moveOn();
-    if (lease().id == 0 || !m_noLook.hasExpired())
+    if (!mayLook)
         return putAgain({});
     // The renewal says whether the lease lives, not whether somebody deleted a key.
-    m_store.lost(lease(), keys()) | then(&m_store, [self](const Result<QStringList> &lost) {
+    m_store.lost(lease(), keys()) | then(&m_store, [=](const Result<QStringList> &lost) {
         if (!self)
             return;
+        if (lost)
+            self->m_drained.removeIf([&](auto each) { return !lost->contains(each.key()); });
         QStringList taken = lost ? *lost : QStringList();
         taken.removeIf([&](const QString &key) {
             return self->m_changedInBeat.contains(key) || self->isWithheld(key);
@@ -285,8 +300,42 @@ void Heartbeat::beaten(Clock::time_point sent, const Result<Renewal> &renewal)
             if (lost.error().code == Error::Code::PermissionDenied)
                 self->m_noLook.setRemainingTime(pauseAfterDenial);
         }
-        self->gone(taken, Cause::KeyGone);
+        if (lost && looksForDrains)
+            self->findDrained(taken, shouldMove);
+        else
+            self->gone(taken, Cause::KeyGone);
     });
+}
+
+/// A key that is not on our lease was either deleted, which is a drain, or overwritten.
+void Heartbeat::findDrained(const QStringList &taken, bool shouldMove)
+{
+    using Found = Result<std::optional<Entry>>;
+    const auto conclude = [=, this, self = QPointer(this),
+                           id = lease().id](const QList<Found> &all) {
+        if (!self)
+            return;
+        QStringList others;
+        for (qsizetype i = 0; i < all.size(); ++i) {
+            const QString &key = taken.at(i);
+            if (m_missing.contains(key) || (all.at(i) && *all.at(i)))
+                others += key;
+            else if (!all.at(i))
+                return end({}); // the next beat looks again
+            else if (m_keys.contains(key))
+                m_drained.insert(key, id);
+        }
+        const bool hasDrained = std::ranges::count(std::as_const(m_drained), lease().id) > 0;
+        if (shouldMove && !m_paused && !hasDrained)
+            moveOn();
+        gone(others, Registration::Cause::KeyGone);
+    };
+    QList<QFuture<Found>> reads;
+    for (const QString &key : taken)
+        reads += m_store.find(key);
+    if (reads.isEmpty())
+        return conclude({});
+    whenAll(reads, &m_store) | then(&m_store, conclude);
 }
 
 void Heartbeat::gone(const QStringList &keys, Registration::Cause cause)

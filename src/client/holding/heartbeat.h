@@ -47,8 +47,12 @@ public:
     /// It does not extend the key's life, so a paused key still expires.
     QFuture<Result<Swapped>> swap(Swap swap);
     /// A withheld key was deleted to drain it. It is not written, but its lease is renewed.
-    bool isWithheld(const QString &key) const { return m_withheld.contains(key); }
+    bool isWithheld(const QString &key) const { return m_withheld.contains(key) || isDrained(key); }
     void withhold(const QString &key) { m_withheld.insert(key); }
+    /// For a layout whose drain deletes the key. A key that another client deletes is then withheld
+    /// for as long as its lease lives, and elections do not replace that lease.
+    void acceptDrains() { m_acceptsDrains = true; }
+    bool isDrained(const QString &key) const; ///< by another client
 
     Kept kept(const QString &key) const { return m_keys.value(key); }
     /// Stops keeping this key alive; the key itself is left alone.
@@ -108,6 +112,7 @@ private:
                        const Result<Written> &put, Clock::time_point since);
     void putExpired();
     void beaten(Clock::time_point sent, const Result<Renewal> &renewal);
+    void findDrained(const QStringList &taken, bool shouldMove);
     void gone(const QStringList &keys, Registration::Cause cause);
     void putAgain(const QStringList &keys);
     void end(const std::optional<Error> &error, const QStringList &keys = {});
@@ -125,8 +130,11 @@ private:
     /// their old or their new value.
     QSet<QString> m_changedInBeat;
     QSet<QString> m_withheld;
-    QDeadlineTimer m_noLook; ///< until then: we had no right to read the keys of the lease
-    bool m_wasThere = false; ///< v2: the last write found our value at the key
+    QMap<QString, qint64> m_drained; ///< the lease that each key had when it was deleted
+    bool m_acceptsDrains = false;
+    bool m_hasLeftDrained = false; ///< an undrain could put a released key back on this lease
+    QDeadlineTimer m_noLook;       ///< until then: we had no right to read the keys of the lease
+    bool m_wasThere = false;       ///< v2: the last write found our value at the key
     bool m_beating = false;
     bool m_paused = false;
     Clock::time_point m_ended;

@@ -54,6 +54,9 @@ std::shared_ptr<Heartbeat> KeepAlive::newHeartbeat(const Service &service)
                          .isSimulated = service.isSimulated};
     auto heartbeat = std::make_shared<Heartbeat>(m_connection.store(), service.ttl, interval,
                                                  service.whenTaken, mark);
+    if (const LayoutDescription *about = descriptionOf(m_connection.text());
+        about && about->drain.deletes && service.whenTaken == Service::WhenTaken::Rejoin)
+        heartbeat->acceptDrains();
     const Heartbeat *beat = heartbeat.get();
     connect(beat, &Heartbeat::gotThrough, this, [this, beat] {
         QStringList there = beat->keys();
@@ -127,7 +130,8 @@ void KeepAlive::beaten(const Heartbeat &heartbeat, const QStringList &keys, Regi
         HeldRegistration *held = m_table.find(key);
         if (!held || held->registration.state == State::Joining) // left or joined meanwhile
             continue;
-        if (!held->happen(what, error ? Cause::BeatFailed : Cause::Beat))
+        const Cause success = heartbeat.isDrained(key) ? Cause::Drained : Cause::Beat;
+        if (!held->happen(what, error ? Cause::BeatFailed : success))
             continue;
         Registration &registration = held->registration;
         ++registration.beatsSent;

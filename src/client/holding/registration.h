@@ -44,6 +44,9 @@ struct Registration
         /// Its former owner has the key again. While Leaving, that owner's heartbeat is awaited,
         /// and the key is deleted if none comes. Since 2.0.0.
         GivenBack,
+        /// It is Alive, but another client has deleted its key, which is a drain in its layout. It
+        /// registers again only if its lease ends. Since 2.0.0.
+        Drained,
     };
 
     qint64 id = 0; ///< unique within the Registry, never used again

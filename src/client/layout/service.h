@@ -29,6 +29,7 @@ struct Service
     std::chrono::milliseconds heartbeat{5000};
     bool ownLease = false; ///< v3: never share a lease with other services
     /// What to do if somebody else deletes or replaces the key: put it again, or hold it no longer.
+    /// Where the layout's drain deletes the key, Rejoin accepts that: see Registration::Cause.
     enum class WhenTaken { Rejoin, LetGo } whenTaken = WhenTaken::Rejoin;
     /// What to do if the key exists (Registration::found). Only TakeOver destroys what would not
     /// come back. Otherwise a permanent entry stays as it is, and Registry::join() waits until it
