@@ -70,7 +70,7 @@ void TestDnsPeer::looksUpWhatDnsAnswers()
 
 void TestDnsPeer::resolvesWhatWeJoin()
 {
-    Held join(ours(u"--layout skydns join DB.shop.test. -h 127.0.0.9"_s));
+    Held join(ours(u"--layout skydns join DB.shop.test. -h 127.0.0.9 --take-over"_s));
     QCOMPARE(answers(u"db.shop.test"_s), QStringList{u"127.0.0.9"_s});
     QCOMPARE(lookedUp(u"skydns"_s, u"db.shop.test"_s), QStringList{u"127.0.0.9"_s});
     QCOMPARE(join.end(SIGTERM), 0);

@@ -54,14 +54,10 @@ void ApplyCommand::start()
     QList<Service> services;
     for (const Scenario::Group &group : m_scenario.groups)
         services += group.services(m_options.connection).mid(0, 1);
-    warnAbout({services});
     const QStringList warnings = m_scenario.changeWarnings(m_options.connection);
     for (const QString &warning : warnings)
         complain(warning);
-    if (m_options.dryRun)
-        finishWith(plan());
-    else
-        play();
+    warnBefore({services}, [this] { m_options.dryRun ? finishWith(plan()) : play(); });
 }
 
 /// Returns what would be registered, by default in the format of `export`, without asking the

@@ -288,20 +288,48 @@ QFuture<void> Command::warnAbout(const Registrations &registrations)
     QList<QFuture<void>> checks;
     for (const QList<Instance> &written : std::as_const(planned)) {
         const Instance &first = written.constFirst();
-        const bool needsAll = written.size() > 1 || descriptionOf(first.registry)->dns;
-        checks +=
-            m_registry.beside(connectionFor(first.registry, m_options.connection))
-                .list(needsAll ? QString() : first.service)
-            | then(this, [written](const Result<Snapshot> &snapshot) {
-                  const QStringList found =
-                      snapshot ? neighbourWarnings(written, snapshot->instances) : QStringList();
-                  for (const QString &warning : found)
-                      complain(warning);
-              });
+        const bool isDns = descriptionOf(first.registry)->dns.has_value();
+        const bool mayHide =
+            !isDns || !registrations.isNamed
+            || registrations.services.constFirst().whenThere == WhenThere::TakeOver;
+        const auto check = [this, written, mayHide](const Result<Snapshot> &snapshot) {
+            if (!snapshot && !mayHide && snapshot.error().retryable())
+                fail(snapshot.error());
+            if (!snapshot)
+                return;
+            for (const Instance &existing : snapshot->instances) {
+                const QString hidden = hidingWarning(written.constFirst().key, existing);
+                if (mayHide || hidden.isEmpty())
+                    continue;
+                complain(tr("Nothing was registered. %1 Move the record to a key below its name, "
+                            "or pass --take-over.")
+                             .arg(hidden));
+                return finish(Failed);
+            }
+            std::ranges::for_each(neighbourWarnings(written, snapshot->instances), complain);
+        };
+        checks += m_registry.beside(connectionFor(first.registry, m_options.connection))
+                      .list(written.size() > 1 || isDns ? QString() : first.service)
+                  | then(this, check);
     }
     if (registrations.isNamed && !m_options.namesLayout && !m_options.dryRun)
         checks += warnIfNotNative();
     return whenAll(checks, this);
+}
+
+void Command::warnBefore(const Registrations &registrations, const std::function<void()> &write)
+{
+    const QFuture<void> warned = warnAbout(registrations);
+    const auto isDns = [this](const Service &each) {
+        const LayoutDescription *about = descriptionOf(connectionFor(each, m_options.connection));
+        return about && about->dns;
+    };
+    if (std::ranges::none_of(registrations.services, isDns))
+        return write();
+    warned | then(this, [this, write] {
+        if (!isEnding())
+            write();
+    });
 }
 
 /// Warns if the service's clients probably use another framework. Runs beside the registration, so

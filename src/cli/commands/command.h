@@ -57,7 +57,10 @@ protected:
     bool tellBroken(const QList<Instance> &instances) const;
     /// Prints the layouts' warnings about services that are about to be registered. Some need a
     /// listing; the future finishes when they are printed too.
+    /// It ends the command if instances of NAME would hide a DNS record, unless they take over.
     QFuture<void> warnAbout(const Registrations &registrations);
+    /// Calls `write` after warnAbout(), but waits for that only where a record could be hidden.
+    void warnBefore(const Registrations &registrations, const std::function<void()> &write);
     /// Unlike a QTimer, it accepts any duration.
     void callAfter(std::chrono::milliseconds time, const std::function<void()> &call);
 

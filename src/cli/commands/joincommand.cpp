@@ -16,6 +16,11 @@ JoinCommand::JoinCommand(const Options &options, Registrations registrations)
 
 void JoinCommand::start()
 {
+    warnBefore(m_registrations, [this] { join(); });
+}
+
+void JoinCommand::join()
+{
     auto *termination = new TerminationSignals(this);
     connect(termination, &TerminationSignals::received, this, [this] { stopHolding(Done); });
     // Queued: several may be let go at once, and are still held while they are told.
@@ -27,7 +32,6 @@ void JoinCommand::start()
         },
         Qt::QueuedConnection);
 
-    warnAbout(m_registrations);
     m_pending = m_registrations.services.size();
     const auto count = [this](const auto &registered) {
         if (m_stopping)

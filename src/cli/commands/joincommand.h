@@ -18,6 +18,7 @@ public:
 
 private:
     void tellFailure(const Error &error);
+    void join();
     void standBy(const Registration &skipped);
     void tellJoined();
     void stopHolding(ExitStatus status);

@@ -50,10 +50,11 @@ void RunCommand::start()
                 .arg(port));
         return finish(WrongUsage);
     }
-    warnAbout({{m_service}, true});
     m_name = m_service.name + u' ' + instance.url;
-    prepare(instance.hostname, port);
-    startServer(instance.hostname, port);
+    warnBefore({{m_service}, true}, [this, hostname = instance.hostname, port] {
+        prepare(hostname, port);
+        startServer(hostname, port);
+    });
 }
 
 void RunCommand::prepare(const QString &hostname, quint16 port)

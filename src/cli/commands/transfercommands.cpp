@@ -90,6 +90,8 @@ WriteCommand::WriteCommand(const Options &options, Registrations registrations)
 void WriteCommand::start()
 {
     warnAbout(m_registrations) | then(this, [this] {
+        if (isEnding())
+            return;
         for (qsizetype i = 0; i < std::min(writesAtOnce, m_registrations.services.size()); ++i)
             writeNext();
     });
