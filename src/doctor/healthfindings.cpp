@@ -17,6 +17,8 @@ struct HealthFindingsText
 
 static QString serviceAdvice(const ServiceCounts &service)
 {
+    if (service.hasInvalidRecord)
+        return HealthFindingsText::tr("Correct or delete the broken record at or below its name.");
     if (service.lacksWeight)
         return forAudience(
             HealthFindingsText::tr("Set a weight above 0."),

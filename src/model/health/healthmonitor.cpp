@@ -442,6 +442,7 @@ RowsUpdate HealthMonitor::update(const Rows &before, const Rows &registered, Hea
     const QList<ServiceCounts> present = rows.constData() == registered.constData()
                                              ? update.services
                                              : updateOf(rows, rows).services;
+    const QSet<ServiceId> unresolvable = unresolvableNames(present, rows);
     auto next = present.cbegin();
     QList<ServiceId> dormant;
     QHash<ServiceId, Dismissal> dismissals;
@@ -461,6 +462,7 @@ RowsUpdate HealthMonitor::update(const Rows &before, const Rows &registered, Hea
             service.stats.addSample(service.review.trace.running + service.review.testProcesses,
                                     minuteOf(clock.bootNow));
             verdict.stats = service.stats;
+            verdict.hasInvalidRecord = unresolvable.contains(id);
             verdict.hasRecorder = m_recording.contains(id.registry);
             verdict.expectation = isInFile ? expected.services.at(id) : service.expectation;
             const bool isShown =

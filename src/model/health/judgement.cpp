@@ -227,7 +227,7 @@ Reasons downReasons(const ServiceCounts &service, const ServiceReview &review,
 {
     const bool hasMinimum = service.expectation.minimum > 0;
     const bool needsAddress = !review.isTextOnly || hasMinimum || !service.missing.isEmpty();
-    if (review.lacksWeight
+    if (review.lacksWeight || service.hasInvalidRecord
         || (needsAddress && !finding.isUp && service.inTraffic == 0 && service.counts.total() > 0))
         return finding.reasons | Reason::Unusable;
     if (!finding.reasons && hasMinimum && service.counts.total() == 0 && !finding.mayRestart)

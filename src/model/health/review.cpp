@@ -237,6 +237,32 @@ std::span<const Row> rowsOfService(const Rows &rows, const ServiceId &id)
     return {first, std::ranges::upper_bound(first, end, id, std::less(), serviceOf)};
 }
 
+QSet<ServiceId> unresolvableNames(const QList<ServiceCounts> &services, const Rows &rows)
+{
+    QSet<ServiceId> names;
+    for (const ServiceCounts &service : services) {
+        const LayoutDescription *layout =
+            service.counts[InstanceState::Broken] > 0 ? descriptionOf(service.registry) : nullptr;
+        if (!layout || !layout->dns)
+            continue;
+        const std::span<const Row> own = rowsOfService(rows, service.id());
+        for (const Row &row : own) {
+            if (row.state != InstanceState::Broken)
+                continue;
+            const auto hidesIt = [directory =
+                                      QString(row.instance->key() + u'/')](const Row &each) {
+                return each.instance->key().startsWith(directory);
+            };
+            ServiceId name = service.id();
+            if (std::ranges::none_of(own, hidesIt))
+                names += name;
+            while (!(name.name = name.name.section(u'.', 1)).isEmpty())
+                names += name;
+        }
+    }
+    return names;
+}
+
 Rows sortedRows(const QList<Instance> &instances)
 {
     Rows rows;

@@ -52,6 +52,8 @@ bool isTextRecord(const PackedInstance &instance);
 
 std::span<const Row> rowsOfService(const Rows &rows, const ServiceId &id);
 
+/// The DNS names whose queries read an invalid record: its own name, and all of its parents.
+QSet<ServiceId> unresolvableNames(const QList<ServiceCounts> &services, const Rows &rows);
 Rows sortedRows(const QList<Instance> &instances); ///< for a past moment: none is late
 
 /// Adds a live or stored event to the past of its service. Returns the lifetime that it has ended,

@@ -57,6 +57,8 @@ QString departureSentence(const ServiceCounts &service)
 
 QString outageSentence(const ServiceCounts &service)
 {
+    if (service.hasInvalidRecord)
+        return HeadlineText::tr("An invalid record makes its DNS queries fail.");
     if (service.lacksWeight)
         return HeadlineText::tr("Its weights add up to 0 or less.");
     if (service.reasons.testFlag(Reason::Failed))

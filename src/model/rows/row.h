@@ -28,7 +28,8 @@ struct Row : PackedLiveInstance
     Reach reach = Reach::Unknown;
     bool isReplaced = false;          ///< its lease is running out, but a newer key has its address
     bool isAcceptedPermanent = false; ///< it has no TTL, and the user has accepted that
-    bool isShared = false; ///< it is lost, and may come from the shared history, which has masks
+    bool isShared = false;  ///< it is lost, and may come from the shared history, which has masks
+    bool isDeleted = false; ///< it has no key in etcd; see RowOverlay
 
     bool operator==(const Row &) const = default;
 };
@@ -75,8 +76,9 @@ struct ServiceCounts
     QDateTime downSince; ///< invalid: it is not down, or the time is not known
     /// Set if nothing was watching when it went down; downSince is only when that was noticed.
     std::optional<TimeBounds> wentDown{};
-    bool lacksWeight = false; ///< see lacksWeight()
-    bool isFinished = false;  ///< it is absent, and that is no outage
+    bool lacksWeight = false;      ///< see lacksWeight()
+    bool hasInvalidRecord = false; ///< at or below its DNS name, so that every query fails
+    bool isFinished = false;       ///< it is absent, and that is no outage
     bool isRolloutStalled = false;
     Reasons reasons{};
     int expected = 0;           ///< the user's minimum, else the registered and lost processes

@@ -189,6 +189,8 @@ QStringList shortageTexts(const ServiceCounts &service, const QDateTime &now)
     if (service.counts.downServices > 0) {
         const QString down = stateName(InstanceState::Down);
         const LayoutDescription *layout = descriptionOf(service.registry);
+        if (service.hasInvalidRecord)
+            return {ServiceStateText::tr("Down, an invalid record makes queries fail"), down};
         if (service.lacksWeight)
             return {ServiceStateText::tr("Down, weights add up to 0 or less"), down};
         if (service.reasons.testFlag(Reason::Failed))
