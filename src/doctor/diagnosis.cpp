@@ -244,7 +244,7 @@ private:
                      ? tr("Keys without a TTL are normal in this registry.")
                      : tr("All instances have a TTL."));
         conclude(Check::Document,
-                 brokenDocuments(registry) + weightlessServices(registry)
+                 brokenDocuments(registry + m_seen.leftovers) + weightlessServices(registry)
                      + orphanedSiblings(m_seen.orphans) + m_seen.misshapen,
                  tr("All documents are valid."));
         conclude(Check::Name, nameCollisions(registry, m_seen.connection),

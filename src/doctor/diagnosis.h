@@ -26,7 +26,8 @@ struct Observations
     qint64 withLeadingSlash = 0;        ///< number of v3 keys that begin with "/services/"
     QMap<QString, int> directoryTtls{}; ///< v2: seconds until a directory expires with its keys
     QStringList contested{};            ///< keys that two owners write in turns
-    QStringList orphans{};              ///< see orphanedSiblingKeys()
+    QStringList orphans{};              ///< see SiblingKeys
+    PackedInstances leftovers{};        ///< see SiblingKeys
     Findings misshapen{};               ///< see misshapenKeys()
     qsizetype keylessLeases = 0;        ///< estimated from a sample
     Result<void> write{};

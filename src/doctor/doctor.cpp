@@ -137,7 +137,10 @@ void Doctor::take(const Result<Listing> &listing)
     tryToWatch(QDeadlineTimer(m_connection.transport().deadline()));
     lookForTurns(layoutOf(m_seen.connection).ownOf(listing->entries));
     const RegistryId registry = layoutOf(m_seen.connection).id(m_connection.cluster().api);
-    m_seen.orphans = orphanedSiblingKeys(registry, listing->entries);
+    const SiblingKeys siblings(registry, listing->entries);
+    m_seen.orphans = siblings.orphans();
+    for (const QList<Instance> all = siblings.leftovers(); const Instance &each : all)
+        m_seen.leftovers += PackedInstancePtr(each);
     m_seen.misshapen = misshapenKeys(registry, listing->entries);
     if (!listing->noLeader)
         countKeylessLeases(listing->entries);

@@ -9,6 +9,7 @@
 #include "layout/nativelayout.h"
 #include "layout/processidentity.h"
 #include "layout/semantics.h"
+#include "layout/siblingkeys.h"
 #include "layout/usability.h"
 #include "layout/valuerules.h"
 #include "model/rows/permanentkeys.h"
@@ -140,7 +141,7 @@ Findings brokenDocuments(const PackedInstances &registry)
                    {.check = Check::Document, .severity = severity, .what = what, .advice = advice},
                    [=](const PackedInstance &instance) {
                        return instance.problem == problem && !isGarbled(instance)
-                              && !isUnknown(instance);
+                              && !isUnknown(instance) && !isLeftover(instance);
                    })
                + onePerPlace(registry,
                              {.check = Check::Document,
@@ -169,7 +170,18 @@ Findings brokenDocuments(const PackedInstances &registry)
                      .advice = RegistryChecksText::tr("Write the key without the leading slash.")},
                     hasIgnoredKey);
     const QString consequence = u' ' + brokenConsequence(registry.first()->registry);
-    return unreadable + ignored
+    Findings leftovers = onePerPlace(
+        registry,
+        {.check = Check::Document,
+         .severity = Severity::Error,
+         .what = RegistryChecksText::tr("The server's address is deleted, but its weight remains, "
+                                        "so its share of the requests fails."),
+         .advice = RegistryChecksText::tr("Undrain it, which deletes the weight.")},
+        isLeftover<PackedInstance>);
+    for (Finding &each : leftovers)
+        each.where =
+            directoryOf(each.where) + descriptionOf(registry.first()->registry)->weight.path;
+    return unreadable + ignored + leftovers
            + having(Problem::NotAnObject, Severity::Error,
                     RegistryChecksText::tr("The value is not a JSON object.") + consequence,
                     forAudience(RegistryChecksText::tr(

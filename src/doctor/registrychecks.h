@@ -23,7 +23,7 @@ Findings exceptAccepted(const Findings &findings, const QSet<InstanceId> &accept
 
 Findings brokenDocuments(const PackedInstances &registry);
 Findings weightlessServices(const PackedInstances &registry); ///< see lacksWeight()
-Findings orphanedSiblings(const QStringList &keys);           ///< see orphanedSiblingKeys()
+Findings orphanedSiblings(const QStringList &keys);           ///< see SiblingKeys::orphans()
 /// The first keys of a listing that look like registrations, but miss the layout's pattern.
 Findings misshapenKeys(RegistryId registry, const QList<Entry> &entries);
 

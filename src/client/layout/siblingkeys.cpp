@@ -5,9 +5,12 @@
 #include "layout/entryreader.h"
 #include "layout/layouts.h"
 
+#include <algorithm>
+
 namespace EtcdRegistry {
 
 SiblingKeys::SiblingKeys(RegistryId registry, const QList<Entry> &entries)
+    : m_registry(registry)
 {
     if (const LayoutDescription *about = descriptionOf(registry); about && about->readsOtherKeys())
         m_about = about;
@@ -23,7 +26,10 @@ void SiblingKeys::put(const Entry &entry, bool exists)
 {
     const QString name = entry.key.section(u'/', -1);
     const bool isField = m_about->siblings.contains(name, Qt::CaseInsensitive);
-    if (!isField && name != m_about->signOfLife && name != m_about->leader)
+    const bool isSibling = isField || name == m_about->signOfLife || name == m_about->leader;
+    if (!isSibling
+        && (m_about->siblings.isEmpty()
+            || folded(name) != folded(m_about->key.suffix().section(u'/', -1))))
         return;
     Sibling &known = m_values[folded(entry.key)];
     if (known.revision > entry.modRevision)
@@ -31,10 +37,12 @@ void SiblingKeys::put(const Entry &entry, bool exists)
     bool isInteger = false;
     const qint64 number = entry.value.toLongLong(&isInteger);
     known.revision = entry.modRevision;
+    known.key = entry.key;
     known.json = !exists                ? QByteArray()
+                 : !isSibling           ? QByteArrayLiteral("true")
                  : isInteger && isField ? QByteArray::number(number)
                                         : Json::quoted(QString::fromUtf8(entry.value));
-    m_hasChanged = true;
+    m_hasChanged |= isSibling;
 }
 
 void SiblingKeys::take(const Listing &listing, bool isReplaced)
@@ -92,23 +100,53 @@ Instance SiblingKeys::attachedTo(Instance instance) const
     return instance;
 }
 
-QStringList orphanedSiblingKeys(RegistryId registry, const QList<Entry> &entries)
+QString SiblingKeys::instanceKeyOf(const Sibling &sibling) const
 {
-    const LayoutDescription *about = descriptionOf(registry);
-    if (!about || about->siblings.isEmpty())
-        return {};
-    QSet<QString> keys;
-    for (const Entry &entry : entries)
-        keys.insert(entry.key.toLower());
-    QStringList orphans;
-    for (const Entry &entry : entries) {
-        const QString instanceKey =
-            entry.key.section(u'/', 0, -2) + u'/' + about->key.suffix().section(u'/', -1);
-        if (about->siblings.contains(entry.key.section(u'/', -1), Qt::CaseInsensitive)
-            && layoutOf(registry).has(instanceKey) && !keys.contains(instanceKey.toLower()))
-            orphans += entry.key;
+    return directoryOf(sibling.key) + m_about->key.suffix().section(u'/', -1);
+}
+
+bool SiblingKeys::isOrphan(const Sibling &sibling) const
+{
+    if (sibling.json.isEmpty()
+        || !m_about->siblings.contains(sibling.key.section(u'/', -1), Qt::CaseInsensitive))
+        return false;
+    const QString key = instanceKeyOf(sibling);
+    return m_values.value(folded(key)).json.isEmpty() && layoutOf(m_registry).has(key);
+}
+
+bool SiblingKeys::takesTraffic(const Sibling &sibling) const
+{
+    return m_about->weight.allowsZero && sibling.json != "0"
+           && sibling.key.endsWith(u'/' + m_about->weight.path, Qt::CaseInsensitive);
+}
+
+QStringList SiblingKeys::orphans() const
+{
+    QStringList keys;
+    for (const Sibling &each : m_values) {
+        if (isOrphan(each) && !takesTraffic(each))
+            keys += each.key;
     }
-    return orphans;
+    keys.sort();
+    return keys;
+}
+
+QList<Instance> SiblingKeys::leftovers() const
+{
+    QList<Instance> instances;
+    if (!m_about || !m_about->siblings.contains(m_about->weight.path))
+        return instances;
+    for (const Sibling &each : m_values) {
+        if (!takesTraffic(each) || !isOrphan(each))
+            continue;
+        const Entry absent{.key = instanceKeyOf(each), .modRevision = each.revision};
+        Instance &instance = instances.emplaceBack(
+            attachedTo(layoutOf(m_registry).decode(absent, m_registry.api(), {})));
+        instance.problem = Instance::Problem::Unfit;
+        instance.isDrained = true;
+    }
+    std::ranges::sort(instances, {}, &Instance::key);
+    return instances;
 }
 
 } // namespace EtcdRegistry

@@ -30,22 +30,37 @@ public:
     /// The instance with its current siblings, and the state that follows from them.
     Instance attachedTo(Instance instance) const;
 
+    /// The fields' keys that have no instance beside them, sorted, except those of leftovers().
+    QStringList orphans() const;
+    /// A weight above 0 that has outlived its instance still gets its share of the requests, which
+    /// fail. Each is returned as a broken instance without a document, which counts as drained
+    /// until the weight is deleted. Its modRevision is the weight's. Sorted by key.
+    QList<Instance> leftovers() const;
+
 private:
     struct Sibling
     {
         QByteArray json; ///< empty: deleted
         qint64 revision = 0;
+        QString key;
     };
 
     QString folded(const QString &key) const;
     void put(const Entry &entry, bool exists);
+    QString instanceKeyOf(const Sibling &sibling) const;
+    bool isOrphan(const Sibling &sibling) const;
+    bool takesTraffic(const Sibling &sibling) const;
 
+    RegistryId m_registry;
     const LayoutDescription *m_about = nullptr; ///< null: the layout has no siblings
-    QHash<QString, Sibling> m_values;           ///< by folded() key
+    QHash<QString, Sibling> m_values;           ///< by folded() key, with the instances' own
     bool m_hasChanged = false;
 };
 
-/// The siblings in a listing that have no instance beside them.
-QStringList orphanedSiblingKeys(RegistryId registry, const QList<Entry> &entries);
+/// Whether it is one of SiblingKeys::leftovers().
+bool isLeftover(const auto &instance)
+{
+    return instance.isDrained && instance.problem != Instance::Problem::None;
+}
 
 } // namespace EtcdRegistry

@@ -151,6 +151,8 @@ void LiveCluster::follow(RegistryId registry)
         if (running->detection)
             running->detection->addV2Samples(entries);
     });
+    connect(sync, &LiveSync::leftoversChanged, this,
+            [=, this](const QList<Instance> &all) { Q_EMIT leftoversChanged(registry, all); });
     connect(sync, &LiveSync::deadlinesRead, this,
             [=, this](Instance::Clock::time_point at) { Q_EMIT deadlinesRead(registry, at); });
     connect(&sync->report(), &LiveReport::statusChanged, this, [=, this](const LiveStatus &status) {

@@ -88,6 +88,9 @@ Q_SIGNALS:
     void observed(EtcdRegistry::RegistryId registry, const EtcdRegistry::Observation &observation);
     void deadlinesRead(EtcdRegistry::RegistryId registry,
                        EtcdRegistry::Instance::Clock::time_point at);
+    /// All of the registry's; see SiblingKeys::leftovers(). The first precede its being listed.
+    void leftoversChanged(EtcdRegistry::RegistryId registry,
+                          const QList<EtcdRegistry::Instance> &all);
     void leasesChecked(); ///< after a changed() that leaves no lease unchecked
     void statusChanged(EtcdRegistry::RegistryId registry, const EtcdRegistry::LiveStatus &status);
     void happened(EtcdRegistry::RegistryId registry, const EtcdRegistry::LiveEvent &event);

@@ -263,12 +263,19 @@ void LiveSync::begin(const Listing &listing, FirstListing *decoded)
         listing, m_connection.cluster().api, layoutOf(m_connection.text()),
         [this](const QList<PackedLiveInstance> &all) { Q_EMIT began(all); }, decoded);
     Q_EMIT loadingEnded();
+    reportLeftovers();
     m_report.happen(LiveEvent::Kind::Connected, int(m_table.size()));
     m_report.listed();
     if (isV2())
         Q_EMIT deadlinesRead(listing.observed);
     for (const auto &[events, revision] : std::exchange(m_early, {}))
         apply(events, revision);
+}
+
+void LiveSync::reportLeftovers()
+{
+    if (const QList<Instance> all = m_table.leftovers(); std::exchange(m_leftovers, all) != all)
+        Q_EMIT leftoversChanged(all);
 }
 
 void LiveSync::reconcile(const Listing &listing, milliseconds sinceLast)
@@ -296,6 +303,7 @@ void LiveSync::reconcile(const Listing &listing, milliseconds sinceLast)
     }
     if (isV2())
         Q_EMIT deadlinesRead(listing.observed);
+    reportLeftovers();
     tell(changes);
     // In v2 listings are a regular way to follow, and no watch could show more.
     using Source = Observation::Source;
@@ -370,6 +378,8 @@ void LiveSync::apply(const QList<Event> &events, qint64 revision)
     if (wasInterrupted)
         m_table.forgetAbsences(changes);
     m_report.countNews(newsIn(changes));
+    if (!events.isEmpty())
+        reportLeftovers();
     tell(changes);
     observe(Observation::Source::Events, changes, wasCurrent);
     if (m_table.size() > Listing::mostEntries)

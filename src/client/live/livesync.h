@@ -63,7 +63,8 @@ Q_SIGNALS:
     void began(const QList<EtcdRegistry::PackedLiveInstance> &instances);
     void changed(const QList<EtcdRegistry::Change> &changes);
     void deadlinesRead(EtcdRegistry::Instance::Clock::time_point at);
-    void othersAdded(const QList<EtcdRegistry::Entry> &entries); ///< see LiveTable
+    void othersAdded(const QList<EtcdRegistry::Entry> &entries);     ///< see LiveTable
+    void leftoversChanged(const QList<EtcdRegistry::Instance> &all); ///< see SiblingKeys
     void observed(const EtcdRegistry::Observation &observation);
 
 private:
@@ -86,6 +87,7 @@ private:
     void resynchronise();
     void listed(const Result<Listing> &listing, std::chrono::milliseconds sinceLast);
     void begin(const Listing &listing, FirstListing *decoded);
+    void reportLeftovers();
     void reconcile(const Listing &listing, std::chrono::milliseconds sinceLast);
 
     void watchOpened(qint64 revision);
@@ -112,6 +114,7 @@ private:
     Connection m_connection;
     KeyScope m_scope;
     LiveTable m_table;
+    QList<Instance> m_leftovers; ///< as last reported
     Lister m_lister;
     Follower m_follower;
     Pulse m_pulse;

@@ -66,6 +66,8 @@ public:
     /// v2: the entries that events have added and the layout leaves to others.
     QList<Entry> takeNewOthers() { return std::exchange(m_newOthers, {}); }
 
+    QList<Instance> leftovers() const { return m_siblings.leftovers(); }
+
     const InstanceIndex &instances() const { return m_instances; }
     qsizetype size() const { return m_instances.size(); }
     /// How many keys there are, with those that the layout leaves to others.

@@ -3,6 +3,7 @@
 
 #include "base/plaintext.h"
 #include "layout/semantics.h"
+#include "layout/siblingkeys.h"
 #include "layout/usability.h"
 #include "model/base/durationtext.h"
 #include "model/base/timetext.h"
@@ -178,6 +179,10 @@ static QString registrationSentence(const Row &row, Instance::Clock::time_point 
     const auto sentence = [&row](const QString &rest) {
         return InstanceStateText::tr("%1: %2").arg(stateName(row.state), rest);
     };
+    if (isLeftover(instance))
+        return sentence(InstanceStateText::tr(
+            "its address is deleted, but its weight remains, so its share of the requests fails. "
+            "Undrain it to delete the weight."));
     if (row.state == InstanceState::Broken) {
         const QString problem = sentence(problemSentence(instance.problem));
         return isNative(instance.registry) ? problem
