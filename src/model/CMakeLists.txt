@@ -186,6 +186,7 @@ etcd_registry_library(model
         session/batch.cpp session/batch.h
         session/clusterguard.cpp session/clusterguard.h
         session/clusteridentity.cpp session/clusteridentity.h
+        session/drainedaddresses.cpp session/drainedaddresses.h
         session/expectationsfile.cpp session/expectationsfile.h
         session/historysharer.cpp session/historysharer.h
         session/membersurvey.cpp session/membersurvey.h

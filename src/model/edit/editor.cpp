@@ -242,10 +242,23 @@ QFuture<Result<EditSurvey>> Editor::survey(const QList<Instance> &instances)
             };
         };
         QSet<qint64> leases;
+        const auto collectLease = [&](const Instance &instance) {
+            const qint64 lease = instance.lease;
+            // A registration of ours outlives its leases.
+            if (lease == 0 || leases.contains(lease)
+                || RegistryAccess::holds(m_registry, instance.id()))
+                return;
+            leases.insert(lease);
+            Connection &target = RegistryAccess::connectionTo(m_registry, instance.registry);
+            collect(&replies->leases, lease,
+                    [&target, lease] { return queryLease(target, lease); });
+        };
         QSet<InstanceId> services;
         for (const Instance &instance : instances) {
             replies->wanted.insert(instance.id());
             services.insert(serviceKeysOf(instance));
+            if (instance.isDrained)
+                collectLease(instance);
         }
         for (const InstanceId &keys : std::as_const(services)) {
             Connection &target = RegistryAccess::connectionTo(m_registry, keys.registry);
@@ -264,13 +277,7 @@ QFuture<Result<EditSurvey>> Editor::survey(const QList<Instance> &instances)
                     return readValue(*target.calls(), edit.instance.key, pastRevisionOf(edit));
                 });
             });
-            if (RegistryAccess::holds(m_registry, edit.instance.id())) // it outlives its leases
-                continue;
-            if (const qint64 lease = edit.instance.lease; lease != 0 && !leases.contains(lease)) {
-                leases.insert(lease);
-                collect(&replies->leases, lease,
-                        [&target, lease] { return queryLease(target, lease); });
-            }
+            collectLease(edit.instance);
         }
         return sendInWaves(requests, this) | then(this, [this, replies] {
                    return m_worker.run([replies] { return surveyFrom(*replies); });

@@ -40,7 +40,7 @@ struct SurveyIndex
 
     static InstanceId directoryOf(const InstanceId &id)
     {
-        return {id.registry, id.key.first(id.key.lastIndexOf(u'/') + 1).toCaseFolded()};
+        return {id.registry, EtcdRegistry::directoryOf(id.key).toCaseFolded()};
     }
 
     QHash<InstanceId, QList<const Edit *>> edits;
@@ -72,13 +72,14 @@ public:
     {
         using Action = Edit::Action;
         const Action action = m_request.action;
-        const QString refusal = action == Action::Edit     ? editRefusal(m_seen.registry)
+        const bool isPlainWrite = action == Action::Edit || action == Action::Delete;
+        const QString refusal = isPlainWrite               ? editRefusal(m_seen.registry)
                                 : action == Action::Weight ? weightRefusal(m_seen.registry)
                                 : action == Action::Undo   ? QString()
                                                            : drainRefusal(m_seen.registry);
         if (!refusal.isEmpty())
             end(Status::Refused, refusal);
-        else if (!m_survey.logError.isEmpty() && action != Action::Edit && action != Action::Weight)
+        else if (!m_survey.logError.isEmpty() && !isPlainWrite && action != Action::Weight)
             end(Status::Failed, m_survey.logError);
         else if (action == Action::Undo)
             undo();
@@ -90,6 +91,8 @@ public:
             edit();
         else if (action == Action::Weight)
             setWeight();
+        else if (action == Action::Delete)
+            m_step.swap = {.seen = entry()};
         else if (action == Action::Drain)
             drain();
         else
@@ -135,10 +138,15 @@ private:
     void planForAbsent()
     {
         const Edit *drain = m_drains.isEmpty() ? nullptr : m_drains.constLast();
-        if (drain && m_request.action == Edit::Action::Undrain && m_survey.isLeftBehind(*drain))
-            removeLeftover(*drain);
+        const Entry *leftover = m_about ? siblingEntry(siblingKey(m_about->drain.path)) : nullptr;
+        if (leftover && m_request.action == Edit::Action::Undrain)
+            m_step.swap = {.seen = *leftover};
+        else if (leftover)
+            end(Status::Gone, tr("Only its weight is left. Undrain it to delete that."));
         else if (!drain || !drain->deletesInstance())
             gone();
+        else if (m_request.action == Edit::Action::Delete)
+            end(Status::Unchanged, tr("A drain has already deleted its key."));
         else if (m_request.action == Edit::Action::Undrain)
             recreate(*drain);
         else if (m_request.action == Edit::Action::Drain)
@@ -147,10 +155,23 @@ private:
             end(Status::Refused, tr("Its key is deleted while it is drained. Undrain it first."));
     }
 
-    /// The previous weight is not restored: without its URL it would make requests fail.
-    void removeLeftover(const Edit &drain)
+    /// Empty unless the field is stored in a key of its own.
+    QString siblingKey(const QString &path) const
     {
-        m_step.swap = {.seen = m_survey.entries.value({m_now.registry, drain.key})};
+        return m_about->siblings.contains(path) ? directoryOf(m_now.key) + path : QString();
+    }
+
+    /// The latest of the key's spellings; null: it does not exist.
+    const Entry *siblingEntry(const QString &key) const
+    {
+        const auto sensitivity = m_about->isKeyAnyCase ? Qt::CaseInsensitive : Qt::CaseSensitive;
+        const Entry *latest = nullptr;
+        for (const Entry *each : m_neighbours) {
+            if (each->key.compare(key, sensitivity) == 0
+                && (!latest || each->modRevision > latest->modRevision))
+                latest = each;
+        }
+        return latest;
     }
 
     /// Ends the step unless the instance's owner is running. An owner that stops cleanly deletes
@@ -239,29 +260,59 @@ private:
                        wasEnded ? tr("It is not drained: its owner has registered it again.")
                                 : tr("It is not drained."));
         }
-        const QString &path = m_about->drain.path;
-        const Edit *drain = m_drains.isEmpty() ? nullptr : m_drains.constLast();
-        const bool isOurs = drain && !drain->deletesInstance()
-                            && (m_now.api == Api::V2 || m_request.ours.contains(m_now.id())
-                                || drain->instance.createRevision == m_now.createRevision
-                                || wasRestoredSince(*drain));
-        if (isOurs && !requireOwner(*drain))
+        const LayoutDescription::Control &control = m_about->drain;
+        const auto former = m_request.formerVersions.constFind(m_now.id());
+        const Instance *past = former != m_request.formerVersions.cend()
+                                       && former->drainedRevision == m_now.modRevision
+                                   ? &former->instance
+                                   : nullptr;
+        const Edit *drain = storedDrain();
+        if (drain && past && past->modRevision > drain->instance.modRevision)
+            drain = nullptr; // another machine has undrained it and drained it again
+        if (!requireOwner(drain ? *drain : m_step.edit))
             return;
-        if (!isOurs && !m_about->drain.restore.isEmpty()) {
-            setField(path, m_about->drain.restore);
-        } else if (!isOurs) {
-            end(Status::Refused,
-                tr("Its previous value is not stored for this cluster address. Undrain it "
-                   "where it was drained, or edit the document."));
-        } else if (drain->key != m_now.key) {
+        const bool restoresDefault =
+            control.path == m_about->weight.path && !siblingKey(control.path).isEmpty()
+            && control.restore == QByteArray::number(m_about->weight.defaultWeight);
+        if (drain && drain->key != m_now.key)
             setSibling(drain->key, drain->before);
-        } else if (drain->action == Edit::Action::Drain && drain->after == m_now.document) {
-            setValue(drain->instance.document);
-        } else { // keep what was changed in other fields since
-            const QByteArray fields = fieldsOf(drain->instance);
-            const QByteArrayView old = Json::valueAt(fields, path, m_about->sensitivity());
-            setField(path, old.isNull() ? std::nullopt : std::optional(old.toByteArray()));
-        }
+        else if (drain || past)
+            restoreDrainedField(drain ? drain->instance : *past);
+        else if (restoresDefault) // a key with that value could outlive its instance
+            setField(control.path, std::nullopt);
+        else if (!control.restore.isEmpty())
+            setField(control.path, control.restore);
+        else
+            end(Status::Refused,
+                tr("Its previous value is not stored for this cluster address, and etcd does not "
+                   "have it. Undrain it where it was drained, or edit the document."));
+    }
+
+    /// The open drain that changed the registration which has the key now; null: none.
+    const Edit *storedDrain() const
+    {
+        const Edit *drain = m_drains.isEmpty() ? nullptr : m_drains.constLast();
+        if (!drain || drain->deletesInstance())
+            return nullptr;
+        // A key of its own also outlasts a restart of the instance.
+        const bool isKept = drain->key != m_now.key && drain->instance.url == m_now.url;
+        return isKept || m_now.api == Api::V2 || m_request.ours.contains(m_now.id())
+                       || drain->instance.createRevision == m_now.createRevision
+                       || wasRestoredSince(*drain)
+                   ? drain
+                   : nullptr;
+    }
+
+    /// Keeps what was changed in other fields since, or else restores the exact bytes.
+    void restoreDrainedField(const Instance &original)
+    {
+        const QString &path = m_about->drain.path;
+        if (const Result<QByteArray> drained = withField(original, path, m_about->drain.value);
+            drained && *drained == m_now.document)
+            return setValue(original.document);
+        const QByteArray fields = fieldsOf(original);
+        const QByteArrayView old = Json::valueAt(fields, path, m_about->sensitivity());
+        setField(path, old.isNull() ? std::nullopt : std::optional(old.toByteArray()));
     }
 
     void undo()
@@ -290,8 +341,10 @@ private:
             value == edit->after ? std::nullopt : revertedValue(*edit);
         if ((value == edit->before || (reverted && value == reverted)) && m_isRegistered)
             return end(Status::Unchanged, tr("It already has its previous value."));
-        if (m_survey.isLeftBehind(*edit))
-            return removeLeftover(*edit);
+        if (m_survey.isLeftBehind(*edit)) { // its previous weight would make requests fail
+            m_step.swap = {.seen = *written};
+            return;
+        }
         if (!m_isRegistered && !edit->deletesInstance())
             return gone();
         const bool isOurs = m_request.ours.contains(m_now.id());
@@ -352,6 +405,9 @@ private:
             m_step.warnings +=
                 tr("etcd has compacted its history, so it can't confirm that the key was deleted "
                    "from this cluster. Check that the address still leads to the same cluster.");
+        if (deletion.isDrain && !original.hasTtl)
+            m_step.warnings += tr("The key is permanent, so nothing shows whether its server still "
+                                  "runs. Do not undrain a server that is retired.");
         m_step.swap = {{.key = original.key,
                         .lease = original.lease,
                         .hasTtl = original.hasTtl,
@@ -372,9 +428,8 @@ private:
 
     void setField(const QString &path, const std::optional<QByteArray> &json)
     {
-        if (m_about->siblings.contains(path)) {
-            setSibling(m_now.key.first(m_now.key.lastIndexOf(u'/') + 1) + path,
-                       json ? std::optional(Json::text(*json).toUtf8()) : std::nullopt);
+        if (const QString key = siblingKey(path); !key.isEmpty()) {
+            setSibling(key, json ? std::optional(Json::text(*json).toUtf8()) : std::nullopt);
             if (const auto fault = checkValue(*m_about, *m_step.result, &m_now);
                 fault && m_now.problem == Instance::Problem::None)
                 end(Status::Refused, fault->message);
@@ -387,17 +442,16 @@ private:
     /// A new sibling shares the instance's lease: a weight without its URL makes requests fail.
     void setSibling(const QString &key, const std::optional<QByteArray> &value)
     {
-        const auto sensitivity = m_about->isKeyAnyCase ? Qt::CaseInsensitive : Qt::CaseSensitive;
         const Entry own = entry();
-        Entry seen{.key = key, .lease = own.lease, .hasTtl = own.hasTtl, .timeLeft = own.timeLeft};
+        const Entry *const existing = siblingEntry(key);
+        const Entry seen =
+            existing
+                ? *existing
+                : Entry{
+                    .key = key, .lease = own.lease, .hasTtl = own.hasTtl, .timeLeft = own.timeLeft};
         QList<Entry> others;
-        const QStringView directory = QStringView(key).first(key.lastIndexOf(u'/') + 1);
         for (const Entry *each : m_neighbours) {
-            if (!each->key.startsWith(directory, sensitivity))
-                continue;
-            if (each->key.compare(key, sensitivity) == 0 && each->modRevision > seen.modRevision)
-                seen = *each;
-            else
+            if (each != existing)
                 others.append(*each);
         }
         if (value)
@@ -408,6 +462,10 @@ private:
             m_step.warnings +=
                 tr("The drain is a permanent key of its own. If you remove the server, undrain it "
                    "too, or the next server in its place starts drained.");
+        else if (value && !seen.hasTtl && m_request.action != Edit::Action::Undo)
+            m_step.warnings +=
+                tr("The weight is a permanent key of its own. If you remove the server, undrain it "
+                   "afterwards, or its share of the requests fails.");
     }
 
     void complete()
@@ -424,7 +482,8 @@ private:
             m_step.result ? m_step.result->isDrained : m_about && m_about->drain.deletes;
         const bool isPartOfMove =
             m_step.arrival || m_step.closes.value(0).endsWith(Edit::departureSuffix);
-        edit.isDrain = !wasOut && isOut && !isPartOfMove && drainRefusal(m_now.registry).isEmpty();
+        edit.isDrain = !wasOut && isOut && !isPartOfMove && edit.action != Edit::Action::Delete
+                       && drainRefusal(m_now.registry).isEmpty();
         if (edit.isDrain && !m_survey.logError.isEmpty())
             return end(Status::Failed, m_survey.logError);
         if (wasOut && !isOut) {
@@ -439,7 +498,7 @@ private:
                 m_step.warnings += brokenConsequence(m_now.registry);
         }
         m_step.message = !m_step.result && !m_isRegistered
-                             ? tr("delete the key that the drain left behind")
+                             ? tr("delete the weight that is left behind")
                          : !m_step.result ? tr("delete the key")
                          : !m_isRegistered
                              ? tr("restore the key")
@@ -474,6 +533,8 @@ QStringList notesOf(const EditStep &step, const QSet<InstanceId> &ours)
         return {LayoutDescription::translated(about->weight.note), consequence};
     case Edit::Action::Drain:
         return {LayoutDescription::translated(about->drain.note), consequence};
+    case Edit::Action::Delete:
+        return {edit.instance.hasTtl ? deleteConsequence(edit.instance.registry) : QString()};
     default:
         return {};
     }

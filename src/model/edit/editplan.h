@@ -12,6 +12,13 @@ namespace EtcdRegistry {
 
 QString newActionId(); ///< see Edit::actionId()
 
+/// The last version of a key that had an address, exactly as etcd's past has it.
+struct FormerVersion
+{
+    Instance instance;
+    qint64 drainedRevision = 0; ///< it holds while the key has this modRevision
+};
+
 /// What the user wants to do to some instances.
 struct EditRequest
 {
@@ -22,7 +29,7 @@ struct EditRequest
         bool isJson = false; ///< else it takes the type of the field: see withTypedField()
     };
 
-    Edit::Action action = Edit::Action::Edit; ///< not Delete
+    Edit::Action action = Edit::Action::Edit;
     QList<Instance> instances;
     /// Edit: replaces the document of the instance, unless that has changed beyond `tolerance`.
     std::optional<QByteArray> value{};
@@ -39,6 +46,7 @@ struct EditRequest
     QHash<ServiceId, int> minimums{}; ///< with `countsTraffic`: see Expectation
     RegistryTitles titles{}; ///< with `countsTraffic`: they name services with their places
     Tolerance tolerance = Tolerance::Noise;
+    QHash<InstanceId, FormerVersion> formerVersions{}; ///< for undraining without a stored drain
 };
 
 /// What a request means for one instance, and later how that ended.
@@ -95,6 +103,9 @@ struct EditPlan
     QStringList notes;              ///< what clients and owners will do
     QList<TrafficChange> traffic{}; ///< the emptied services first
     Harm harm = Harm::None;
+    /// Services whose running clients keep calling an instance of the plan although it is out of
+    /// traffic, because they ignore an empty list.
+    QList<ServiceId> stillCalled{};
 
     qsizetype count(EditStep::Status status) const;
     QList<ServiceId> emptied() const; ///< see TrafficChange

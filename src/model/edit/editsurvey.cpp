@@ -35,6 +35,14 @@ qint64 pastRevisionOf(const Edit &edit)
     return std::max({edit.revision, edit.instance.modRevision, edit.instance.createRevision});
 }
 
+bool isOwnerLate(Instance instance, const LeaseTime &time)
+{
+    instance.ttl = time.granted;
+    instance.expires = time.observed + time.left + leaseTimeResolution;
+    return beatDue(LiveInstance{.instance = std::make_shared<const Instance>(instance)})
+           < time.observed;
+}
+
 void markLease(Edit &edit, const LeaseTime &time)
 {
     const auto left = std::chrono::ceil<std::chrono::milliseconds>(
@@ -87,10 +95,7 @@ EditSurvey::Owner EditSurvey::ownerOf(const Edit &edit, const QDateTime &request
     const auto time = leases.constFind(edit.instance.lease);
     if (time == leases.cend())
         return Owner::Awaited;
-    Instance timed = edit.instance;
-    timed.ttl = time->granted;
-    timed.expires = time->observed + time->left + leaseTimeResolution;
-    if (beatDue(LiveInstance{.instance = std::make_shared<const Instance>(timed)}) < time->observed)
+    if (isOwnerLate(edit.instance, *time))
         return Owner::Late;
     if (!edit.expires.isValid())
         return Owner::Awaited;

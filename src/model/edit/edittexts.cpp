@@ -172,6 +172,8 @@ QString doneText(Edit::Action action, int count, int total)
 {
     const QString instances = shareText(count, total);
     switch (action) {
+    case Edit::Action::Delete:
+        return EditText::tr("Deregistered %1.").arg(instances);
     case Edit::Action::Weight:
         return EditText::tr("Changed the weight of %1.").arg(instances);
     case Edit::Action::Drain:

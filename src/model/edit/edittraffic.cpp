@@ -28,6 +28,17 @@ struct EditTrafficText
 /// A service's instances for the clients of one protocol; with an empty protocol, for all clients.
 using TrafficPool = std::pair<ServiceId, QString>;
 
+QList<TrafficPool> poolsOf(const Instance &instance)
+{
+    QList<TrafficPool> pools{{ServiceId::of(instance), QString()}};
+    const LayoutDescription *about = descriptionOf(instance.registry);
+    const QStringList urls =
+        about && about->isPerProtocol ? endpointsOf(instance).filter(u"://"_s) : QStringList();
+    for (const QString &url : urls)
+        pools.append({ServiceId::of(instance), url.section(u':', 0, 0)});
+    return pools;
+}
+
 /// The total weight of each pool that has an instance in traffic. A default weight counts as 1.
 std::map<TrafficPool, qint64> trafficPools(const QHash<InstanceId, Instance> &instances)
 {
@@ -38,11 +49,8 @@ std::map<TrafficPool, qint64> trafficPools(const QHash<InstanceId, Instance> &in
             continue;
         bool isSet = false;
         const int weight = about && about->weight.allowsZero ? weightOf(instance).toInt(&isSet) : 0;
-        QStringList urls{QString()};
-        if (about && about->isPerProtocol)
-            urls += endpointsOf(instance).filter(u"://"_s);
-        for (const QString &url : std::as_const(urls))
-            pools[{ServiceId::of(instance), url.section(u':', 0, 0)}] += isSet ? weight : 1;
+        for (const QList<TrafficPool> all = poolsOf(instance); const TrafficPool &pool : all)
+            pools[pool] += isSet ? weight : 1;
     }
     return pools;
 }
@@ -72,7 +80,9 @@ QStringList compareTraffic(EditPlan &plan, const EditRequest &request,
         changes[ServiceId::of(each)].after += isInTraffic(each);
     for (const EditStep &step : std::as_const(plan.steps)) {
         TrafficChange &change = changes[ServiceId::of(step.edit.instance)];
-        change.after += step.awaitsOwner && isInTraffic(step.edit.instance);
+        // A step that is planned is among `planned` already.
+        change.after += step.awaitsOwner && step.status != EditStep::Status::Planned
+                        && isInTraffic(step.edit.instance);
         change.affected += step.awaitsOwner || step.status == EditStep::Status::Planned;
     }
     // A service whose instances are all drained or broken can be emptied by leaving too.
@@ -94,6 +104,15 @@ QStringList compareTraffic(EditPlan &plan, const EditRequest &request,
     std::ranges::stable_sort(plan.traffic, std::greater(), &TrafficChange::isEmptied);
 
     const auto before = trafficPools(present), after = trafficPools(planned);
+    for (const EditStep &step : std::as_const(plan.steps)) {
+        const Instance &instance = step.edit.instance;
+        const LayoutDescription *about = descriptionOf(instance.registry);
+        const auto isEmpty = [&after](const TrafficPool &pool) { return !after.contains(pool); };
+        if (about && about->keepsLastInstances && step.status <= EditStep::Status::Unchanged
+            && std::ranges::any_of(poolsOf(instance), isEmpty)
+            && !plan.stillCalled.contains(ServiceId::of(instance)))
+            plan.stillCalled += ServiceId::of(instance);
+    }
     auto pools = before;
     pools.insert(after.begin(), after.end());
     QStringList warnings;

@@ -4,6 +4,7 @@
 #include "base/jsonpath.h"
 #include "base/plaintext.h"
 #include "base/typedtext.h"
+#include "layout/layouts.h"
 #include "layout/semantics.h"
 
 #include <QCoreApplication>
@@ -342,6 +343,24 @@ bool InstanceFilter::matches(const Row &row) const
     return std::all_of(m_terms.begin(), m_terms.end(), [&](const Term &term) {
         return matches(term, row) != term.negated && !term.pattern.hasGivenUp();
     });
+}
+
+bool InstanceFilter::dependsOnAddress(const Row &row) const
+{
+    const LayoutDescription *about = descriptionOf(row.instance->registry);
+    const QStringList addressFields{u"host"_s, u"port"_s, u"url"_s,
+                                    about ? about->drain.path : QString()};
+    bool isOpen = false;
+    for (const Term &term : m_terms) {
+        const bool isFound = matches(term, row);
+        if (!isFound
+            && (term.field.isEmpty()
+                || addressFields.contains(term.field.section(u'.', 0, 0), Qt::CaseInsensitive)))
+            isOpen = true;
+        else if (isFound == term.negated)
+            return false;
+    }
+    return isOpen;
 }
 
 InstanceFilter InstanceFilter::unshared() const

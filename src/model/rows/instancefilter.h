@@ -48,6 +48,8 @@ public:
     /// one, as with a misspelt field or the syntax of another program. Otherwise empty.
     QString doubt(const Rows &rows) const;
     bool dependsOnState() const;
+    /// For a row whose address is not known: whether that would decide if it matches.
+    bool dependsOnAddress(const Row &row) const;
     bool asksFor(InstanceState state) const; ///< as `state:late` does, but not `!state:alive`
     /// The start and length of each part of a name or address that a term searches for.
     QList<std::pair<qsizetype, qsizetype>> matchesIn(const QString &text) const;

@@ -2,6 +2,7 @@
 #include "model/rows/rowoverlay.h"
 
 #include "base/plaintext.h"
+#include "layout/layouts.h"
 
 #include <algorithm>
 
@@ -16,17 +17,26 @@ Rows RowOverlay::over(Rows rows, const QSet<RegistryId> &listed) const
         return std::pair(place - rows.cbegin(),
                          place != rows.cend() && isSameRow(*place->instance, instance));
     };
+    const auto insertDeleted = [&](qsizetype at, const Instance &instance, InstanceState state) {
+        if (!listed.contains(instance.registry))
+            return;
+        const LiveInstance live{.instance = std::make_shared<const Instance>(instance),
+                                .older = true};
+        rows.emplace(at, Row{live, state})->isDeleted = true;
+    };
+    for (const Instance &each : leftovers) {
+        if (const auto [at, isThere] = find(each); !isThere)
+            insertDeleted(at, each, InstanceState::Broken);
+    }
     for (const auto &[original, isDeleted] : drained) {
         const auto [at, isThere] = find(*original);
         if (isThere && rows.at(at).instance->isDrained) {
             rows[at].instance = PackedInstancePtr(withAddressOf(*rows.at(at).instance, *original));
-        } else if (!isThere && isDeleted && listed.contains(original->registry)) {
+        } else if (!isThere && isDeleted) {
             Instance absent = *original;
             absent.isDrained = true;
             absent.expires.reset();
-            rows.insert(at, Row{LiveInstance{.instance = std::make_shared<const Instance>(absent),
-                                             .older = true},
-                                InstanceState::Drained});
+            insertDeleted(at, absent, InstanceState::Drained);
         }
     }
     for (const Row &result : probed) {
@@ -48,6 +58,19 @@ Instance withAddressOf(Instance drained, const Instance &original)
         drained.url = original.url;
     }
     return drained;
+}
+
+bool lacksAddress(const PackedInstance &instance)
+{
+    return instance.isDrained && lacksAddress(Instance(instance));
+}
+
+bool lacksAddress(const Instance &instance)
+{
+    if (!instance.isDrained || !instance.hostname.isEmpty() || !instance.url.isEmpty())
+        return false;
+    const LayoutDescription *about = descriptionOf(instance.registry);
+    return about && !about->drain.path.isEmpty();
 }
 
 QString addressText(const Instance &instance)

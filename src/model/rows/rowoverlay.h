@@ -7,7 +7,7 @@
 
 namespace EtcdRegistry {
 
-/// An instance that was drained from this machine, as it was before.
+/// A drained instance as it was before.
 struct DrainedInstance
 {
     InstancePtr original;
@@ -18,13 +18,17 @@ struct DrainedInstance
 struct RowOverlay
 {
     QList<DrainedInstance> drained;
-    Rows probed; ///< with their `reach`
+    Rows probed;                 ///< with their `reach`
+    QList<Instance> leftovers{}; ///< see SiblingKeys
 
     /// The sorted rows, in which drained instances keep their address or their row, and probed ones
     /// have their result. Only instances of `listed` registries are added.
     Rows over(Rows rows, const QSet<RegistryId> &listed) const;
 };
 
+/// Whether it has no address, and a drain may be the reason.
+bool lacksAddress(const PackedInstance &instance);
+bool lacksAddress(const Instance &instance);
 /// The instance with the address that it had before a drain removed it.
 Instance withAddressOf(Instance drained, const Instance &original);
 QString addressText(const Instance &instance); ///< its URL, else its host, else its key; plain

@@ -93,6 +93,10 @@ void Session::startLiveThread()
     connect(m_live, &LiveCluster::changed, m_keeper, &RowKeeper::apply);
     connect(m_live, &LiveCluster::changed, this,
             [this](const QList<Change> &changes) { m_edits->notice(changes); });
+    connect(
+        m_live, &LiveCluster::began, this,
+        [this](RegistryId, const QList<PackedLiveInstance> &all) { m_edits->noticeListing(all); });
+    connect(m_live, &LiveCluster::leftoversChanged, m_edits.get(), &SessionEdits::setLeftovers);
     connect(m_live, &LiveCluster::deadlinesRead, m_keeper,
             [this](RegistryId registry, Clock::time_point at) {
                 m_keeper->setDeadlinesRead(at, registry);

@@ -4,6 +4,7 @@
 #include "layout/addresschange.h"
 #include "layout/editrules.h"
 #include "layout/titledlayout.h"
+#include "live/changekinds.h"
 #include "model/edit/edittexts.h"
 #include "model/health/review.h"
 #include "model/join/joinlike.h"
@@ -17,11 +18,45 @@ SessionEdits::SessionEdits(Session &session)
     : m_session(session)
     , m_editor(session.registry(), session.writeGuard())
     , m_watch(m_editor)
+    , m_addresses(session.registry())
     , m_undoStack(session)
 {
     connect(&m_editor, &Editor::applied, &m_undoStack, &UndoStack::addStep);
     connect(&m_editor, &Editor::editsChanged, &m_undoStack, &UndoStack::changed);
     connect(&m_watch, &EditWatch::changed, this, &SessionEdits::publish);
+    connect(&m_addresses, &DrainedAddresses::finished, this, &SessionEdits::publishAndSettle);
+}
+
+void SessionEdits::notice(const QList<Change> &changes)
+{
+    m_watch.notice(changes);
+    for (const Change &change : changes) {
+        if (isGone(change.kind) && change.live.instance->isDrained)
+            m_addresses.forget(change.live.instance->id());
+        else if (!isGone(change.kind))
+            m_addresses.note(*change.live.instance);
+    }
+}
+
+void SessionEdits::noticeListing(const QList<PackedLiveInstance> &instances)
+{
+    for (const PackedLiveInstance &each : instances) {
+        if (each.instance->isDrained)
+            m_addresses.note(*each.instance);
+    }
+}
+
+void SessionEdits::setLeftovers(RegistryId registry, const QList<Instance> &leftovers)
+{
+    for (const QList<Instance> former = m_leftovers.value(registry);
+         const Instance &each : former) {
+        if (!leftovers.contains(each))
+            m_addresses.forget(each.id());
+    }
+    m_leftovers.insert(registry, leftovers);
+    for (const Instance &each : leftovers)
+        m_addresses.note(each);
+    publishAndSettle();
 }
 
 QString SessionEdits::folderIn(const QString &servicesFolder)
@@ -81,6 +116,7 @@ EditRequest SessionEdits::completed(EditRequest request) const
         request.leaving.insert(each.id());
     request.tolerance = Tolerance::OtherFields;
     request.countsTraffic = true;
+    request.formerVersions = m_addresses.formerVersions();
     request.titles = titles();
     for (const ServiceCounts &each : m_session.services()) {
         if (each.expectation.minimum > 0)
@@ -215,9 +251,21 @@ void SessionEdits::showProbes(const QList<ProbeResult> &results)
     publish();
 }
 
+void SessionEdits::publishAndSettle()
+{
+    publish();
+    ++m_unpublished;
+    m_session.flush() | then(this, [this] {
+        --m_unpublished;
+        Q_EMIT settled();
+    });
+}
+
 void SessionEdits::publish()
 {
-    RowOverlay overlay{m_watch.drained(), m_probed.values()};
+    RowOverlay overlay{m_addresses.addedTo(m_watch.drained()), m_probed.values()};
+    for (const QList<Instance> &each : std::as_const(m_leftovers))
+        overlay.leftovers += each;
     const QString &scope = m_session.connection().nameSpace;
     overlay.drained.removeIf([&](const DrainedInstance &each) {
         return each.original->registry == m_session.registries().own() && !scope.isEmpty()
@@ -227,7 +275,8 @@ void SessionEdits::publish()
         if (each.isDeleted) // its registry may have no key left by which it could be detected
             m_session.registries().offer(each.original->registry);
     }
-    const bool hasOverlay = !overlay.drained.isEmpty() || !overlay.probed.isEmpty();
+    const bool hasOverlay =
+        overlay.drained.size() + overlay.probed.size() + overlay.leftovers.size() > 0;
     if (std::exchange(m_hasOverlay, hasOverlay) || hasOverlay)
         Q_EMIT overlayChanged(overlay);
 }

@@ -6,6 +6,7 @@
 #include "model/edit/editpreview.h"
 #include "model/edit/editwatch.h"
 #include "model/edit/probe.h"
+#include "model/session/drainedaddresses.h"
 #include "model/session/undostack.h"
 
 namespace EtcdRegistry {
@@ -29,8 +30,12 @@ public:
     void storeIn(const QString &folder);
     QFuture<void>
     open(const Result<QList<Node>> &members); ///< finishes when overlay() has the drains
-    void notice(const QList<Change> &changes) { m_watch.notice(changes); }
-    QList<DrainedInstance> drained() const { return m_watch.drained(); }
+    void notice(const QList<Change> &changes);
+    void noticeListing(const QList<PackedLiveInstance> &instances);
+    void setLeftovers(RegistryId registry, const QList<Instance> &leftovers);
+    const DrainedAddresses &addresses() const { return m_addresses; }
+    /// Whether the rows have the leftovers, and all addresses that can be found.
+    bool isSettled() const { return !m_addresses.isSearching() && m_unpublished == 0; }
     const QString &error() const { return m_watch.error(); }
 
     /// Why the action is not available for any of the rows, for the user; empty: it is.
@@ -59,15 +64,20 @@ public:
 
 Q_SIGNALS:
     void overlayChanged(const EtcdRegistry::RowOverlay &overlay);
+    void settled(); ///< isSettled() may have become true
 
 private:
     bool isBeingRewritten(const Instance &instance) const; ///< by another client, of late
     void publish();
+    void publishAndSettle();
 
     Session &m_session;
     Editor m_editor;
     EditWatch m_watch;
+    DrainedAddresses m_addresses;
     UndoStack m_undoStack;
+    QHash<RegistryId, QList<Instance>> m_leftovers;
+    int m_unpublished = 0; ///< overlays that the rows do not have yet
     QString m_folder;
     QHash<InstanceId, Row> m_probed;
     bool m_hasOverlay = false;
