@@ -5,6 +5,7 @@ etcd_registry_library(cli
     SOURCES
         commands/applycommand.cpp commands/applycommand.h
         commands/command.cpp commands/command.h
+        commands/deletedkeys.cpp commands/deletedkeys.h
         commands/diffcommand.cpp commands/diffcommand.h
         commands/doctorcommand.cpp commands/doctorcommand.h
         commands/editcommand.cpp commands/editcommand.h

@@ -89,6 +89,7 @@ etcd_registry_tests(integration
         cliedit
         drains
         drainwhere
+        maintenance
         elections
         valuerules
         clilanguage

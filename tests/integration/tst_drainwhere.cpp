@@ -300,9 +300,10 @@ void TestDrainWhere::undrainsOnlyWhatItKnows()
     QVERIFY(putKratos("cart", "127.0.4.1") && putKratos("cart", "127.0.4.10"));
     QCOMPARE(run(u"drain --where host=127.0.4.1 --yes"_s), 0);
     QCOMPARE(run(u"join npm -h 127.0.4.1 -p 5 --write-only --no-ttl"_s), 0);
+    QVERIFY(RawKeys::compact(m_etcd));
     init(); // another machine
     QCOMPARE(run(u"undrain --where host=127.0.4.1 --yes"_s), 3);
-    QVERIFY2(m_error.contains("kratos/cart is not stored on this machine"), m_error);
+    QVERIFY2(m_error.contains("of kratos/cart may match too"), m_error);
     QCOMPARE(run(u"undrain cart --where state=drained --yes --json"_s), 3);
     QCOMPARE(results(), u"cart=refused"_s);
 }

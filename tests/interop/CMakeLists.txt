@@ -4,6 +4,7 @@ etcd_registry_tests(peers
     SOURCES peerfixture.h
     CLASSES
         dnspeer
+        drainpeers
         kubectlpeer
         nodepeers
         patronipeer

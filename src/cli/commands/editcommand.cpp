@@ -116,6 +116,8 @@ bool EditCommand::checkAccess()
 
 void EditCommand::makePlan()
 {
+    if (m_request.isPreview)
+        m_request.formerVersions = m_session.edits().addresses().formerVersions();
     m_session.edits().editor().plan(m_request) | then(this, [this](const Result<EditPlan> &plan) {
         if (plan)
             return m_request.isPreview ? review(*plan) : resume(*plan);

@@ -7,15 +7,24 @@
 #include "cli/output/editoutput.h"
 #include "cli/output/output.h"
 #include "cli/output/servicestatus.h"
-#include "layout/layouts.h"
+#include "cluster/nodes.h"
+#include "layout/servicenames.h"
 #include "model/edit/edittexts.h"
 #include "model/session/sessionedits.h"
+#include "registryaccess.h"
 
 #include <algorithm>
 
 using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
 
 namespace EtcdRegistry::Cli {
+
+std::chrono::milliseconds ownerReturnTime(const Options &options)
+{
+    constexpr std::chrono::milliseconds usualHeartbeat = 5s, margin = 500ms;
+    return std::min(options.connection.heartbeat, usualHeartbeat) + margin;
+}
 
 CommandFactory FilteredDrainCommand::parseAction(CommandLine &line, Edit::Action action)
 {
@@ -29,7 +38,10 @@ FilteredDrainCommand::FilteredDrainCommand(const Options &options, Edit::Action 
                                            bool isProduction, QString host)
     : EditCommand(options, {.action = action}, isProduction)
     , m_host(std::move(host))
-{}
+{
+    if (isUndrain())
+        m_deletedKeys.readPastFor(options);
+}
 
 void FilteredDrainCommand::surveyed()
 {
@@ -40,22 +52,46 @@ void FilteredDrainCommand::surveyed()
 
 void FilteredDrainCommand::select()
 {
+    m_rows = selectedRows();
     if (m_options.name().isEmpty())
-        m_request.instances = withUrl(instancesOf(selectedRows()), m_options);
+        m_request.instances = withUrl(instancesOf(m_rows), m_options);
     else if (!selectByName())
         return;
     if (!checkAccess() || !applyFilter())
         return;
     m_hasSeenAll =
         reportGaps() && isSearchComplete(m_session) && m_session.registries().limits().isEmpty();
+    const Rows unplaced = m_session.edits().addresses().undecided(m_rows, m_options.filter);
+    for (const Row &row : unplaced) // they might be what the filter is to spare
+        m_request.instances.removeIf(
+            [&](const Instance &each) { return isSameRow(each, *row.instance); });
+    if (!unplaced.isEmpty() && !isDrain()) // a drain has nothing to do for them
+        m_doubts += unknownAddressText(unplaced, m_options);
+    if (!isUndrain())
+        return planSelection();
+    const auto isWanted = [this](const Row &row) {
+        return isSelected(*row.instance, m_options) && hasUrl(*row.instance, m_options)
+               && m_options.filter.matches(row)
+               && !m_session.update()->cluster.ownExits.contains(row.instance->key());
+    };
+    m_deletedKeys.find(isWanted) | then(this, [this](const Result<Rows> &deleted) {
+        m_doubts +=
+            deleted ? deletedKeyTexts(*deleted, m_options) : QStringList{deleted.error().message()};
+        planSelection();
+    });
+}
+
+void FilteredDrainCommand::planSelection()
+{
     const bool hasMatch = !m_request.instances.isEmpty();
-    if (!isDrain() && !keepDrained())
-        return conclude({}, Failed);
+    if (isUndrain()) // the others are in traffic already, also if their framework has no drain
+        m_request.instances.removeIf(std::not_fn(&Instance::isDrained));
     if (m_request.instances.isEmpty()) {
-        complain(hasMatch ? tr("No matching instance is drained.")
-                          : (QStringList{tr("No instance matches --where.")}
-                             + m_options.filter.hints(selectedRows()))
-                                .join(u' '));
+        if (m_doubts.isEmpty())
+            complain(hasMatch ? tr("No matching instance is drained.")
+                              : (QStringList{tr("No instance matches --where.")}
+                                 + m_options.filter.hints(m_rows))
+                                    .join(u' '));
         return conclude({}, hasMatch ? Done : NothingFound);
     }
     m_request = m_session.edits().completed(m_request);
@@ -76,46 +112,8 @@ bool FilteredDrainCommand::applyFilter()
            && !refuse(otherHostsRefusal(m_host, m_request.instances));
 }
 
-/// The others are in traffic already, also those whose framework has no drain. Returns false if
-/// none is left, but another machine may have drained the host.
-bool FilteredDrainCommand::keepDrained()
-{
-    m_request.instances.removeIf(std::not_fn(&Instance::isDrained));
-    QList<Instance> unplaced = instancesOf(selectedRows());
-    unplaced.removeIf([](const Instance &each) { return !each.isDrained || !each.host.isEmpty(); });
-    if (m_host.isEmpty() || unplaced.isEmpty())
-        return true;
-    complain(tr("The host of some drained instances of %1 is not stored on this machine. "
-                "Undrain them where they were drained.")
-                 .arg(fullNames(servicesOf(unplaced), m_options)));
-    return !m_request.instances.isEmpty();
-}
-
-/// The plan's instances that running clients keep calling, because they ignore an empty list.
-QList<Instance> FilteredDrainCommand::lastInstancesIn(const EditPlan &plan) const
-{
-    QList<Instance> last;
-    QSet<InstanceId> drained;
-    for (const EditStep &step : plan.steps) {
-        const LayoutDescription *layout = descriptionOf(step.edit.instance.registry);
-        if (step.status <= EditStep::Status::Unchanged && layout && layout->keepsLastInstances) {
-            last += step.edit.instance;
-            drained += step.edit.instance.id();
-        }
-    }
-    QSet<ServiceId> served;
-    for (const QList<Instance> all = instancesOf(selectedRows()); const Instance &each : all) {
-        if (isInTraffic(each) && !drained.contains(each.id()))
-            served += ServiceId::of(each);
-    }
-    last.removeIf([&served](const Instance &each) { return served.contains(ServiceId::of(each)); });
-    return last;
-}
-
 void FilteredDrainCommand::review(const EditPlan &plan)
 {
-    if (isDrain()) // the rows are not followed during the writes
-        m_lastInstances = lastInstancesIn(plan);
     EditPlan shown = withTrafficTexts(plan, m_request.titles);
     const auto isCovered = [](const EditStep &now, const EditStep &confirmed) {
         return now.status != EditStep::Status::Planned || now.status == confirmed.status;
@@ -131,7 +129,7 @@ void FilteredDrainCommand::review(const EditPlan &plan)
         shown.notes += rest;
     if (!offer(shown))
         return;
-    if (m_options.yes || !isDrain())
+    if (m_options.yes || isUndrain())
         return carryOut(plan);
     // Other instances may have gone while the prompt was open, so that these are the last.
     m_confirmed = shown;
@@ -150,20 +148,82 @@ bool FilteredDrainCommand::needsTypedName(const EditPlan &plan) const
 
 void FilteredDrainCommand::report(const EditPlan &plan)
 {
-    awaitOwners(plan, [this, plan] {
-        EditPlan result = plan;
-        const Edits &edits = m_session.edits().editor().edits();
+    if (plan.count(EditStep::Status::Done) + plan.count(EditStep::Status::Gone) == 0
+        || m_options.dryRun)
+        return conclude(plan);
+    if (m_request.action != Edit::Action::Delete)
+        return awaitOwners(plan, [this, plan] { verify(plan); });
+    noteExits(plan.steps, false);
+    RegistryAccess::nodesOf(m_session.registry()).addressesBehindBalancer()
+        | then(this, [this, plan](const QList<QUrl> &members) {
+              m_members = members;
+              if (!members.isEmpty())
+                  noteExits(plan.steps, false);
+              // A running owner finds its key missing at the next heartbeat.
+              const bool mayHaveOwners = std::ranges::any_of(
+                  plan.steps, [](const EditStep &step) { return step.edit.instance.hasTtl; });
+              callAfter(mayHaveOwners ? ownerReturnTime(m_options) : 0ms,
+                        [this, plan] { verify(plan); });
+          });
+}
+
+void FilteredDrainCommand::noteExits(const QList<EditStep> &steps, bool haveOwnersReturned)
+{
+    OwnExits exits;
+    for (const EditStep &step : steps) {
+        OwnExit exit = OwnExit::of(step.edit.instance, step.edit.time.toMSecsSinceEpoch());
+        if (exit.deletion)
+            exit.deletion->hasOwnerReturned = haveOwnersReturned;
+        if (step.status == EditStep::Status::Done)
+            exits.insert(step.edit.instance.key, exit);
+    }
+    noteOwnExits(exits, m_session.registry(), m_members);
+}
+
+/// Lists the services again: an owner may have undone a write, or registered under a new key.
+void FilteredDrainCommand::verify(const EditPlan &plan)
+{
+    using Status = EditStep::Status;
+    const auto isAsWanted = [this](const Instance &each) {
+        return isUndrain() ? !each.isDrained : isDrain() && !isInTraffic(each);
+    };
+    QHash<InstanceId, Instance> services; // one instance of each is enough
+    for (const Instance &each : std::as_const(m_request.instances))
+        services.insert(serviceKeysOf(each), each);
+    const auto compare = [=, this, result = plan](const Result<EditSurvey> &survey) mutable {
+        if (!survey) {
+            m_doubts += tr("The result could not be checked. %1").arg(survey.error().message());
+            return conclude(result);
+        }
+        QHash<InstanceId, Instance> present = survey->instances;
+        QList<EditStep> undone;
         for (EditStep &step : result.steps) {
-            if (step.status != EditStep::Status::Done)
+            const auto now = present.constFind(step.edit.instance.id());
+            if (now == present.cend() || isAsWanted(*now)
+                || (step.status > Status::Unchanged && step.status != Status::Gone)
+                || (isUndrain() && step.status == Status::Gone))
                 continue;
-            const auto stored = std::ranges::find(edits, step.edit.id, &Edit::id);
-            if (isDrain() && stored != edits.end() && stored->state == Edit::State::Overwritten) {
-                step.status = EditStep::Status::Conflict;
-                step.message = tr("Its owner or another client ended the drain.");
-            }
+            undone += step;
+            step.status = Status::Conflict;
+            step.message = isDrain()     ? tr("Its owner or another client ended the drain.")
+                           : isUndrain() ? tr("Another client has drained it again.")
+                                         : tr("Its owner has registered it again.");
+        }
+        if (m_request.action == Edit::Action::Delete)
+            noteExits(undone, true);
+        for (const Row &row : std::as_const(m_rows))
+            present.remove(row.instance->id());
+        for (const Instance &each : std::as_const(present)) {
+            if (!isUndrain() && !isAsWanted(each) && isSelected(each, m_options)
+                && isNamedExactly(each, m_options) && hasUrl(each, m_options)
+                && matchesFilter(each, m_options))
+                result.steps += {.status = Status::Conflict,
+                                 .message = tr("It was registered while this command ran."),
+                                 .edit = newEdit(m_request.action, each)};
         }
         conclude(result);
-    });
+    };
+    m_session.edits().editor().survey(services.values()) | then(this, compare);
 }
 
 void FilteredDrainCommand::conclude(const EditPlan &plan, ExitStatus statusIfComplete)
@@ -185,28 +245,31 @@ void FilteredDrainCommand::conclude(const EditPlan &plan, ExitStatus statusIfCom
     if (const int done = int(plan.count(Status::Done)); done > 0)
         complain(doneText(m_request.action, done, int(plan.steps.size())));
 
-    const QString inTraffic = isDrain() ? undrainedText(plan) : QString();
-    const bool staysDrained = !isDrain() && std::ranges::any_of(plan.steps, [](const auto &step) {
+    // An instance that has gone is out of traffic, which is all that a drain or a leave is for.
+    const bool isIncomplete = std::ranges::any_of(plan.steps, [](const EditStep &step) {
         return step.status > Status::Unchanged && step.status != Status::Gone;
     });
-    if (!inTraffic.isEmpty())
-        complain(inTraffic + u' '
-                 + tr("Fix the cause and run the command again, or stop the process."));
-    if (!m_lastInstances.isEmpty())
-        complain(tr("Running clients keep calling the last instances of %1. Start another instance "
-                    "elsewhere first.")
-                     .arg(fullNames(servicesOf(m_lastInstances), m_options)));
-    if (staysDrained)
-        complain(tr("Not all instances are back in traffic. Fix the cause and run the command "
-                    "again."));
+    QStringList failures = m_doubts;
+    if (const QString inTraffic = undrainedText(plan); isDrain() && !inTraffic.isEmpty())
+        failures +=
+            inTraffic + u' ' + tr("Fix the cause and run the command again, or stop the process.");
+    else if (isIncomplete && isUndrain())
+        failures += tr("Not all instances are back in traffic. Fix the cause and run the command "
+                       "again.");
+    else if (isIncomplete && !isDrain())
+        failures += tr("Not all instances are deregistered. Stop their processes, or fix the cause "
+                       "and run the command again.");
+    if (isDrain() && !plan.stillCalled.isEmpty())
+        failures += tr("Running clients keep calling the last instances of %1. Start another "
+                       "instance elsewhere first.")
+                        .arg(fullNames(plan.stillCalled, m_options));
     if (!m_hasSeenAll)
-        complain(tr("Instances that could not be read may match too, and were not changed. Fix "
-                    "the cause, or select one registry with --layout."));
-    if (!isPrinted || !inTraffic.isEmpty() || !m_lastInstances.isEmpty() || staysDrained
-        || !m_hasSeenAll)
+        failures += tr("Instances that could not be read may match too, and were not changed. Fix "
+                       "the cause, or select one registry with --layout.");
+    std::ranges::for_each(std::as_const(failures), complain);
+    if (!isPrinted || !failures.isEmpty())
         return finish(Failed);
-    // An instance that has gone is out of traffic, which is all that a drain is for.
-    finish(!isDrain() && plan.count(Status::Gone) > 0 ? NothingFound : statusIfComplete);
+    finish(isUndrain() && plan.count(Status::Gone) > 0 ? NothingFound : statusIfComplete);
 }
 
 } // namespace EtcdRegistry::Cli

@@ -1,13 +1,17 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "cli/commands/deletedkeys.h"
 #include "cli/commands/editcommand.h"
 
 namespace EtcdRegistry::Cli {
 
-/// The commands `drain` and `undrain` with --where. Like the window, and unlike its base class, it
-/// covers several services and registries, and changes those instances that allow it. Its exit
-/// status says whether any other is left.
+/// How long `leave` looks whether an owner registers its instance again.
+std::chrono::milliseconds ownerReturnTime(const Options &options);
+
+/// The commands `drain`, `undrain` and `leave` with --where. Like the window, and unlike its base
+/// class, it covers several services and registries, and changes those instances that allow it. Its
+/// exit status is 0 only if the whole selection is in the wanted state afterwards.
 class FilteredDrainCommand : public EditCommand
 {
     Q_OBJECT
@@ -27,18 +31,24 @@ private:
     void surveyed() override;
     void select();
     bool applyFilter();
-    bool keepDrained();
-    QList<Instance> lastInstancesIn(const EditPlan &plan) const;
+    void planSelection();
     void review(const EditPlan &plan) override;
     void report(const EditPlan &plan) override;
+    void verify(const EditPlan &plan);
+    void noteExits(const QList<EditStep> &steps, bool haveOwnersReturned);
     void conclude(const EditPlan &plan, ExitStatus statusIfComplete = Done);
     QString listedName(const Instance &instance) const override;
     bool needsTypedName(const EditPlan &plan) const override;
     bool isDrain() const { return m_request.action == Edit::Action::Drain; }
+    bool isUndrain() const { return m_request.action == Edit::Action::Undrain; }
 
     const QString m_host;
+    DeletedKeys m_deletedKeys{m_session};
     bool m_hasSeenAll = false; ///< no registry or key that could match was unreadable
-    QList<Instance> m_lastInstances;
+    Rows m_rows;               ///< that the filter has chosen from
+    /// Why instances that are not in the plan may be in another state than the wanted one.
+    QStringList m_doubts;
+    QList<QUrl> m_members;               ///< further addresses at which our deletions count
     std::optional<EditPlan> m_confirmed; ///< at the prompt; to be compared with a later plan
 };
 

@@ -55,6 +55,11 @@ void readHistory(Session &session)
 void readPast(Session &session, ServiceFile::Access services)
 {
     session.storeServicesIn(ServiceFile::defaultFolder(), services);
+    replayPast(session);
+}
+
+void replayPast(Session &session)
+{
     session.history().setOptions({.folder = Settings().historyOptions().folder, .isScratch = true});
 }
 

@@ -16,6 +16,7 @@ void recordHistory(Session &session); ///< says on stderr if the settings keep i
 void readHistory(Session &session);   ///< it writes nothing
 /// For the verdict: reads the history and etcd's past, and adds nothing to the history's file.
 void readPast(Session &session, ServiceFile::Access services = ServiceFile::Access::ReadOnly);
+void replayPast(Session &session); ///< the same without the stored answers and drains
 
 /// The command `history [NAME] [--since TIME]`.
 class HistoryCommand : public SurveyCommand

@@ -4,10 +4,12 @@
 #include "base/continuation.h"
 #include "base/plaintext.h"
 #include "base/ready.h"
+#include "cli/commands/filtereddraincommand.h"
 #include "cli/commands/historycommands.h"
 #include "cli/commands/namesearch.h"
 #include "cli/commands/scope.h"
 #include "cli/options/selection.h"
+#include "cli/output/editoutput.h"
 #include "cli/output/output.h"
 #include "cli/output/resulttable.h"
 #include "cluster/connection.h"
@@ -97,9 +99,6 @@ QFuture<Result<Snapshot>> ListCommand::listOwn()
         m_registrySearch =
             std::make_unique<RegistrySearch>(m_registry, RegistrySearch::Mode::BesideListing);
     if (needsDrains())
-        return list({})
-               | then(this, [this](const Result<Snapshot> &all) { return withDrains(all); });
-    if (!m_options.filter.isEmpty())
         return list({});
     // Nothing is printed before the listing is complete: it may fail or start again.
     m_pages = std::make_shared<ListText>(m_options, mentionsOtherStore());
@@ -113,7 +112,7 @@ QFuture<Result<Snapshot>> ListCommand::listOwn()
 
 bool ListCommand::needsDrains() const
 {
-    return showsStates(m_options) || m_options.filter.dependsOnState() || m_options.coversAll();
+    return showsStates(m_options) || !m_options.filter.isEmpty() || m_options.coversAll();
 }
 
 bool ListCommand::needsSurvey(bool hasKeys) const
@@ -129,8 +128,7 @@ bool ListCommand::hasMatch(const Snapshot &own) const
 void ListCommand::selected(const Snapshot &snapshot)
 {
     constexpr qsizetype maxLeases = 1000; // the user waits, and each is a request to the leader
-    if (m_search)
-        noteDeletedKeys(m_search->session().edits().drained(), snapshot.instances);
+    warnOfUnknownAddresses(snapshot.instances);
     const auto printAll = [this](Snapshot timed) {
         for (Instance &each : timed.instances) {
             if (m_deletedKeys.contains(each.key)) // only its former lease has a time left
@@ -211,43 +209,14 @@ void ListCommand::finishUnlisted(const QList<Instance> &all)
     finishListing(keysOf(all), NothingFound);
 }
 
-void ListCommand::noteDeletedKeys(const QList<DrainedInstance> &drains,
-                                  const QList<Instance> &listed)
+void ListCommand::warnOfUnknownAddresses(const QList<Instance> &all) const
 {
-    for (const DrainedInstance &each : drains) {
-        if (each.isDeleted)
-            m_deletedKeys.insert(each.original->key);
-    }
-    for (const Instance &each : listed) {
-        if (!each.isDrained) // its owner has registered it again
-            m_deletedKeys.remove(each.key);
-    }
-}
-
-/// Some frameworks are drained by removing the address or the key, which are then only stored here.
-QFuture<Result<Snapshot>> ListCommand::withDrains(const Result<Snapshot> &snapshot)
-{
-    if (!snapshot || !StoredDrains::mayExist())
-        return ready(snapshot);
-    m_drains = std::make_unique<StoredDrains>(m_registry);
-    return m_drains->read() | then(this, [this, all = *snapshot](RowOverlay overlay) mutable {
-               const Layout &layout = layoutOf(m_registry.connection());
-               const RegistryId own =
-                   layout.id(RegistryAccess::connectionTo(m_registry, {}).cluster().api);
-               const QString prefix =
-                   layout.prefix(m_registry.connection().nameSpace, m_options.name());
-               overlay.drained.removeIf([&](const DrainedInstance &each) {
-                   const Instance &drained = *each.original;
-                   m_hasDrainsOfName |=
-                       fitsName(m_options.name(), ServiceId::of(drained), m_options.context);
-                   return drained.registry != own || !drained.key.startsWith(prefix)
-                          || !(m_options.name().isEmpty() || hasName(drained, m_options.name()));
-               });
-               noteDeletedKeys(overlay.drained, all.instances);
-               if (!overlay.drained.isEmpty())
-                   all.instances = instancesOf(overlay.over(sortedRows(all.instances), {own}));
-               return Result<Snapshot>(all);
-           });
+    const DrainedAddresses *addresses = drainedAddresses();
+    QList<Instance> drained;
+    std::ranges::copy_if(all, std::back_inserter(drained), &Instance::isDrained);
+    if (addresses)
+        complainOnce(unknownAddressText(addresses->undecided(sortedRows(drained), m_options.filter),
+                                        m_options));
 }
 
 // ---- lookup
@@ -338,9 +307,13 @@ void LookupCommand::tell(const Instance &instance)
 
 CommandFactory LeaveCommand::parse(CommandLine &line)
 {
+    if (line.isSet(u"where"_s)) {
+        line.options.scope.registries = CommandScope::Registries::Detected;
+        return FilteredDrainCommand::parse<Edit::Action::Delete>(line);
+    }
     if (line.options.name().isEmpty() && line.options.url.isEmpty())
-        line.fail(
-            CommandLine::tr("Select the instances to deregister with a service NAME or --url."));
+        line.fail(CommandLine::tr(
+            "Select the instances to deregister with a service NAME, --url or --where."));
     if (!line.canConfirm())
         line.fail(CommandLine::tr(
             "Can't ask for confirmation without a terminal. Add --yes to deregister "
@@ -350,7 +323,8 @@ CommandFactory LeaveCommand::parse(CommandLine &line)
 
 bool LeaveCommand::isNamed(const Instance &instance) const
 {
-    if (!isNamedExactly(instance, m_options)) // a listing also has names with the same slug
+    // A listing also has names with the same slug.
+    if (!isNamedExactly(instance, m_options) || m_deletedKeys.contains(instance.key))
         return false;
     if (m_isOwnListing || m_options.name().isEmpty())
         return m_options.context.hasNameSpace(ServiceId::of(instance));
@@ -490,10 +464,8 @@ void LeaveCommand::tellWhatIsGone()
 
 void LeaveCommand::lookForOwners()
 {
-    constexpr std::chrono::milliseconds usualBeat = 5s, pause = 500ms;
-    if (m_instances.isEmpty()
-        || m_since.hasExpired(
-            (std::min(m_options.connection.heartbeat, usualBeat) + pause).count()))
+    constexpr std::chrono::milliseconds pause = 500ms;
+    if (m_instances.isEmpty() || m_since.hasExpired(ownerReturnTime(m_options).count()))
         return finish(Done);
     auto listing = ready(Result<Snapshot>(Snapshot()));
     if (m_search) {

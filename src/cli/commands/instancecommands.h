@@ -2,7 +2,6 @@
 #pragma once
 
 #include "cli/commands/selectingcommand.h"
-#include "cli/commands/storeddrains.h"
 #include "cli/output/listtext.h"
 
 #include <QElapsedTimer>
@@ -27,12 +26,8 @@ private:
     void printInstances(const QList<Instance> &all);
     void printRows(const QList<ServiceId> &services);
     void finishUnlisted(const QList<Instance> &all);
-    void noteDeletedKeys(const QList<DrainedInstance> &drains, const QList<Instance> &listed);
-    QFuture<Result<Snapshot>> withDrains(const Result<Snapshot> &snapshot);
+    void warnOfUnknownAddresses(const QList<Instance> &all) const;
 
-    std::unique_ptr<StoredDrains> m_drains;
-    QSet<QString> m_deletedKeys;       ///< by those drains
-    bool m_hasDrainsOfName = false;    ///< in any registry
     std::shared_ptr<ListText> m_pages; ///< null unless the listing is formatted page by page
 };
 
@@ -68,6 +63,7 @@ public:
 private:
     bool hasMatch(const Snapshot &own) const override;
     bool accepts(const Instance &found) const override;
+    bool needsDrains() const override { return !m_options.url.isEmpty(); }
     void selected(const Snapshot &snapshot) override;
     bool isNamed(const Instance &instance) const;
     bool confirm(const QList<Instance> &instances) const;

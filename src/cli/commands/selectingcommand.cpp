@@ -2,12 +2,16 @@
 #include "cli/commands/selectingcommand.h"
 
 #include "base/continuation.h"
+#include "base/ready.h"
 #include "cli/commands/namesearch.h"
 #include "cli/commands/scope.h"
-#include "cli/commands/storeddrains.h"
 #include "cli/output/output.h"
+#include "cluster/connection.h"
 #include "layout/layouts.h"
+#include "layout/servicenames.h"
 #include "model/base/shellword.h"
+#include "model/health/review.h"
+#include "model/session/sessionedits.h"
 #include "process/terminal.h"
 #include "registryaccess.h"
 
@@ -28,7 +32,11 @@ void SelectingCommand::start()
     if (m_options.coversAll() ? !hasName || m_options.namesLayout || !m_options.scope.isBackup
                               : hasName && !m_options.context.isNarrowedByPrefix(registry))
         return survey(Snapshot());
-    listOwn() | then(this, [this, hasName](const Result<Snapshot> &own) {
+    auto listing = listOwn();
+    if (needsDrains())
+        listing =
+            listing | then(this, [this](const Result<Snapshot> &all) { return withDrains(all); });
+    listing | then(this, [this, hasName](const Result<Snapshot> &own) {
         const bool isMiss =
             own ? !hasMatch(*own) : own.error().code == Error::Code::PermissionDenied;
         if (!(own && m_options.coversAll()) && !(isMiss && searchesOthers(m_options)))
@@ -36,6 +44,52 @@ void SelectingCommand::start()
         // Only a survey knows which keys a restricted user may read.
         (hasName && own && !own->isPartial) ? searchByName(own) : survey(own);
     });
+}
+
+/// Some frameworks are drained by removing the address or the key.
+QFuture<Result<Snapshot>> SelectingCommand::withDrains(const Result<Snapshot> &snapshot)
+{
+    if (!snapshot)
+        return ready(snapshot);
+    m_drains = std::make_unique<StoredDrains>(m_registry);
+    return m_drains->read(snapshot->instances)
+           | then(this, [this, all = *snapshot](RowOverlay overlay) mutable {
+                 const Layout &layout = layoutOf(m_registry.connection());
+                 const RegistryId own =
+                     layout.id(RegistryAccess::connectionTo(m_registry, {}).cluster().api);
+                 const QString name = m_options.name();
+                 const QString prefix = layout.prefix(m_registry.connection().nameSpace, name);
+                 overlay.drained.removeIf([&](const DrainedInstance &each) {
+                     const Instance &drained = *each.original;
+                     m_hasDrainsOfName |= fitsName(name, ServiceId::of(drained), m_options.context);
+                     return drained.registry != own || !drained.key.startsWith(prefix)
+                            || !(name.isEmpty() || hasName(drained, name));
+                 });
+                 if (!overlay.drained.isEmpty())
+                     all.instances = takeRows(overlay.over(sortedRows(all.instances), {own}));
+                 return Result<Snapshot>(all);
+             });
+}
+
+QList<Instance> SelectingCommand::takeRows(const Rows &rows)
+{
+    QList<Instance> instances;
+    instances.reserve(rows.size());
+    for (const Row &row : rows) {
+        Instance &instance = instances.emplaceBack(*row.instance);
+        if (instance.ttl && row.ttlAtLeast.count() > 0) // as listed, not the live view's guess
+            instance.ttl = row.ttlAtLeast;
+        if (row.isDeleted)
+            m_deletedKeys.insert(instance.key);
+    }
+    return instances;
+}
+
+const DrainedAddresses *SelectingCommand::drainedAddresses() const
+{
+    return m_search   ? &m_search->session().edits().addresses()
+           : m_drains ? &m_drains->addresses()
+                      : nullptr;
 }
 
 /// It is no use to choose a store with a wrong password.
@@ -52,7 +106,7 @@ void SelectingCommand::failListing(const Error &error)
 
 bool SelectingCommand::needsSurvey(bool hasKeys) const
 {
-    return hasKeys && m_options.output == Options::Output::Table;
+    return hasKeys && (needsDrains() || m_options.output == Options::Output::Table);
 }
 
 void SelectingCommand::searchByName(const Result<Snapshot> &own)
@@ -115,12 +169,7 @@ void SelectingCommand::surveyed(const Result<Snapshot> &own)
     const Session &session = m_search->session();
     Snapshot found{.hasLeader = !session.status().error, .isPartial = own && own->isPartial};
     found.isPartial |= m_options.name().isEmpty() && session.registries().isPartial();
-    for (const Rows rows = m_search->selectedRows(); const Row &row : rows) {
-        Instance instance = *row.instance;
-        if (instance.ttl && row.ttlAtLeast.count() > 0) // as listed, not the live view's guess
-            instance.ttl = row.ttlAtLeast;
-        found.instances += instance;
-    }
+    found.instances = takeRows(m_search->selectedRows());
     if (select(found))
         return;
     std::exchange(m_search, nullptr)->deleteLater();

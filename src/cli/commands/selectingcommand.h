@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "cli/commands/storeddrains.h"
 #include "cli/commands/survey.h"
 
 namespace EtcdRegistry::Cli {
@@ -19,7 +20,7 @@ protected:
     virtual QFuture<Result<Snapshot>> listOwn() { return m_registry.list(m_options.name()); }
     virtual bool hasMatch(const Snapshot &own) const { return !own.instances.isEmpty(); }
     virtual bool accepts(const Instance &found) const { return hasUrl(found, m_options); }
-    /// Whether it prints states or selects by them, and so needs the stored drains.
+    /// Whether it prints or selects by what a drain can change, and so needs the drained instances.
     virtual bool needsDrains() const { return false; }
     /// Whether NAME needs a survey of other registries. `hasKeys`: one of them has keys of it.
     virtual bool needsSurvey(bool hasKeys) const;
@@ -33,17 +34,24 @@ protected:
     /// Finishes after saying which registries were skipped or could not be read.
     void finishListing(const QSet<QString> &shownKeys, ExitStatus status = Done);
     bool mentionsOtherStore() const;
+    const DrainedAddresses *drainedAddresses() const; ///< null: no address was searched for
 
     bool m_isOwnListing = true;        ///< the selection is from listOwn()
     ServiceSearch *m_search = nullptr; ///< a child; null: the selection has no states
+    QSet<QString> m_deletedKeys;       ///< of selected instances; see Row::isDeleted
+    bool m_hasDrainsOfName = false;    ///< in any registry
 
 private:
+    QFuture<Result<Snapshot>> withDrains(const Result<Snapshot> &snapshot);
+    QList<Instance> takeRows(const Rows &rows);
     void searchByName(const Result<Snapshot> &own);
     void missed(const Result<Snapshot> &own);
     void survey(const Result<Snapshot> &own);
     void surveyed(const Result<Snapshot> &own);
     bool select(Snapshot found);
     void failListing(const Error &error);
+
+    std::unique_ptr<StoredDrains> m_drains;
 };
 
 } // namespace EtcdRegistry::Cli

@@ -24,16 +24,24 @@ bool StoredDrains::mayExist()
     return QFile::exists(editLogFolder());
 }
 
-QFuture<RowOverlay> StoredDrains::read()
+QFuture<RowOverlay> StoredDrains::read(const QList<Instance> &listed)
 {
+    for (const Instance &each : listed)
+        m_addresses.note(each);
+    QList<QFuture<void>> parts;
+    if (m_addresses.isSearching())
+        parts += QtFuture::connect(&m_addresses, &DrainedAddresses::finished);
     const auto review = [this](const Result<QList<Node>> &members) {
         const ClusterIdentity cluster = ClusterIdentity::of(members);
         m_editor.setLog(std::make_shared<EditLog>(editLogFolder(), cluster.id,
                                                   cluster.addressesVia(m_client.connection())));
         return m_watch.start();
     };
-    return m_client.members() | then(this, review)
-           | then(this, [this] { return RowOverlay{.drained = m_watch.drained()}; });
+    if (mayExist())
+        parts += m_client.members() | then(this, review);
+    return whenAll(parts, this) | then(this, [this] {
+               return RowOverlay{.drained = m_addresses.addedTo(m_watch.drained())};
+           });
 }
 
 } // namespace EtcdRegistry::Cli

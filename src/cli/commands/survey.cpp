@@ -7,6 +7,7 @@
 #include "cli/output/servicestatus.h"
 #include "live/livecluster.h"
 #include "model/history/history.h"
+#include "model/session/sessionedits.h"
 #include "model/session/settings.h"
 
 #include <algorithm>
@@ -23,6 +24,7 @@ SurveyCommand::SurveyCommand(const Options &options)
     connect(&m_session, &Session::freshnessChanged, this, &SurveyCommand::awaitListing);
     connect(&m_session.history(), &History::statusChanged, this, &SurveyCommand::awaitListing);
     connect(&m_session, &Session::ticked, this, &SurveyCommand::awaitListing);
+    connect(&m_session.edits(), &SessionEdits::settled, this, &SurveyCommand::awaitListing);
     connect(&m_session.model(), &RegistryModel::updated, this, &SurveyCommand::awaitLeases);
     connect(&m_session, &Session::ticked, this, &SurveyCommand::awaitLeases);
     // The rows would get the last readings only with their next periodic update.
@@ -67,7 +69,7 @@ void SurveyCommand::awaitListing()
     if (status.freshness == Session::Freshness::Connecting && status.error) {
         m_isListed = true;
         surveyFailed(*status.error);
-    } else if (m_session.isComplete() && isHistoryReady
+    } else if (m_session.isComplete() && isHistoryReady && m_session.edits().isSettled()
                && (status.freshness == Session::Freshness::Live || status.error)) {
         m_isListed = true;
         if (m_options.name().isEmpty() || resolveAmong(knownServices(), runningServices(m_session)))

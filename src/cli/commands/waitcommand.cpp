@@ -3,7 +3,9 @@
 
 #include "base/continuation.h"
 #include "base/plaintext.h"
+#include "cli/commands/storeddrains.h"
 #include "cli/options/waitresult.h"
+#include "cli/output/editoutput.h"
 #include "cli/output/output.h"
 #include "cli/output/resulttable.h"
 #include "cli/output/servicestatus.h"
@@ -11,7 +13,9 @@
 #include "live/livecluster.h"
 #include "model/facts/detectionnotes.h"
 #include "model/health/review.h"
+#include "model/history/history.h"
 #include "model/rows/rowoverlay.h"
+#include "model/session/sessionedits.h"
 
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
@@ -38,11 +42,16 @@ WaitCommand::WaitCommand(const Options &options, const Condition &condition)
     , m_condition(condition)
     , m_session(scopeOf(options))
 {
+    if ((condition.isGone || !options.filter.isEmpty()) && StoredDrains::mayExist())
+        m_session.storeServicesIn(ServiceFile::defaultFolder(), ServiceFile::Access::OnlyDrains);
+    if (condition.isGone && !options.filter.isEmpty())
+        m_deletedKeys.emplace(m_session).readPastFor(options);
+    connect(&m_session.edits(), &SessionEdits::settled, this, &WaitCommand::update);
     connect(&m_session.model(), &RegistryModel::updated, this, &WaitCommand::update);
     connect(&m_session, &Session::freshnessChanged, this, &WaitCommand::update);
     connect(&m_renewals, &RenewalCheck::renewed, this, &WaitCommand::update);
     connect(&m_session, &Session::ticked, this, [this] {
-        if (m_hasUnchecked && isMet())
+        if ((m_hasUnchecked && isMet()) || needsDeletedKeys())
             update();
         const auto &error = m_session.status().error;
         if (!isEnding())
@@ -59,7 +68,8 @@ void WaitCommand::start()
     m_elapsed.start();
     if (const auto limit = m_condition.timeLimit) {
         // A limit that is too short to read the cluster still allows one look.
-        const auto lookTime = *limit < 1s ? 3 * m_options.connection.deadline : 0ms;
+        const auto lookTime =
+            *limit < 1s || m_deletedKeys ? 3 * m_options.connection.deadline : 0ms;
         callAfter(*limit, [this] {
             m_isLastLook = true;
             update();
@@ -96,6 +106,7 @@ void WaitCommand::update()
         count();
     if (m_session.isComplete() && !error && !m_wasSeen && !m_misses && !m_isSearching)
         explainAbsence();
+    findDeletedKeys();
     if (error && m_isLastLook)
         timeOut();
     else if (hasResult())
@@ -117,6 +128,10 @@ void WaitCommand::select()
     m_rows.clear();
     for (const ServiceId &id : std::as_const(m_services))
         std::ranges::copy(rowsOfService(m_session.rows(), id), std::back_inserter(m_rows));
+    // Only its weight is left. A key that a drain has deleted counts until its lease ends.
+    m_rows.removeIf([](const Row &row) {
+        return row.isDeleted && !isDrainedByDeletion(row.instance->registry);
+    });
     m_wasSeen |= !m_rows.isEmpty();
 }
 
@@ -139,13 +154,22 @@ void WaitCommand::count()
     constexpr qsizetype maxUrgent = 50;
     select();
     const Condition &condition = m_condition;
+    const bool countsDrained = m_options.filter.asksFor(InstanceState::Drained);
     Rows candidates;
     QList<InstanceId> undecided;
     m_others.clear();
     m_unproven = 0;
+    m_unplaced = m_session.edits().addresses().undecided(m_rows, m_options.filter);
+    auto unplaced = m_unplaced.cbegin();
     for (const Row &row : std::as_const(m_rows)) {
         bool matches = m_options.filter.matches(row);
+        if (unplaced != m_unplaced.cend() && unplaced->instance == row.instance) {
+            matches = condition.isGone; // the gate stays closed
+            ++unplaced;
+        }
         m_hasMatched |= matches;
+        if (m_deletedKeys && isDrainedByDeletion(row.instance->registry))
+            m_seen.insert(row.instance->id());
         // If the filter depends on a lease that is not checked yet, the gate stays closed.
         using enum InstanceState;
         if (row.state == Unchecked
@@ -157,7 +181,9 @@ void WaitCommand::count()
         }
         if (!matches)
             m_others += row;
-        if (!matches || condition.isGone || !isServing(*row.instance))
+        const bool isWanted =
+            isServing(*row.instance) || (countsDrained && row.state == Drained && !row.isDeleted);
+        if (!matches || condition.isGone || !isWanted)
             continue;
         if (row.isUnchecked)
             undecided += row.instance->id();
@@ -186,13 +212,45 @@ void WaitCommand::count()
             serving += addressHash(*row.instance);
     }
     m_hasUnchecked = !undecided.isEmpty();
-    m_matching = condition.isGone ? m_rows.size() - m_others.size() : serving.size();
+    const qsizetype deleted = m_deleted ? m_deleted->size() : 0;
+    m_hasMatched |= deleted > 0;
+    m_matching = condition.isGone ? m_rows.size() - m_others.size() + deleted : serving.size();
     m_session.setOnScreen(undecided.mid(0, maxUrgent));
+}
+
+/// Whether a drain on another machine may have deleted matching keys, whose owners still run.
+bool WaitCommand::needsDeletedKeys() const
+{
+    const auto mayHaveSome = [](const ServiceId &id) { return isDrainedByDeletion(id.registry); };
+    return m_deletedKeys
+           && (m_deleted ? !m_deleted->isEmpty()
+                         : m_services.isEmpty() || std::ranges::any_of(m_services, mayHaveSome));
+}
+
+void WaitCommand::findDeletedKeys()
+{
+    constexpr qint64 maxPastReadingMs = 30'000;
+    if (!needsDeletedKeys() || !m_session.isComplete()
+        || !(m_session.knowsPast() || m_elapsed.hasExpired(maxPastReadingMs))
+        || std::exchange(m_isFindingDeleted, true))
+        return;
+    const auto isWanted = [this](const Row &row) {
+        return !m_seen.contains(row.instance->id()) && isSelected(*row.instance, m_options)
+               && m_options.filter.matches(row);
+    };
+    m_deletedKeys->find(isWanted) | then(this, [this](const Result<Rows> &found) {
+        callAfter(1s, [this] { m_isFindingDeleted = false; });
+        if (!found)
+            return complainOnce(found.error().message());
+        m_deleted = *found;
+        update();
+    });
 }
 
 bool WaitCommand::isCurrent() const
 {
     return m_session.isComplete() && m_session.registries().isCurrent()
+           && m_session.edits().isSettled() && (m_deleted || !needsDeletedKeys())
            && m_session.errors().isEmpty() && (m_wasSeen || !m_isSearching);
 }
 
@@ -209,17 +267,27 @@ bool WaitCommand::checkDecidable()
     if (isEnding())
         return false;
     const bool isGone = m_condition.isGone;
+    const auto isEndless = [this](const Row &row) {
+        return row.isDeleted && !row.instance->hasTtl && m_options.filter.matches(row);
+    };
     QString refusal = m_options.filter.fault();
     if (refusal.isEmpty())
         refusal = isGone ? goneDoubt() : ambiguity(m_services, m_options);
     if (!refusal.isEmpty()) {
         abandon(WrongUsage, refusal);
+    } else if (isGone && std::ranges::any_of(m_rows, isEndless)) {
+        abandon(Failed, tr("A drain has deleted a permanent key of %1, so nothing shows when its "
+                           "process stops. Check the process itself.")
+                            .arg(m_options.name()));
     } else if (isGone && !m_wasSeen
                && (!isSearchComplete(m_session)
                    || !m_session.registries().readable().key(true).isNull())) {
         abandon(Failed, tr("%1 may be among the keys that could not be read. Name its layout and "
                            "namespace, or ask for read access.")
                             .arg(m_options.name()));
+    } else if (isGone || m_condition.isExclusive) {
+        complainOnce(unknownAddressText(m_unplaced, m_options));
+        std::ranges::for_each(deletedKeyTexts(m_deleted.value_or(Rows()), m_options), complainOnce);
     }
     return !isEnding();
 }
@@ -282,7 +350,7 @@ QString WaitCommand::summary() const
 {
     const QString name = m_options.name();
     const QString matching = QString::number(m_matching);
-    if (m_rows.isEmpty())
+    if (m_rows.isEmpty() && m_matching == 0)
         return tr("%1 is not registered.").arg(name);
     if (m_condition.isGone)
         return tr("%1: %2 matching, %3 not matching.")
@@ -314,10 +382,17 @@ void WaitCommand::report(ExitStatus status)
         if (m_isInBothStores)
             notes += tr("v2 and v3 are counted separately, because no client sees both.");
         notes += m_session.registries().gaps() + m_session.registries().limits();
-    } else if (!m_wasSeen) {
+    } else if (!m_wasSeen && !m_hasMatched) {
         notes += tr("No instance of %1 was seen. Check the name if you expected one.")
                      .arg(m_options.name());
     }
+    const auto lacksPast = [this](const ServiceId &id) {
+        return isDrainedByDeletion(id.registry)
+               && m_session.update()->cluster.firstRevisions.value(id.registry, 2) > 1;
+    };
+    if (isMet && m_deleted && !m_hasMatched && std::ranges::any_of(m_services, lacksPast))
+        notes += tr("A key that was drained on another machine is not noticed if etcd's past no "
+                    "longer has it.");
     if (!m_wasSeen && m_misses && namesakeText(m_misses->services, m_options).isEmpty())
         notes += suggestion(m_misses->services, m_options);
     notes += choiceNote(m_services, m_options);

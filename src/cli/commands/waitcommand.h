@@ -2,6 +2,7 @@
 #pragma once
 
 #include "cli/commands/command.h"
+#include "cli/commands/deletedkeys.h"
 #include "cli/commands/renewalcheck.h"
 #include "model/session/session.h"
 
@@ -32,6 +33,8 @@ private:
     void select();
     void explainAbsence();
     void count();
+    bool needsDeletedKeys() const;
+    void findDeletedKeys();
     bool isCurrent() const;
     bool isMet() const;
     bool checkDecidable();     ///< ends the command if not
@@ -50,11 +53,16 @@ private:
     RenewalCheck m_renewals{m_session.registry()};
     NameFit m_bestFit =
         NameFit::None; ///< so far: a service that leaves is not replaced by another layout's
-    QList<ServiceId> m_services;        ///< that NAME fits
-    std::optional<NearMisses> m_misses; ///< searched if NAME is absent at first
-    Rows m_rows;                        ///< theirs
-    Rows m_others;                      ///< those that the filter rejects
-    qsizetype m_matching = 0;           ///< processes in traffic; with --gone, instances
+    QList<ServiceId> m_services;              ///< that NAME fits
+    std::optional<NearMisses> m_misses;       ///< searched if NAME is absent at first
+    Rows m_rows;                              ///< theirs
+    Rows m_others;                            ///< those that the filter rejects
+    Rows m_unplaced;                          ///< see DrainedAddresses::undecided()
+    std::optional<DeletedKeys> m_deletedKeys; ///< with --gone and --where
+    std::optional<Rows> m_deleted;            ///< its last result
+    QSet<InstanceId> m_seen;                  ///< with m_deletedKeys; their deletion is an exit
+    bool m_isFindingDeleted = false;
+    qsizetype m_matching = 0;    ///< processes in traffic; with --gone, instances
     qsizetype m_unproven = 0;    ///< matching instances in traffic that are not known to be alive
     bool m_hasUnchecked = false; ///< the result may depend on a lease that is not checked yet
     bool m_wasSeen = false;

@@ -2,6 +2,7 @@
 #include "cli/output/editoutput.h"
 
 #include "base/plaintext.h"
+#include "cli/options/selection.h"
 #include "cli/output/output.h"
 #include "cli/output/resulttable.h"
 #include "model/rows/rowoverlay.h"
@@ -60,6 +61,16 @@ QByteArray stepsText(const EditPlan &plan, const Options &options)
                   [&step] { return stepJson(step); });
     }
     return table.text();
+}
+
+QString unknownAddressText(const Rows &undecided, const Options &options)
+{
+    if (undecided.isEmpty())
+        return {};
+    return EditOutputText::tr("Drained instances of %1 may match too, but neither this machine nor "
+                              "etcd still has their addresses. Run the command where they were "
+                              "drained.")
+        .arg(fullNames(servicesOf(instancesOf(undecided)), options));
 }
 
 EditPlan withTrafficTexts(EditPlan plan, const RegistryTitles &titles)

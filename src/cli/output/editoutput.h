@@ -12,4 +12,7 @@ QByteArray stepsText(const EditPlan &plan, const Options &options);
 /// The plan with notes and warnings that say what the window shows as a table: EditPlan::traffic.
 EditPlan withTrafficTexts(EditPlan plan, const RegistryTitles &titles);
 
+/// For DrainedAddresses::undecided(); empty if there are none.
+QString unknownAddressText(const Rows &undecided, const Options &options);
+
 } // namespace EtcdRegistry::Cli

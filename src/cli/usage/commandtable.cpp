@@ -162,15 +162,22 @@ QList<CommandInfo> CommandTable::commands()
         {.name = u"leave"_s,
          .arguments = u"[NAME]"_s,
          .summary = tr("deregister instances by deleting their keys"),
-         .text = tr(
-             "Select the instances with NAME, --url or both. Asks for confirmation unless --yes is "
-             "given.\n"
-             "A key that was registered again meanwhile, or has another address, is not deleted. "
-             "In v2, neither is one that has changed in more than the noise fields of its layout.\n"
-             "Whether a running instance re-registers depends on its framework. Keys with a TTL "
-             "are watched for up to 5 s, and those that reappear are reported on stderr."),
+         .text =
+             tr("Select the instances with NAME, --url or both. Asks for confirmation unless --yes "
+                "is "
+                "given.\n"
+                "A key that was registered again meanwhile, or has another address, is not "
+                "deleted. "
+                "In v2, neither is one that has changed in more than the noise fields of its "
+                "layout.\n"
+                "Whether a running instance re-registers depends on its framework. Keys with a TTL "
+                "are watched for up to 5 s, and those that reappear are reported on stderr.")
+             + u'\n'
+             + tr("--where selects as in drain, and the output is that of edit. The exit status is "
+                  "then 3 if an instance stays registered or reappears."),
          .most = 1,
-         .options = QStringList{u"url"_s, u"dry-run"_s, u"yes"_s, u"verbose"_s} + output,
+         .options =
+             QStringList{u"url"_s, u"where"_s, u"dry-run"_s, u"yes"_s, u"verbose"_s} + output,
          .handler = LeaveCommand::parse,
          .scope = Scopes::removal,
          .alias = u"deregister"_s},
@@ -226,10 +233,12 @@ QList<CommandInfo> CommandTable::commands()
         {.name = u"undrain"_s,
          .arguments = u"NAME"_s,
          .summary = tr("put drained instances back into traffic"),
-         .text = tr("Restores what drain changed. Output and exit statuses are those of edit.")
+         .text = tr("Restores what drain changed, from this machine's record or else from etcd's "
+                    "earlier revisions. It also deletes a weight that has outlived its server. "
+                    "Output and exit statuses are those of edit.")
                  + u'\n'
                  + tr("--where selects as in drain. The exit status is then 3 if an instance stays "
-                      "drained."),
+                      "drained, or may."),
          .least = 1,
          .most = 1,
          .options = QStringList{u"where"_s} + edit,
@@ -278,7 +287,9 @@ QList<CommandInfo> CommandTable::commands()
          .text =
              tr("Finds the service in any detected registry, even if neither exists yet, and "
                 "continues through a failover. Late instances do not count, and v2 and v3 are "
-                "counted separately. Without --for, there is no time limit; --for 0 checks once.\n"
+                "counted separately. Drained ones count only for --gone, or if --where has a term "
+                "such as state:/alive|drained/. Without --for, there is no time limit; --for 0 "
+                "checks once.\n"
                 "The exit status is 0 once the condition holds. At the time limit it is 1, or 3 if "
                 "the cluster can't be read. It is 2 if NAME fits several services, or if --gone "
                 "has seen only namesakes or may have misread NAME or the filter.\n"
