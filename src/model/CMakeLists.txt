@@ -160,7 +160,10 @@ etcd_registry_library(model
         keys/removal.cpp keys/removal.h
         rows/comparerows.cpp rows/comparerows.h
         rows/countdown.h
+        rows/fieldtext.cpp rows/fieldtext.h
+        rows/filterdoubts.cpp
         rows/filteredrows.cpp rows/filteredrows.h
+        rows/filterterm.cpp rows/filterterm.h
         rows/headline.cpp rows/headline.h
         rows/instancecolumn.cpp rows/instancecolumn.h
         rows/instancefilter.cpp rows/instancefilter.h
@@ -180,6 +183,7 @@ etcd_registry_library(model
         rows/servicestats.cpp rows/servicestats.h
         rows/similarnames.cpp rows/similarnames.h
         rows/summary.cpp rows/summary.h
+        rows/textsearch.cpp rows/textsearch.h
         rows/verdict.cpp rows/verdict.h
         rows/weburls.cpp rows/weburls.h
         session/alerts.cpp session/alerts.h

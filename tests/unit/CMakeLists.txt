@@ -98,6 +98,7 @@ etcd_registry_tests(unit
         leaserenewal
         siblings
         advice
+        filter
     ${grpc}
 )
 

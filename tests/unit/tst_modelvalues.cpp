@@ -4,6 +4,7 @@
 #include "model/base/fuzzymatch.h"
 #include "model/join/copyas.h"
 #include "model/join/joinlike.h"
+#include "model/rows/fieldtext.h"
 #include "model/rows/instancefilter.h"
 #include "modelfixture.h"
 #include "system.h"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "base/jsonpath.h"
 #include "model/base/documentdifference.h"
+#include "model/rows/fieldtext.h"
 #include "model/rows/instancefilter.h"
 #include "testmain.h"
 

@@ -37,10 +37,10 @@ Instance randomInstance(QRandomGenerator &random)
     // A new field fails to compile here, as PackedInstance has to store it too.
     auto &[nameSpace, service, key, hostname, host, port, url, document, problem, isText, api,
            created, modified, lease, hasTtl, ttl, ttlTold, expires, cutShort, observed, registry,
-           heartbeatPercent, isDrained, mayBePermanent, siblings, isStripped] = instance;
+           heartbeatPercent, isDrained, mayBePermanent, siblings, isStripped, undrained] = instance;
     for (QString *text : {&nameSpace, &service, &key, &hostname, &host, &port, &url})
         *text = randomText(random);
-    for (QByteArray *bytes : {&document, &siblings})
+    for (QByteArray *bytes : {&document, &siblings, &undrained})
         *bytes = randomText(random).toLatin1();
     for (bool *each : {&isText, &hasTtl, &ttlTold, &isDrained, &mayBePermanent, &isStripped})
         *each = flag();

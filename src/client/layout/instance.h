@@ -73,6 +73,9 @@ struct Instance
     /// It is from a shared history, which has only some fields of the document. Never write that
     /// to etcd. `problem` and `isDrained` are those of the whole document. Since 2.0.0.
     bool isStripped = false;
+    /// If a drain has emptied its address and the former one is known: the document with that
+    /// address. Only for finding the instance; never write it to etcd. Since 2.0.0.
+    QByteArray undrainedDocument;
 
     /// The instance's first usable address for a protocol, such as "http" or "grpc". `url` is only
     /// the first of any protocol. "http" also finds https, and "grpc" also grpcs and Dubbo's tri;

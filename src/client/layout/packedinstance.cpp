@@ -65,6 +65,7 @@ const PackedInstance *PackedInstance::pack(const Instance &instance)
     Packer packer;
     Spans spans{.document = packer.addBytes(instance.document),
                 .siblings = packer.addBytes(instance.siblings),
+                .undrainedDocument = packer.addBytes(instance.undrainedDocument),
                 .texts = {}};
     auto &texts = spans.texts;
     texts[Key] = packer.addText(instance.key);
@@ -132,7 +133,8 @@ PackedInstance::operator Instance() const
             .isDrained = isDrained,
             .mayBePermanent = mayBePermanent,
             .siblings = siblingsView().toByteArray(),
-            .isStripped = isStripped};
+            .isStripped = isStripped,
+            .undrainedDocument = undrainedDocumentView().toByteArray()};
 }
 
 namespace {

@@ -43,6 +43,7 @@ public:
     QAnyStringView view(Text text) const; ///< Latin-1 if it is all ASCII, else UTF-16
     QByteArrayView documentView() const { return bytesAt(m_spans.document); }
     QByteArrayView siblingsView() const { return bytesAt(m_spans.siblings); }
+    QByteArrayView undrainedDocumentView() const { return bytesAt(m_spans.undrainedDocument); }
 
     // As in Instance, but in an order that needs little padding.
     Instance::Problem problem;
@@ -81,6 +82,7 @@ private:
     {
         Span document;
         Span siblings;
+        Span undrainedDocument;
         std::array<Span, Port + 1> texts;
     };
 

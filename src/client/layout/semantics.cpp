@@ -74,7 +74,11 @@ QStringList endpointsOf(const Instance &instance)
 {
     QStringList urls{instance.url};
     if (const LayoutDescription *about = descriptionOf(instance.registry)) {
-        if (const EntryReader reader(*about, instance); reader.hasKeyShape())
+        const QByteArray &undrained = instance.undrainedDocument;
+        const EntryReader reader(*about, keyBelowRoot(*about, instance),
+                                 undrained.isEmpty() ? instance.document : undrained,
+                                 instance.siblings);
+        if (reader.hasKeyShape())
             urls += reader.endpoints(instance);
     }
     urls.removeAll(QString());

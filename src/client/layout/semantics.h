@@ -24,7 +24,8 @@ QByteArray fieldsOf(const Instance &instance);
 QByteArray fieldsOf(const PackedInstance &instance);
 
 QString versionOf(const AnyInstance auto &instance); ///< empty: none
-QStringList endpointsOf(const Instance &instance);   ///< all URLs, Instance::url first
+/// All URLs, Instance::url first, including those that a drain has removed if they are known.
+QStringList endpointsOf(const Instance &instance);
 
 /// Whether the field at this dotted path changes all the time.
 bool isNoiseField(RegistryId registry, const QString &path);

@@ -8,7 +8,7 @@
 #include "gui/widgets/tableview.h"
 #include "layout/semantics.h"
 #include "model/items/instancemodel.h"
-#include "model/rows/instancefilter.h"
+#include "model/rows/fieldtext.h"
 #include "model/session/settings.h"
 
 #include <QHeaderView>

@@ -5,8 +5,8 @@
 #include "base/plaintext.h"
 #include "layout/semantics.h"
 #include "model/base/savefile.h"
+#include "model/rows/fieldtext.h"
 #include "model/rows/instancecolumn.h"
-#include "model/rows/instancefilter.h"
 #include "model/rows/registrytitles.h"
 #include "model/rows/scope.h"
 

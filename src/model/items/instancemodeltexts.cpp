@@ -6,6 +6,7 @@
 #include "model/items/instancemodel.h"
 #include "model/items/tablemodel.h"
 #include "model/rows/countdown.h"
+#include "model/rows/fieldtext.h"
 
 namespace EtcdRegistry {
 

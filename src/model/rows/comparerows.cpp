@@ -3,7 +3,7 @@
 
 #include "base/parallel.h"
 #include "model/base/naturalorder.h"
-#include "model/rows/instancefilter.h"
+#include "model/rows/fieldtext.h"
 
 #include <algorithm>
 

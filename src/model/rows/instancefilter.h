@@ -3,17 +3,18 @@
 
 #include "base/connectionstring.h"
 #include "base/result.h"
-#include "model/rows/row.h"
+#include "model/rows/filterterm.h"
 
-#include <QRegularExpression>
-#include <QString>
-
-#include <array>
-#include <atomic>
-#include <memory>
-#include <optional>
+#include <QCoreApplication>
 
 namespace EtcdRegistry {
+
+/// What to report before acting on the rows that a filter selects.
+struct FilterReview
+{
+    QString refusal; ///< why the filter probably does not mean what was intended; empty: it does
+    QStringList warnings;
+};
 
 /// Selects rows by what the user has typed into the filter field: terms separated by blanks, all of
 /// which must match. Case does not matter.
@@ -29,9 +30,13 @@ namespace EtcdRegistry {
 ///   field:/regex/ this field matches the regular expression
 ///   !term         the term does not match
 ///
+/// A list matches if one of its elements does, and host, port and url if one endpoint does. A
+/// drained instance matches with its former address.
+///
 /// A value; any thread.
 class InstanceFilter
 {
+    Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::InstanceFilter)
 public:
     /// Fails if a regular expression is invalid; the error says why.
     static Result<InstanceFilter> parse(const QString &text);
@@ -47,6 +52,9 @@ public:
     /// For a filter that matches none of these rows: a sentence if it was probably meant to match
     /// one, as with a misspelt field or the syntax of another program. Otherwise empty.
     QString doubt(const Rows &rows) const;
+    /// Finds terms that can't have their intended effect on these rows, such as servce!=pay or
+    /// host!=A,B. Pass all rows that the filter chooses from.
+    FilterReview review(const Rows &rows) const;
     bool dependsOnState() const;
     /// For a row whose address is not known: whether that would decide if it matches.
     bool dependsOnAddress(const Row &row) const;
@@ -65,93 +73,7 @@ public:
     bool operator==(const InstanceFilter &) const = default;
 
 private:
-    /// A text to search for, whatever its case. If it is ASCII, as most are, UTF-8 need not be
-    /// decoded to search it. Else its longest ASCII part is searched for first: mostly that is
-    /// missing already.
-    class Needle
-    {
-    public:
-        Needle() = default;
-        explicit Needle(const QString &text);
-
-        bool isIn(QStringView text) const;
-        bool isIn(QByteArrayView utf8) const;
-        const QString &text() const { return m_text; }
-        bool is(const QString &text) const;
-        bool begins(const QString &text) const; ///< and ends with a word of it
-
-        bool operator==(const Needle &) const = default;
-
-    private:
-        QString m_text;
-        QByteArray m_ascii; ///< the text's longest ASCII part, in lower case
-        bool m_isAscii = true;
-    };
-    /// A regular expression that gives up for good when it backtracks excessively.
-    class Pattern
-    {
-    public:
-        Pattern() = default;
-        explicit Pattern(const QString &text);
-
-        const QString &text() const { return m_text; } ///< empty: there is none
-        const QRegularExpression &regex() const { return m_regex; }
-        /// The start and length of the first match.
-        std::optional<std::pair<qsizetype, qsizetype>> findIn(QStringView text) const;
-        bool isIn(QStringView text) const;
-        bool isIn(QByteArrayView utf8) const;
-        void unshare();
-        bool hasGivenUp() const { return m_hasGivenUp && *m_hasGivenUp; }
-
-        bool operator==(const Pattern &other) const { return m_text == other.m_text; }
-
-    private:
-        std::optional<std::pair<qsizetype, qsizetype>> findInValid(QStringView text) const;
-
-        QString m_text;
-        QRegularExpression m_regex;
-        std::shared_ptr<std::atomic_bool> m_hasGivenUp;
-        /// Only in an unshared copy. Neighbouring rows have the same service and namespace.
-        mutable std::optional<std::array<QString, 2>> m_lastMisses;
-    };
-    struct Spelling
-    {
-        Needle text; ///< the whole term
-        Needle value;
-
-        bool operator==(const Spelling &) const = default;
-    };
-
-    struct Term
-    {
-        QString typed;
-        bool negated = false;
-        QString field;             ///< empty: anywhere
-        Needle lastName;           ///< of the field: a document without it need not be parsed
-        QList<Spelling> spellings; ///< as typed, and in half-width characters
-        bool isPrefix = false;
-        bool isWhole = false; ///< the field must equal the value, not just contain it
-        Pattern pattern;
-
-        QString textOf(const Row &row) const; ///< of the field; null: none
-        QString hint(const Rows &rows) const;
-        bool isAbout(QStringView name) const;
-        bool isIn(const QString &fieldText) const;
-        bool mayMean(const Row &row) const; ///< although it does not match
-        bool operator==(const Term &) const = default;
-    };
-
-    static bool matches(const Term &term, const Row &row);
-
-    QList<Term> m_terms;
+    QList<FilterTerm> m_terms;
 };
-
-/// The text of a document's field, empty for JSON's null; null: it has none of that name.
-QString documentText(const PackedInstance &instance, const QString &field);
-
-/// The text of a document's field, or of one of the facts that instances have without a document
-/// (state, held, store, service, namespace, key, host, port, url); null where there is none.
-QString fieldText(const Row &row, const QString &field);
-QString columnText(const Row &row, const QString &field); ///< for the column of this field
 
 } // namespace EtcdRegistry

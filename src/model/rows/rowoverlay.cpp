@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include "model/rows/rowoverlay.h"
 
+#include "base/jsonpath.h"
 #include "base/plaintext.h"
+#include "layout/editrules.h"
 #include "layout/layouts.h"
+#include "model/rows/fieldtext.h"
 
 #include <algorithm>
 
@@ -51,12 +54,22 @@ Rows RowOverlay::over(Rows rows, const QSet<RegistryId> &listed) const
 
 Instance withAddressOf(Instance drained, const Instance &original)
 {
-    if (drained.isDrained && drained.hostname.isEmpty()) {
-        drained.hostname = original.hostname;
-        drained.host = original.host;
-        drained.port = original.port;
-        drained.url = original.url;
-    }
+    if (!drained.isDrained || !drained.hostname.isEmpty())
+        return drained;
+    drained.hostname = original.hostname;
+    drained.host = original.host;
+    drained.port = original.port;
+    drained.url = original.url;
+    const LayoutDescription *about = descriptionOf(drained.registry);
+    if (!about || about->drain.path.isEmpty() || original.hostname.isEmpty())
+        return drained;
+    // Only that field is restored, as others may have been edited since the drain.
+    const QByteArray fields = undrainedFields(*PackedInstancePtr(original));
+    const QByteArrayView former = Json::valueAt(fields, about->drain.path, about->sensitivity());
+    if (former.isNull())
+        return drained;
+    if (const auto document = withField(drained, about->drain.path, former.toByteArray()))
+        drained.undrainedDocument = *document;
     return drained;
 }
 
