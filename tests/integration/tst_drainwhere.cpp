@@ -30,6 +30,8 @@ private Q_SLOTS:
     void refusesALooseFilter_data();
     void refusesALooseFilter();
     void refusesOtherHosts();
+    void refusesAMisreadExclusion();
+    void followsASecondEndpoint();
     void narrowsOneService();
     void warnsOfMinimums();
     void asksAgainInProduction();
@@ -212,6 +214,38 @@ void TestDrainWhere::refusesOtherHosts()
     QVERIFY(isDrained("cart", "web") && !isDrained("cart", "web-2"));
     QVERIFY2(run(u"drain --yes --where host=127.0.4.1:9"_s) == 0, m_error);
     QVERIFY(isDrained("cart", "127.0.4.1"));
+}
+
+void TestDrainWhere::refusesAMisreadExclusion()
+{
+    QVERIFY(putKratos("cart", "127.0.4.1") && putKratos("cart", "127.0.4.2"));
+    QVERIFY(putKratos("pay", "127.0.4.1") && putKratos("pay", "127.0.4.2"));
+    const QJsonArray before = everything();
+    for (const char *line : {"drain --where host=127.0.4.1 --where servce!=pay",
+                             "drain --where host=127.0.4.1 --where service!=pay,cart",
+                             "drain pay --where host!=127.0.4.1,127.0.4.2",
+                             "undrain --where host=127.0.4.1 --where nmae!=pay"}) {
+        QVERIFY2(run(QLatin1StringView(line) + u" --yes"_s) == 2, line);
+        QVERIFY2(m_error.contains("Nothing was changed"), m_error);
+    }
+    QCOMPARE(everything(), before);
+    QVERIFY2(run(u"drain cart --where host=127.0.4.1 --where preview!=true --yes"_s) == 0, m_error);
+    QVERIFY2(m_error.contains("No instance has the field preview."), m_error);
+    QVERIFY(isDrained("cart", "127.0.4.1"));
+}
+
+void TestDrainWhere::followsASecondEndpoint()
+{
+    QVERIFY(putKratos("cart", "[fd00::1:2]") && putKratos("cart", "[fd00::10]"));
+    QByteArray both =
+        "{'id':'a','name':'cart','endpoints':['grpc://127.0.4.1:9','grpc://[fd00::1]:9']}";
+    QVERIFY(RawKeys::put(m_etcd, "/microservices/cart/a", both.replace('\'', '"')));
+    const QJsonArray before = everything();
+    QVERIFY2(run(u"drain --where host=fd00::1 --yes --json"_s) == 0, m_error);
+    QCOMPARE(results(), u"cart=done"_s);
+    QVERIFY(isDrained("cart", "a"));
+    QVERIFY2(run(u"undrain --where host=[fd00:0::1] --where endpoints:grpc --yes"_s) == 0, m_error);
+    QCOMPARE(everything(), before);
 }
 
 void TestDrainWhere::narrowsOneService()

@@ -178,10 +178,10 @@ void TestGate::goneIsNotMisread()
     const std::map<int, QByteArray> filters{
         {0, "version=2.0.9 version=1 version:\"2.1\" zone=eu-1a canary=true port=900 state:late "
             "url=api.test:9002 version!=2.1.0"},
-        {1, "version=2.1.0 version:\"2.1.0\" url=api.test:9001 state=healthy"},
+        {1, "version=2.1.0 version:\"2.1.0\" url=api.test:9001 port=8001 state=healthy"},
         {2, "version=v2.1.0,zone=eu-1b version='v2.1.0' state=fine verison=2.1.0 version=2.x "
-            "version:/^2/ version=$OLD version:\"\" zone=1b port=8001 url=http://api.test:8001/ "
-            "version~=2"}};
+            "version:/^2/ version=$OLD version:\"\" zone=1b url=http://api.test:8001/ "
+            "version~=2 verison=3 servce=web host=a,b"}};
     for (const auto &[status, texts] : filters) {
         for (const QByteArrayList all = texts.split(' '); const QByteArray &filter : all)
             QVERIFY2(check(status, "api --where " + filter), f.printed);
@@ -192,6 +192,7 @@ void TestGate::goneIsNotMisread()
         QVERIFY2(check(2, words), f.printed);
     for (const char *name : {"web", "kratos/web", "native/api"})
         QVERIFY2(check(0, name), f.printed);
+    QVERIFY2(f.run("wait api --for 0 --where verison!=2.1.0") == 2, f.printed);
     QVERIFY(f.etcd.kill(0));
     QVERIFY2(check(3, "api"), f.printed);
 }

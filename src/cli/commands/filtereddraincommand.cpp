@@ -108,8 +108,10 @@ bool FilteredDrainCommand::applyFilter()
     }
     m_request.instances.removeIf(
         [&matching](const Instance &each) { return !matching.contains(each.id()); });
-    return !refuse(m_options.filter.fault())
-           && !refuse(otherHostsRefusal(m_host, m_request.instances));
+    const FilterReview review = reviewBeforeWrite(m_options.filter, selectedRows());
+    for (const QString &warning : review.warnings)
+        complainOnce(warning);
+    return !refuse(review.refusal) && !refuse(otherHostsRefusal(m_host, m_request.instances));
 }
 
 void FilteredDrainCommand::review(const EditPlan &plan)

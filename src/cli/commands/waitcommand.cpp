@@ -273,6 +273,9 @@ bool WaitCommand::checkDecidable()
     QString refusal = m_options.filter.fault();
     if (refusal.isEmpty())
         refusal = isGone ? goneDoubt() : ambiguity(m_services, m_options);
+    // A field may have left with the instances that have matched.
+    if (refusal.isEmpty() && isMet() && !(isGone && m_hasMatched))
+        refusal = m_options.filter.review(m_rows).refusal;
     if (!refusal.isEmpty()) {
         abandon(WrongUsage, refusal);
     } else if (isGone && std::ranges::any_of(m_rows, isEndless)) {

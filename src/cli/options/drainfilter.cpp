@@ -43,13 +43,27 @@ QString readDrainFilter(CommandLine &line)
     return host;
 }
 
+FilterReview reviewBeforeWrite(const InstanceFilter &filter, const Rows &rows)
+{
+    FilterReview review = filter.review(rows);
+    if (const QString fault = filter.fault(); !fault.isEmpty())
+        return {fault};
+    if (!review.refusal.isEmpty())
+        review.refusal = CommandLine::tr("Nothing was changed. %1").arg(review.refusal);
+    for (QString &warning : review.warnings)
+        warning.prepend("--where: "_L1);
+    return review;
+}
+
 QString otherHostsRefusal(const QString &host, const QList<Instance> &matches)
 {
-    const auto other = std::ranges::find_if_not(matches, [&host](const Instance &each) {
-        const QStringList spellings{each.hostname, u"[%1]"_s.arg(each.hostname), each.host};
-        return spellings.contains(host, Qt::CaseInsensitive);
+    if (host.isEmpty())
+        return {};
+    const InstanceFilter exact = InstanceFilter::parse(u"host:\"%1\""_s.arg(host)).value();
+    const auto other = std::ranges::find_if_not(matches, [&exact](const Instance &each) {
+        return exact.matches({LiveInstance{std::make_shared<const Instance>(each)}});
     });
-    if (host.isEmpty() || other == matches.end())
+    if (other == matches.end())
         return {};
     return CommandLine::tr("Nothing was changed, because --where also matches %1, which is not on "
                            "the host %2. Give the whole name or address, in quotes: --where "

@@ -11,8 +11,12 @@ namespace EtcdRegistry::Cli {
 /// name a host, which is returned; with NAME, the result is empty.
 QString readDrainFilter(CommandLine &line);
 
+/// InstanceFilter::review() for a command that writes, with texts that are ready to print. Write
+/// nothing if there is a refusal. `rows` are all that the filter chooses from.
+FilterReview reviewBeforeWrite(const InstanceFilter &filter, const Rows &rows);
+
 /// Why the instances that the filter has matched may not be changed: host=web also matches web-2,
-/// and host=10.0.4 a whole network. Empty if all are on that host, or `host` is empty.
+/// and host=10.0.4 a whole network. Empty if each has an endpoint on that host, or `host` is empty.
 QString otherHostsRefusal(const QString &host, const QList<Instance> &matches);
 
 } // namespace EtcdRegistry::Cli
