@@ -8,6 +8,7 @@
 
 # Random faults, and soak tests
 set(long_tst_cliedit MOVED survivesRandomKills onTheReferenceCluster survivesBeingKilled)
+set(long_tst_filteragreement WHOLE)
 set(long_tst_killeddemo WHOLE)
 set(long_tst_livesoak WHOLE)
 set(long_tst_monkey WHOLE)

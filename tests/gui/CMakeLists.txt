@@ -81,6 +81,7 @@ etcd_registry_tests(gui
         hosts
         legibility
         recovery
+        filteragreement
 )
 
 etcd_registry_label(debian start)
