@@ -77,9 +77,9 @@ QMap<QByteArray, QByteArray> TestMaintenance::keysOf(int host)
         {"traefik/http/services/web/loadbalancer/servers/" + QByteArray::number(host - 1) + "/url",
          "http://" + ip + ":6"},
         {"/microservices/cart/" + n,
-         R"({"id":")" + n + R"(", "name":"cart", "endpoints":["grpc://)" + ip + R"(:9"]})"},
-        {"/skydns/test/api/x" + n, R"({"host":")" + ip + R"(","port":7})"},
-        {"mail/" + ip + ":8", R"({"Op":0,"Addr":")" + ip + R"(:8","Metadata":null})"}};
+         "{\"id\":\"" + n + "\", \"name\":\"cart\", \"endpoints\":[\"grpc://" + ip + ":9\"]}"},
+        {"/skydns/test/api/x" + n, "{\"host\":\"" + ip + "\",\"port\":7}"},
+        {"mail/" + ip + ":8", "{\"Op\":0,\"Addr\":\"" + ip + ":8\",\"Metadata\":null}"}};
 }
 
 /// Traefik's keys are permanent, as a deployment tool writes them.
@@ -197,7 +197,7 @@ void TestMaintenance::undrainsFromElsewhere()
     COMPARE_STATUS(second, "undrain --where host=127.0.4.1 --yes", 3);
     QVERIFY2(second.printed.contains("drain on another machine"), second.printed);
     QCOMPARE(get(dnsKey), keysOf(1)[dnsKey]);
-    QVERIFY(get(kratosKey)->contains(R"(["grpc://127.0.4.1:9"])"));
+    QVERIFY(get(kratosKey)->contains("[\"grpc://127.0.4.1:9\"]"));
     QVERIFY(get(kratosKey)->contains(R"("version":"2")"));
     QVERIFY(!get(traefikWeight) && !get(namingKey));
 
@@ -278,9 +278,8 @@ void TestMaintenance::deletedKeyCountsUntilItsLeaseEnds()
 void TestMaintenance::lastEndpointOfAProtocolIsStillCalled()
 {
     TeamMachine first = machine(), second = machine();
-    QVERIFY(put(
-        kratosKey,
-        R"({"id":"1","name":"cart","endpoints":["grpc://127.0.4.1:9","http://127.0.4.1:80"]})"));
+    QVERIFY(put(kratosKey, "{\"id\":\"1\",\"name\":\"cart\",\"endpoints\":[\"grpc://"
+                           "127.0.4.1:9\",\"http://127.0.4.1:80\"]}"));
     for (TeamMachine *each : {&first, &first, &second}) {
         COMPARE_STATUS(*each, "drain cart --where host=127.0.4.1 --yes", 3);
         QVERIFY2(each->printed.contains("keep calling the last instances"), each->printed);
