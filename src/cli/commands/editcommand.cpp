@@ -360,8 +360,8 @@ void EditCommand::awaitOwners(const EditPlan &plan, const std::function<void()> 
             && step.edit.instance.hasTtl)
             awaited->insert(step.edit.id);
     }
-    const auto end = [this, next] {
-        if (!isEnding())
+    const auto end = [this, next, hasEnded = std::make_shared<bool>(false)] {
+        if (!isEnding() && !std::exchange(*hasEnded, true)) // `next` may finish only later
             next();
     };
     const auto check = [this, awaited, end] {
