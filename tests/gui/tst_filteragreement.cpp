@@ -14,15 +14,6 @@ using namespace Qt::StringLiterals;
 
 namespace FilterAgreementTests {
 
-/// The spellings of each host. Most begin like another host.
-const QList<QStringList> hosts{{u"127.0.4.1"_s},
-                               {u"127.0.4.10"_s},
-                               {u"fd00::1"_s, u"FD00:0::01"_s, u"fd00:0:0:0:0:0:0:1"_s},
-                               {u"fd00::1:2"_s, u"fd00::0.1.0.2"_s},
-                               {u"fd00::10"_s, u"fd00::0010"_s}};
-const QStringList filterFields{u"host"_s,  u"port"_s,   u"url"_s,       u"endpoints"_s,
-                               u"roles"_s, u"shards"_s, u"site.zone"_s, u"nodes.rack"_s};
-
 /// An instance, with what the generator has put into each of its fields.
 struct Planted
 {
@@ -41,6 +32,15 @@ struct Selection
 class TestFilterAgreement : public IsolatedTest
 {
     Q_OBJECT
+
+    /// The spellings of each host. Most begin like another host.
+    const QList<QStringList> m_hosts{{u"127.0.4.1"_s},
+                                     {u"127.0.4.10"_s},
+                                     {u"fd00::1"_s, u"FD00:0::01"_s, u"fd00:0:0:0:0:0:0:1"_s},
+                                     {u"fd00::1:2"_s, u"fd00::0.1.0.2"_s},
+                                     {u"fd00::10"_s, u"fd00::0010"_s}};
+    const QStringList m_fields{u"host"_s,  u"port"_s,   u"url"_s,       u"endpoints"_s,
+                               u"roles"_s, u"shards"_s, u"site.zone"_s, u"nodes.rack"_s};
 
     QRandomGenerator m_random = seededRandom();
     EtcdCluster m_etcd;
@@ -77,7 +77,7 @@ class TestFilterAgreement : public IsolatedTest
         auto &values = planted.values;
         QStringList fields;
         for (int count = isKratos ? m_random.bounded(1, 4) : 1; count > 0; --count) {
-            const QStringList host = oneOf(hosts);
+            const QStringList host = oneOf(m_hosts);
             const QString port = oneOf<QString>({u"80"_s, u"81"_s, u"8080"_s, u"8081"_s});
             values[u"host"_s] += host.first();
             values[u"port"_s] += port;
@@ -100,7 +100,7 @@ class TestFilterAgreement : public IsolatedTest
                   + randomList(words, uR"({"role":"up","rack":"%1"})"_s, values[u"nodes.rack"_s]);
         if (m_random.bounded(4) > 0) {
             values[u"site.zone"_s] += oneOf(words);
-            fields += uR"("site":{"zone":"%1"})"_s.arg(values.value(u"site.zone"_s).first());
+            fields += uR"("site":{"zone":"%1"})"_s.arg(values.value(u"site.zone"_s).constFirst());
         }
         m_planted += planted;
         return RawKeys::put(m_etcd, planted.key.toUtf8(), '{' + fields.join(u',').toUtf8() + '}');
@@ -109,7 +109,7 @@ class TestFilterAgreement : public IsolatedTest
     QString randomHost(const QString &host)
     {
         const QString spelling = oneOf(*std::ranges::find_if(
-            hosts, [&host](const QStringList &each) { return each.first() == host; }));
+            m_hosts, [&host](const QStringList &each) { return each.first() == host; }));
         return m_random.bounded(2) == 0 ? spelling : inBrackets(spelling);
     }
 
@@ -219,11 +219,12 @@ private Q_SLOTS:
     void inTheWindow()
     {
         for (int round = 0; round < 100; ++round) {
-            const auto first = randomTerm(oneOf(filterFields));
-            const Selection second = randomTerm(oneOf(filterFields)).at(size_t(round % 2));
-            for (auto [filter, keys] : first) {
-                QVERIFY2(inWindow(filter) == keys, qPrintable(filter));
-                filter += u' ' + second.filter;
+            const auto first = randomTerm(oneOf(m_fields));
+            const Selection second = randomTerm(oneOf(m_fields)).at(size_t(round % 2));
+            for (const Selection &each : first) {
+                QVERIFY2(inWindow(each.filter) == each.keys, qPrintable(each.filter));
+                const QString filter = each.filter + u' ' + second.filter;
+                QStringList keys = each.keys;
                 keys.removeIf([&](const QString &key) { return !second.keys.contains(key); });
                 QVERIFY2(inWindow(filter) == keys, qPrintable(filter));
             }
@@ -232,8 +233,8 @@ private Q_SLOTS:
 
     void inOneService()
     {
-        for (const QString &field : filterFields) {
-            const bool isOfEndpoints = filterFields.indexOf(field) < 4;
+        for (const QString &field : m_fields) {
+            const bool isOfEndpoints = m_fields.indexOf(field) < 4;
             const QString service = isOfEndpoints ? u"cart"_s : oneOf(m_planted).service;
             const auto both = randomTerm(field);
             qInfo() << service << both[0].filter << both[1].filter;

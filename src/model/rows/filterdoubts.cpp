@@ -3,6 +3,7 @@
 #include "model/rows/instancefilter.h"
 
 #include "base/address.h"
+#include "base/json.h"
 #include "base/plaintext.h"
 #include "base/typedtext.h"
 #include "layout/semantics.h"
