@@ -154,7 +154,8 @@ set(test_seconds
     tst_connections=70 tst_crowded=120 tst_crowdedactions=150 tst_demobuttons=180
     tst_demoeffects=110 tst_demonodes=90 tst_demooutages=70 tst_demopanel_long=50 tst_doctor=100
     tst_doctor_long=40 tst_drains=90 tst_editwindow=40 tst_editwindow_long=80 tst_everywindow=320
-    tst_excuses_long=70 tst_failover=70 tst_failover_long=40 tst_gate_long=50 tst_goodguest=120
+    tst_excuses_long=70 tst_failover=70 tst_failover_long=40 tst_filteragreement=70
+    tst_gate_long=50 tst_goodguest=120
     tst_healthinvariants=200 tst_heartbeatwindow=130 tst_history_long=60 tst_holding=50
     tst_holdingfaults=90 tst_homemade=40 tst_homemade_long=70 tst_hostile=80 tst_hostilemodels=300
     tst_hostileshells=40 tst_hostileshells_long=70 tst_hostiletexts=50 tst_hostiletexts_long=140
