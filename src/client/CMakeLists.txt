@@ -21,6 +21,7 @@ etcd_registry_library(client
         base/jsonpath.cpp base/jsonpath.h
         base/jsonreader.h
         base/keyvalues.h
+        base/kubernetesvalue.h
         base/localaddress.cpp base/localaddress.h
         base/log.cpp base/log.h
         base/parallel.h

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "await.h"
 #include "crowdedcluster.h"
 #include "files.h"
 #include "fill.h"
@@ -12,7 +13,9 @@
 #include "gui/widgets/tableview.h"
 #include "isolatedtest.h"
 #include "layout/nativelayout.h"
+#include "model/keys/clusterkeys.h"
 #include "model/keys/keylistmodel.h"
+#include "model/keys/keysample.h"
 #include "model/keys/keytreemodel.h"
 #include "model/keys/leasemodel.h"
 #include "rawkeys.h"
@@ -20,6 +23,7 @@
 #include "testmain.h"
 #include "testwindow.h"
 
+#include <QClipboard>
 #include <QFileDialog>
 #include <QLabel>
 
@@ -38,6 +42,7 @@ private Q_SLOTS:
     void loadsMoreAsItScrolls();
     void productionNeedsTheName();
     void readOnlyDisablesEveryWrite();
+    void hidesAndProtectsKubernetesValues();
     void linksInstanceKeyAndLease();
     void tabsInReadingOrder();
     void filtersShareOnePlace();
@@ -223,6 +228,61 @@ void TestKeysView::readOnlyDisablesEveryWrite()
     click(window, "showLeaseButton");
     QTRY_VERIFY(part(window, "leaseKeys")->isVisible());
     checkDisabled({"revokeLeaseAction"});
+}
+
+void TestKeysView::hidesAndProtectsKubernetesValues()
+{
+    const QByteArray key = "/tenant/secrets/default/db";
+    const QByteArray secret = "k8s\0\n\x0c\n\x02v1\x12\x06Secret\x12\x13\n\x08password\x12\x07"_ba;
+    EtcdCluster etcd;
+    QVERIFY(etcd.start() && RawKeys::put(etcd, key, secret + "hunter1")
+            && RawKeys::put(etcd, key, secret + "hunter2")
+            && RawKeys::put(etcd, "/microservices/web/1", secret + "hunter2"));
+    const TestWindow window;
+    QVERIFY(window.open(etcd.connectionString(u"?layout=kratos"_s)));
+    QCOMPARE(window->session()->rows().size(), 0); // or Leave could delete it
+    const auto isProtected = [&] {
+        return !part<QAction>(window, "editKeyAction")->isEnabled()
+               && !part(window, "editValueButton")->isEnabled();
+    };
+    window.trigger("showKeys");
+    enter(window, "keySearch", QString::fromLatin1(key));
+    QTRY_VERIFY(part(window, "earlierButton")->isVisible()
+                && part(window, "earlierButton")->isEnabled());
+    QVERIFY(isProtected() && !part<QAction>(window, "deleteKeysAction")->isEnabled()
+            && !part(window, "restoreButton")->isEnabled());
+    for (const char *mode : {"jsonMode", "hexMode", "changesMode", "textMode"}) {
+        click(window, mode);
+        QVERIFY2(valueIn(window).contains(u"are hidden"), qPrintable(valueIn(window)));
+    }
+    click(window, "copyValueButton");
+    QCOMPARE(QGuiApplication::clipboard()->text(), u"***"_s);
+    child<QPushButton>(*part(window, "value"), u"revealButton"_s)->click();
+    QVERIFY(valueIn(window).contains(u"hunter2"));
+
+    // The editor masks nothing, so neither a conflict nor an earlier revision may lead there.
+    window.trigger("newKey");
+    part<QLineEdit>(window, "newKey")->setText(QString::fromLatin1(key));
+    click(window, "nextButton");
+    save(window, u"mine"_s);
+    QTRY_VERIFY(textIn(part<InspectDialog>(window)).contains(u"Kubernetes are read-only"));
+    QVERIFY(!part(window, "conflict")->isVisible());
+    delete part<InspectDialog>(window);
+    QVERIFY(RawKeys::put(etcd, key, "plain"));
+    window.trigger("refresh");
+    QTRY_COMPARE(valueIn(window), u"plain"_s);
+    QVERIFY(!isProtected());
+    click(window, "earlierButton");
+    QVERIFY(isProtected() && !part(window, "restoreButton")->isEnabled());
+
+    QVERIFY(RawKeys::put(etcd, "note", "hunter2"));
+    enter(window, "keySearch", u"hunter2"_s);
+    QTRY_COMPARE(emptyText(window), u"No key contains hunter2"_s);
+    click(window, "valuesSearch");
+    QTRY_VERIFY(textIn(&window.page()).contains(u"1 match · 3 keys searched · without Kubernetes"));
+
+    ClusterKeys keys(*window->session());
+    QVERIFY(!await(sampleKeys({&keys.v3()}, u"/microservices/"_s, &keys)));
 }
 
 void TestKeysView::linksInstanceKeyAndLease()

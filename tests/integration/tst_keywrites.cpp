@@ -198,6 +198,13 @@ void TestKeyWrites::readOnlyOwnersAreRefused_data()
     const QByteArray member(patroniMember);
     QTest::newRow("label") << Api::V3 << blind << u"/registry/pods/a"_s << "k8s"_ba
                            << u"Kubernetes"_s;
+    QTest::newRow("value") << Api::V3 << blind << u"/tenant/secrets/a"_s << "k8s\0\n\x0c"_ba
+                           << u"Kubernetes"_s;
+    QTest::newRow("encrypted value") << Api::V3 << blind << u"/tenant/secrets/a"_s
+                                     << "k8s:enc:aescbc:v1:key1:\xff"_ba << u"Kubernetes"_s;
+    QTest::newRow("value at an instance's key")
+        << Api::V3 << u"?layout=kratos"_s << u"/microservices/web/1"_s << "k8s\0\n\x0c"_ba
+        << u"Kubernetes"_s;
     QTest::newRow("label in v2") << Api::V2 << u"?api=v2"_s << u"coreos.com/network/config"_s
                                  << "{}"_ba << u"flannel"_s;
     QTest::newRow("layout") << Api::V3 << detecting << u"/service/db/members/a"_s << member

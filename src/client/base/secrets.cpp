@@ -2,6 +2,7 @@
 #include "base/secrets.h"
 
 #include "base/json.h"
+#include "base/kubernetesvalue.h"
 #include "base/plaintext.h"
 
 #include <QRegularExpression>
@@ -432,7 +433,7 @@ QByteArray maskValue(const QByteArray &value, const QString &path)
     if (value.isEmpty())
         return value;
     const bool isWhole = !path.isEmpty() && isSecret(path, QString::fromLatin1(value.left(32)));
-    if (isWhole && Json::fault(value))
+    if (isKubernetesValue(value) || (isWhole && Json::fault(value)))
         return secretMask.data();
     const bool isUtf8 = QByteArrayView(value).isValidUtf8();
     const QString text = isUtf8 ? QString::fromUtf8(value) : QString::fromLatin1(value);

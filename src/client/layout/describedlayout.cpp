@@ -2,6 +2,7 @@
 #include "layout/describedlayout.h"
 
 #include "base/keyvalues.h"
+#include "base/kubernetesvalue.h"
 #include "base/localaddress.h"
 #include "layout/entryreader.h"
 #include "layout/lockkeys.h"
@@ -156,7 +157,7 @@ bool DescribedLayout::has(const QString &key) const
 bool DescribedLayout::owns(const Entry &entry) const
 {
     KeyPattern::Parts parts;
-    if (!split(entry.key, parts))
+    if (isKubernetesValue(entry.value) || !split(entry.key, parts))
         return false;
     if (m_about.isSaved())
         return savedKeyOf(m_about, belowRoot(entry.key), entry) >= SavedKey::Broken;
@@ -180,7 +181,7 @@ bool DescribedLayout::owns(const Entry &entry) const
 
 bool DescribedLayout::ownsAmongInstances(const Entry &entry) const
 {
-    return m_about.isSaved() && has(entry.key)
+    return m_about.isSaved() && has(entry.key) && !isKubernetesValue(entry.value)
            && savedKeyOf(m_about, belowRoot(entry.key), entry) == SavedKey::BrokenAmongInstances;
 }
 

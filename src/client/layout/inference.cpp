@@ -2,6 +2,7 @@
 #include "layout/inference.h"
 
 #include "base/keyvalues.h"
+#include "base/kubernetesvalue.h"
 #include "layout/addresssearch.h"
 #include "layout/inferredlayout.h"
 #include "layout/keyroles.h"
@@ -33,8 +34,7 @@ public:
         constexpr qsizetype maxValueSize = qsizetype(64) * 1024;
         const QByteArray &value = entry.value;
         if (!hasExpiry(entry) || m_key.size() > maxKeySize || value.size() > maxValueSize
-            || !programOf(Entry{.key = m_key, .hasTtl = true}).isEmpty()
-            || value.startsWith(QByteArrayView("k8s\0", 4))
+            || !programOf(Entry{.key = m_key, .hasTtl = true}).isEmpty() || isKubernetesValue(value)
             || (value.startsWith('{') ? Json::fault(value).has_value() : isSessionKey(entry)))
             return;
         const bool isMeantAsNative =

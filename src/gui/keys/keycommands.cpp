@@ -53,7 +53,7 @@ void KeyCommands::edit(Api api, const Entry &seen, const Entry *earlier)
                                       earlier ? std::optional(earlier->value) : std::nullopt,
                                       secretNameOf(seen.key)});
 
-    const auto answer = [this, dialog, current](const Result<Swapped> &result) {
+    const auto answer = [this, api, dialog, current](const Result<Swapped> &result) {
         if (!result)
             return dialog->failed(result.error().message());
         if (result->outcome == Swapped::Outcome::Done) {
@@ -63,6 +63,10 @@ void KeyCommands::edit(Api api, const Entry &seen, const Entry *earlier)
         if (!result->current)
             return dialog->failed(tr("Nothing was saved, because the key has expired or was "
                                      "deleted. It is not created again."));
+        // The editor would show that value without a mask.
+        if (const QString refusal = m_keys.owners(api).of(*result->current).refusal();
+            !refusal.isEmpty())
+            return dialog->failed(refusal);
         *current = *result->current;
         dialog->conflicted(current->value);
     };

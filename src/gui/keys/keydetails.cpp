@@ -76,13 +76,14 @@ void KeyDetails::follow()
         m_key.clear();
         return m_ui->value->setDocument({});
     }
-    const QString refusal = m_keys.refusal(m_history.owner());
+    const Entry *restorable = m_history.restorable();
     m_ui->revisions->setVisible(m_history.api() == Api::V3);
     showRefusal(m_ui->earlierButton, m_history.whyNoPrevious());
     showRefusal(m_ui->laterButton, shown == current ? tr("This is the current value.") : QString());
-    showRefusal(m_ui->restoreButton, m_history.restorable() ? refusal : m_history.whyNoPrevious());
+    showRefusal(m_ui->restoreButton,
+                restorable ? m_history.refusal(restorable) : m_history.whyNoPrevious());
     m_ui->restoreButton->setText(shown == current ? tr("Restore previous...") : tr("Restore..."));
-    showRefusal(m_ui->editValueButton, refusal);
+    showRefusal(m_ui->editValueButton, m_history.refusal(shown));
 
     const std::optional<Instance> instance = m_history.owner().isInstance
                                                  ? m_keys.shownInstance(m_history.api(), shown->key)

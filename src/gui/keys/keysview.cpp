@@ -283,7 +283,7 @@ Availability KeysView::canCreate() const
 
 Availability KeysView::canEdit() const
 {
-    return {m_history.current() != nullptr, m_keys.refusal(m_history.owner())};
+    return {m_history.current() != nullptr, m_history.refusal(m_history.shown())};
 }
 
 Availability KeysView::canDelete() const

@@ -2,6 +2,7 @@
 #include "model/document/documentsource.h"
 
 #include "base/json.h"
+#include "base/kubernetesvalue.h"
 #include "base/plaintext.h"
 #include "model/base/linediff.h"
 
@@ -122,6 +123,14 @@ RenderedDocument renderChanges(const QByteArray &before, const DocumentSource &s
 RenderedDocument renderDocument(const DocumentSource &source, bool reveals)
 {
     const bool mayMask = source.secrets == Secrets::Masked;
+    if (mayMask && !reveals
+        && (isKubernetesValue(source.value)
+            || isKubernetesValue(source.before.value_or(QByteArray())))) {
+        return {{DocumentSourceText::tr("Kubernetes's values are hidden, because they may contain "
+                                        "secrets."),
+                 DocumentText::Kind::Changes},
+                true};
+    }
     if (source.before)
         return renderChanges(*source.before, source, mayMask && !reveals);
     const QByteArray masked = mayMask ? maskValue(source.value, source.name) : source.value;

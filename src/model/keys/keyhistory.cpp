@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/keys/keyhistory.h"
 
+#include "base/kubernetesvalue.h"
 #include "model/base/durationtext.h"
 #include "model/base/timetext.h"
 #include "model/keys/keytext.h"
@@ -116,6 +117,13 @@ QString KeyHistory::status() const
     return m_isReading ? tr("Loading...")
            : m_error   ? m_error->message()
                        : tr("This key no longer exists. It has expired or was deleted.");
+}
+
+QString KeyHistory::refusal(const Entry *revision) const
+{
+    return m_keys.refusal(revision && isKubernetesValue(revision->value)
+                              ? m_keys.owners(m_api).of(*revision)
+                              : m_owner);
 }
 
 QString KeyHistory::whyNoPrevious() const

@@ -29,7 +29,9 @@ public:
 
     QString status() const;        ///< which value is shown, or why there is none
     QString whyNoPrevious() const; ///< a sentence
-    QList<Fact> facts() const;     ///< of shown()
+    /// Why the key can't be given the value of this revision, or an edit of it; empty: it can.
+    QString refusal(const Entry *revision) const;
+    QList<Fact> facts() const; ///< of shown()
 
 Q_SIGNALS:
     void changed();

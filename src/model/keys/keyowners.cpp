@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/keys/keyowners.h"
 
+#include "base/kubernetesvalue.h"
 #include "base/plaintext.h"
 #include "cluster/keysurvey.h"
 #include "layout/claims.h"
@@ -83,6 +84,8 @@ RegistryId KeyOwners::readOnlyLayoutOf(const QString &key) const
 KeyOwner KeyOwners::of(const Entry &entry) const
 {
     const QString program = programOf(entry.key);
+    if (isKubernetesValue(entry.value))
+        return {program.isEmpty() ? QStringLiteral("Kubernetes") : program};
     const std::optional<Claim> claim = program.isEmpty() ? bestClaim(entry, m_api) : std::nullopt;
     const RegistryId claimed = claim ? registryAt(m_api, claim->about, claim->root) : RegistryId();
     if (!editRefusal(claimed).isEmpty())

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/keys/keysample.h"
 
+#include "base/kubernetesvalue.h"
 #include "base/plaintext.h"
 #include "cluster/candidates.h"
 #include "layout/addresssearch.h"
@@ -37,7 +38,7 @@ QFuture<Result<KeySample>> readSample(Keyspace &store, QList<KeyItem> items, QOb
         for (const Result<std::optional<Entry>> &each : all) {
             if (!each)
                 return Result<KeySample>(each.error());
-            if (each->has_value())
+            if (each->has_value() && !isKubernetesValue((*each)->value))
                 sample.entries += **each;
         }
         QString typical;

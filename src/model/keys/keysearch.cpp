@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/keys/keysearch.h"
 
+#include "base/kubernetesvalue.h"
 #include "etcd/gatewayjson.h"
 #include "model/keys/keytext.h"
 
@@ -14,12 +15,12 @@ static QList<KeyListModel::Item> matchesOn(const KeyPage &page, const QString &t
     const QByteArray bytes = GatewayJson::bytesOf(text);
     const bool isBinary = !QByteArrayView(bytes).isValidUtf8();
     const auto has = [&](const Entry &entry) {
-        if (isBinary) {
-            return GatewayJson::bytesOf(entry.key).contains(bytes)
-                   || (inValues && entry.value.contains(bytes));
-        }
+        const QByteArray value =
+            inValues && !isKubernetesValue(entry.value) ? entry.value : QByteArray();
+        if (isBinary)
+            return GatewayJson::bytesOf(entry.key).contains(bytes) || value.contains(bytes);
         return entry.key.contains(text, Qt::CaseInsensitive)
-               || (inValues && QString::fromUtf8(entry.value).contains(text, Qt::CaseInsensitive));
+               || QString::fromUtf8(value).contains(text, Qt::CaseInsensitive);
     };
     QList<KeyListModel::Item> found;
     for (const KeyItem &item : page.items) {
@@ -40,7 +41,7 @@ void KeySearch::start(Api api, const QString &text, bool inValues)
     m_text = keyFromText(text).value_or(text);
     m_inValues = inValues;
     m_searched = m_total = m_matchCount = 0;
-    m_isComplete = m_isRestricted = false;
+    m_isComplete = m_isRestricted = m_skipsValues = false;
     m_error.reset();
     m_matches.setItems({});
     m_pager =
@@ -75,6 +76,9 @@ void KeySearch::take(const KeyPage &page, const QList<KeyListModel::Item> &found
     m_total = std::max(page.total, m_searched);
     m_matchCount += found.size();
     m_isRestricted = page.isRestricted;
+    m_skipsValues |= m_inValues && std::ranges::any_of(page.items, [](const KeyItem &item) {
+                         return isKubernetesValue(item.entry.value);
+                     });
     m_isComplete = page.isLast;
     m_matches.append(found.mid(0, maxListed - m_matches.rowCount()));
     if (page.isLast)
@@ -99,6 +103,8 @@ QString KeySearch::summary() const
         parts = QStringList{tr("Searching...")};
     if (m_isRestricted)
         parts += tr("only keys that this user may read");
+    if (m_skipsValues)
+        parts += tr("without Kubernetes's values");
     return parts.join(u" · "_s);
 }
 

@@ -48,6 +48,7 @@ private:
     qint64 m_matchCount = 0;
     bool m_isComplete = false;
     bool m_isRestricted = false;
+    bool m_skipsValues = false;
     std::optional<Error> m_error;
     Workers m_workers{1};
 };
