@@ -50,6 +50,7 @@ etcd_registry_library(gui
         widgets/signlabel.cpp widgets/signlabel.h
         widgets/tableview.cpp widgets/tableview.h
         widgets/viewswitch.cpp widgets/viewswitch.h
+        widgets/repeatedinput.cpp widgets/repeatedinput.h
         widgets/writeguards.cpp widgets/writeguards.h
         document/comparisonview.cpp document/comparisonview.h
         document/detailspanel.cpp document/detailspanel.h
@@ -164,6 +165,7 @@ etcd_registry_library(gui
         actions/contextmenu.cpp actions/contextmenu.h
         actions/keyactions.cpp
         actions/pageactions.cpp actions/pageactions.h
+        actions/askingactions.cpp
         actions/palette.cpp actions/palette.h
         actions/paletteentries.cpp actions/paletteentries.h
         actions/shortcutsdialog.cpp actions/shortcutsdialog.h

@@ -11,6 +11,7 @@ etcd_registry_tests(gui
     LONG_SOURCES ../unit/hostiletexts.cpp demowindow.cpp everywindow.cpp everywindow.h
         layoutfaults.cpp layoutfaults.h paintedtext.cpp pseudolanguage.cpp pseudolanguage.h
     CLASSES
+        accidents
         banner
         browser
         comparewindow

@@ -136,19 +136,6 @@ private Q_SLOTS:
         QVERIFY(!dialog->isVisible());
     }
 
-    void heldEnterDoesNotConfirm()
-    {
-        Session unstarted(connectionTo(u"127.0.0.1:1"_s));
-        auto *dialog = new LeaveDialog(unstarted, {instanceOf(u"web"_s, 80)});
-        dialog->open();
-        QSignalSpy requested(dialog, &QDialog::accepted);
-        QKeyEvent repeated(QEvent::KeyPress, Qt::Key_Return, {}, {}, true);
-        QCoreApplication::sendEvent(dialog, &repeated);
-        QVERIFY(dialog->isVisible());
-        dialog->reject();
-        QCOMPARE(requested.size(), 0);
-    }
-
     void close()
     {
         const auto answers = [](const QString &text) {

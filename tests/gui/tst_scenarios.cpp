@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "await.h"
 #include "etcdcluster.h"
+#include "gui/actions/palette.h"
 #include "gui/connections/startpage.h"
 #include "gui/document/documentedit.h"
+#include "gui/edit/confirmdialog.h"
 #include "gui/page/closedialog.h"
 #include "gui/scenario/scenariodialog.h"
 #include "gui/style/theme.h"
@@ -40,6 +42,8 @@ private Q_SLOTS:
     void init();
     void cleanup();
     void opensAndRuns();
+    void onlyOpensAChosenFile();
+    void thePaletteAsksBeforeItStops();
     void onlyOpensADroppedFile();
     void runsAnotherOne();
     void leavesAnotherOwnersKey();
@@ -64,6 +68,7 @@ private:
     }
     /// In the file dialog that the action opens.
     void choose(const char *actionName, const QString &file);
+    void run(const QString &file);
     QString file(const QByteArray &scenario);
 
     EtcdCluster m_cluster;
@@ -114,6 +119,35 @@ void TestScenarios::choose(const char *actionName, const QString &file)
     QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
 }
 
+void TestScenarios::run(const QString &file)
+{
+    choose("openScenarioAction", file);
+    dialog()->run();
+}
+
+/// In the file dialog, a double click chooses a file whose content the user has not seen.
+void TestScenarios::onlyOpensAChosenFile()
+{
+    const QSignalSpy writes(&m_window->session()->writeGuard(), &WriteGuard::aboutToWrite);
+    choose("openScenarioAction", file(R"({"registrations": [{"name": "chosen"}]})"));
+    QVERIFY(dialog()->findChild<DocumentEdit *>()->toPlainText().contains(u"chosen"));
+    QCOMPARE(writes.size(), 0);
+}
+
+void TestScenarios::thePaletteAsksBeforeItStops()
+{
+    run(file(R"({"registrations": [{"name": "web"}]})"));
+    QTRY_VERIFY(progress().contains(u"1 alive"));
+    action("findAction")->trigger();
+    QLineEdit *field = child(*child<Palette>(*m_window, {}), {});
+    field->setText(u"stop"_s);
+    QTest::keyClick(field, Qt::Key_Return);
+    auto *question = m_window->findChild<ConfirmDialog *>();
+    QVERIFY(question && progress().contains(u"1 alive"));
+    QTest::keyClick(question, Qt::Key_Return);
+    QTRY_COMPARE(shown(), QStringList());
+}
+
 void TestScenarios::onlyOpensADroppedFile()
 {
     const auto drop = [this](const QList<QUrl> &urls) {
@@ -140,7 +174,7 @@ void TestScenarios::onlyOpensADroppedFile()
 void TestScenarios::opensAndRuns()
 {
     QVERIFY(!action("stopScenarioAction")->isEnabled());
-    choose("openScenarioAction", file(R"({"registrations": [
+    run(file(R"({"registrations": [
         {"name": "crashing", "behaviour": {"crashAfter": 1}},
         {"name": "web", "port": 80, "count": 2, "behaviour": {"flap": {"every": 2, "for": 1}}}
     ]})"));
@@ -167,7 +201,7 @@ void TestScenarios::leavesAnotherOwnersKey()
     service.ttl = service.heartbeat = std::chrono::hours(1);
     const auto theirs = await(owner.join(service));
     QVERIFY(theirs);
-    choose("openScenarioAction", file(R"({"registrations": [{"name": "owned"}, {"name": "b"}]})"));
+    run(file(R"({"registrations": [{"name": "owned"}, {"name": "b"}]})"));
     QTRY_VERIFY(progress().contains(u"1 of 2 joined; left to another owner: 1. Skipped "_s));
     QTest::mouseClick(button(*dialog(), u"&Stop"_s), Qt::LeftButton);
     QTRY_VERIFY(progress().startsWith(u"Stopped."_s));
@@ -185,13 +219,13 @@ void TestScenarios::runsAnotherOne()
 {
     const QString one = file(R"({"registrations": [{"name": "a", "count": 3, "port": 1}]})");
     const QString two = file(R"({"registrations": [{"name": "a", "port": 1}, {"name": "b"}]})");
-    choose("openScenarioAction", one);
+    run(one);
     QTRY_VERIFY(progress().contains(u"3 alive now. 3 of 3 joined."_s));
-    choose("openScenarioAction", two);
+    run(two);
     QTRY_VERIFY2(progress().contains(u"2 alive now. 2 of 2 joined."_s), qPrintable(progress()));
     QTRY_COMPARE(shown(), (QStringList{u"a"_s, u"b"_s}));
     action("stopScenarioAction")->trigger();
-    choose("openScenarioAction", one); // while the other one is still being left
+    run(one); // while the other one is still being left
     QTRY_VERIFY2(progress().contains(u"3 alive now. 3 of 3 joined."_s), qPrintable(progress()));
     action("stopScenarioAction")->trigger();
     QTRY_COMPARE(shown(), QStringList());
@@ -222,7 +256,7 @@ void TestScenarios::savesWhatIsHeld()
 /// And what flaps does not come back.
 void TestScenarios::leavesAllWhenItCloses()
 {
-    choose("openScenarioAction", file(R"({"registrations": [
+    run(file(R"({"registrations": [
         {"name": "web", "port": 1, "count": 20, "behaviour": {"flap": {"every": 0.2, "for": 0.1}}}
     ]})"));
     QTRY_VERIFY(progress().contains(u"flaps: "_s));

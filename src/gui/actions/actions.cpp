@@ -26,6 +26,14 @@ constexpr std::array windowActions{
     "schemeLight"_L1, "schemeDark"_L1, "nextTab"_L1,    "previousTab"_L1, "tour"_L1,
     "signs"_L1,       "shortcuts"_L1,  "about"_L1,      "manual"_L1};
 
+/// Actions that can change etcd or the monitoring, at once or after a dialog.
+constexpr std::array writingActions{
+    "join"_L1,       "joinLike"_L1,   "beat"_L1,        "leave"_L1,        "edit"_L1,
+    "weight"_L1,     "drain"_L1,      "undrain"_L1,     "undo"_L1,         "newKey"_L1,
+    "editKey"_L1,    "deleteKeys"_L1, "revokeLease"_L1, "stopScenario"_L1, "stopDemo"_L1,
+    "disconnect"_L1, "quit"_L1,       "accept"_L1,      "optional"_L1,     "required"_L1,
+    "monitoring"_L1};
+
 /// What the page must have for an action to be enabled. Other actions need only an open page.
 constexpr std::pair<QLatin1StringView, SessionPage::Offer> needs[]{
     {"saveConnection"_L1, SessionPage::Offer::Unsaved},
@@ -260,6 +268,7 @@ Actions::Actions(QWidget *window, Settings &settings)
         for (const QString &keys : settings.shortcuts(id, textsOf(byDefault)))
             shortcuts.append(QKeySequence(keys, QKeySequence::PortableText));
         action->setShortcuts(shortcuts);
+        action->setAutoRepeat(!writes(*action)); // a held Ctrl+Z would undo everything
         if (std::ranges::any_of(inTableOnly, [&](const auto &each) { return each == id; }))
             action->setShortcutContext(Qt::WidgetShortcut);
     }
@@ -280,6 +289,11 @@ QAction *Actions::operator[](QLatin1StringView id) const
 QMenu *Actions::menu(QLatin1StringView id) const
 {
     return *std::ranges::find(m_menus, QString(id) + "Menu"_L1, &QObject::objectName);
+}
+
+bool Actions::writes(const QAction &action)
+{
+    return std::count(writingActions.begin(), writingActions.end(), idOf(&action)) > 0;
 }
 
 QStringList Actions::synonymsOf(const QAction &action)

@@ -38,6 +38,8 @@ public:
     /// Why these keys can't be a shortcut of the action; empty: they can.
     static QString refusal(const QKeySequence &keys, const QAction *action);
 
+    static bool writes(const QAction &action); ///< at once, or after a dialog
+
     // How an action reads in a list
     static QString nameOf(const QAction &action);
     static QString menuOf(const QAction &action); ///< the title of the menu that has it

@@ -125,11 +125,7 @@ void PageActions::setUpInstanceActions()
     });
     on("inspect"_L1, [this] { m_page->commands()->edits()->inspect(m_page->selection().rows); });
     on("beat"_L1, [this] { m_page->session()->model().toggleBeats(selectedIds()); });
-    on("leave"_L1, [this] {
-        const Selection selected = m_page->selection();
-        m_page->commands()->leave(instancesOf(selected.registered()), selected.groupName,
-                                  selected.hiddenInstances);
-    });
+    on("leave"_L1, [this] { leaveSelected(false); });
     on("copyUrl"_L1, [this] { copy(&urlToCopy); });
     on("copyKey"_L1, [this] { copy(&keyToCopy); });
     on("copyDocument"_L1, [this] {
@@ -195,7 +191,7 @@ void PageActions::setUpServiceActions()
 
 void PageActions::setUpScenarioActions()
 {
-    on("openScenario"_L1, [this] { m_page->scenarios()->openAndRun(); });
+    on("openScenario"_L1, [this] { m_page->scenarios()->chooseAndOpen(); });
     on("editScenario"_L1, [this] { m_page->scenarios()->edit(); });
     on("stopScenario"_L1, [this] { m_page->scenarios()->stop(); });
     on("saveHeld"_L1, [this] { m_page->scenarios()->saveHeld(); });
@@ -290,6 +286,13 @@ void PageActions::setUpPageSwitches()
     switchTo("showKeys"_L1, Browser::Page::Keys);
     switchTo("showLeases"_L1, Browser::Page::Leases);
     switchTo("showHistory"_L1, Browser::Page::History);
+}
+
+void PageActions::leaveSelected(bool asksAlways)
+{
+    const Selection selected = m_page->selection();
+    m_page->commands()->leave(instancesOf(selected.registered()), selected.groupName,
+                              selected.hiddenInstances, asksAlways);
 }
 
 QList<InstanceId> PageActions::selectedIds() const

@@ -27,6 +27,9 @@ public:
     /// Sets the texts and check marks that depend on the visible page; null: there is none. A tab
     /// can ask for that as soon as it is shown, before setCurrent().
     void update(const SessionPage *page);
+    /// Triggers the action, but asks first if it would write at once, whatever the settings say.
+    /// For the palette, where Enter can hit another entry than the user meant.
+    void runAsking(QAction *action, const QList<SessionPage *> &pages);
 
 private:
     void on(QLatin1StringView id, auto slot);
@@ -38,6 +41,7 @@ private:
     void setUpViewActions();
     void setUpPageSwitches();
     void setUpKeyActions();
+    void leaveSelected(bool asksAlways);
     QList<InstanceId> selectedIds() const;
     void copy(const std::function<QString(const Instance &)> &textOf);
 

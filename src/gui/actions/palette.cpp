@@ -76,8 +76,9 @@ void Palette::append(const QList<PaletteEntry> &entries)
 {
     m_entries += entries;
     for (const PaletteEntry &entry : entries)
-        m_searched.emplaceBack(entry.name.toLower(),
-                               entry.place.toLower() + u' ' + entry.synonyms.join(u' '));
+        m_searched.emplaceBack(
+            (entry.searchedName.isEmpty() ? entry.name : entry.searchedName).toLower(),
+            entry.place.toLower() + u' ' + entry.synonyms.join(u' '));
 }
 
 void Palette::addEntries(const QFuture<QList<PaletteEntry>> &entries)
@@ -129,6 +130,13 @@ void Palette::search(const QString &text)
     const auto isLoose = [](const auto &each) { return isLooseFit(-each.first); };
     if (!std::ranges::all_of(found, isLoose))
         std::erase_if(found, isLoose);
+    const auto isPlace = [this](const auto &each) {
+        return std::holds_alternative<PageScope>(m_entries.at(each.second).target);
+    };
+    if (!words.isEmpty() && std::ranges::any_of(found, isPlace)) {
+        for (auto &[rank, i] : found)
+            rank += m_entries.at(i).writes ? std::numeric_limits<int>::max() : 0;
+    }
     const auto shown = found.begin() + std::ptrdiff_t(std::min(found.size(), maxFound));
     std::ranges::partial_sort(found, shown);
     m_list->clear();
@@ -163,7 +171,8 @@ void Palette::showHint()
     const PaletteEntry *entry = current();
     m_hint->setText(isWaiting() ? tr("Searching...")
                     : !entry    ? tr("Nothing found. Try fewer words, or search in Keys.")
-                    : !entry->refusal.isEmpty()                        ? entry->refusal
+                    : !entry->refusal.isEmpty() ? entry->refusal
+                    : entry->writes             ? tr("Enter runs it. It asks before it writes.")
                     : std::holds_alternative<QAction *>(entry->target) ? tr("Enter runs it.")
                                                                        : tr("Enter opens it."));
     m_field->setAccessibleDescription(m_hint->text());

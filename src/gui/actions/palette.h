@@ -47,6 +47,8 @@ struct PaletteEntry
     std::optional<InstanceState> sign{};
     QStringList synonyms{}; ///< in lower case; they are searched, not shown
     QString refusal{};      ///< why it can't be chosen now
+    QString searchedName{}; ///< instead of `name`, if that includes what an action acts on
+    bool writes = false;    ///< it is listed after the places that match too
 };
 
 /// Finds actions, services, namespaces, hosts, connections and settings by words of their names

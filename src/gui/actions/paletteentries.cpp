@@ -4,6 +4,8 @@
 #include "base/continuation.h"
 #include "gui/actions/actions.h"
 #include "gui/browser/browser.h"
+#include "gui/edit/editcommands.h"
+#include "gui/widgets/mnemonic.h"
 #include "model/connections/profiles.h"
 #include "model/facts/places.h"
 #include "model/rows/registrytitles.h"
@@ -71,7 +73,11 @@ QList<PaletteEntry> paletteEntries(const Actions &actions, const QList<SessionPa
                         Actions::keysOf(*action),
                         {},
                         synonyms,
-                        action->isEnabled() ? QString() : action->toolTip().section(u'\n', 0, 0)});
+                        action->isEnabled() ? QString() : action->toolTip().section(u'\n', 0, 0),
+                        action == actions["undo"_L1]
+                            ? withoutMnemonic(EditCommands::undoText(nullptr))
+                            : QString(),
+                        Actions::writes(*action)});
     }
     for (SessionPage *page : pages) {
         if (pages.size() > 1)

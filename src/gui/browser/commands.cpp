@@ -221,13 +221,14 @@ void Commands::joinLike(const Instance &instance)
 }
 
 void Commands::leave(const QList<Instance> &instances, const QString &groupName,
-                     int hiddenInstances)
+                     int hiddenInstances, bool asksAlways)
 {
     if (instances.isEmpty())
         return;
     const auto proceed = [=, this, self = QPointer(this)](std::optional<RegistryId> chosen) {
         if (self && chosen)
-            startLeave(instances, groupName, hiddenInstances, m_settings.confirmLeaving.value());
+            startLeave(instances, groupName, hiddenInstances,
+                       asksAlways || m_settings.confirmLeaving.value());
     };
     const auto inV2 = std::ranges::find_if(instances, [](const Instance &each) {
         return each.api == Api::V2 && isNative(each.registry);

@@ -47,7 +47,7 @@ public:
     void openUrls(const QList<Row> &rows);                         ///< in a browser: see webUrls()
     /// Asks first, unless the settings say no. `groupName`, `hiddenInstances`: see Selection.
     void leave(const QList<Instance> &instances, const QString &groupName = {},
-               int hiddenInstances = 0);
+               int hiddenInstances = 0, bool asksAlways = false);
     /// Writes the table to a file that the user chooses. `name`: see exportName().
     void exportTable(const InstanceTable &table, const QString &name);
     void exportTo(const QString &path, const InstanceTable &table); ///< returns at once

@@ -29,6 +29,7 @@ HeldPanel::HeldPanel(Session &session, QWidget *parent)
     setAutoFillBackground(true);
     setBackgroundRole(QPalette::Base);
     m_leaveAction->setShortcut(Qt::Key_Delete);
+    m_leaveAction->setAutoRepeat(false);
     m_leaveAction->setShortcutContext(Qt::WidgetShortcut);
     m_table->addActions({m_beatAction, m_leaveAction});
     m_table->setTable(m_model, u"registrations"_s, tr("My registrations"));

@@ -272,7 +272,8 @@ void JoinDialog::taken(const QString &message, int freePort)
     m_takeOver->show();
     m_elsewhere->setVisible(freePort > 0);
     m_elsewhere->setText(tr("Join on &port %1").arg(freePort));
-    (freePort > 0 ? m_elsewhere : m_takeOver)->setFocus();
+    if (freePort > 0) // never Take over, which another Enter would press
+        m_elsewhere->setFocus();
 }
 
 void JoinDialog::joinElsewhere()

@@ -71,6 +71,8 @@ InspectDialog::InspectDialog(Session &session, QWidget *parent)
         m_undo->setShortcuts(undo->shortcuts());
     addAction(tr("Save"), m_ui->saveValue, &QPushButton::click)
         ->setShortcuts({QKeySequence(u"Ctrl+Return"_s), QKeySequence::Save});
+    for (const auto all = actions(); QAction * action : all)
+        action->setAutoRepeat(false); // a held key would also save over a conflict
 
     m_checkTimer.setSingleShot(true);
     m_checkTimer.setInterval(300ms);

@@ -243,8 +243,6 @@ void ConfirmDialog::keyPressEvent(QKeyEvent *event)
 {
     if (event->key() != Qt::Key_Return && event->key() != Qt::Key_Enter)
         return QDialog::keyPressEvent(event);
-    if (event->isAutoRepeat()) // the key that opened the dialog is still held
-        return;
     if (m_confirm->isEnabled())
         return m_confirm->click();
     if (!m_content.blocker.isEmpty())

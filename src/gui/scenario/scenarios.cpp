@@ -67,13 +67,12 @@ void Scenarios::open(const QString &path)
     });
 }
 
-void Scenarios::openAndRun()
+void Scenarios::chooseAndOpen()
 {
     whenSaved([this] {
         chooseScenarioFile(m_window, QFileDialog::AcceptOpen, {}, [this](const QString &path) {
             edit();
-            if (m_dialog->load(path))
-                m_dialog->run();
+            m_dialog->load(path);
         });
     });
 }

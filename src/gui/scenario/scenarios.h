@@ -29,7 +29,7 @@ public:
     Scenarios(Session &session, NoticeBar *notice, bool isDemo, QWidget *window);
     ~Scenarios() override; ///< stops playing; the registrations stay held
 
-    void openAndRun();
+    void chooseAndOpen();
     void edit();
     void open(const QString &path); ///< in the editor, without running it
     /// Leaves the scenario's instances, and then calls `next`. If this is called again meanwhile,

@@ -7,6 +7,7 @@
 #include "gui/style/restyle.h"
 #include "gui/style/style.h"
 #include "gui/style/stylesheet.h"
+#include "gui/widgets/repeatedinput.h"
 
 #include <QAbstractSpinBox>
 #include <QApplication>
@@ -112,6 +113,7 @@ void installWidgetFilters()
     qApp->installEventFilter(new PlainLabels(qApp));
     qApp->installEventFilter(new ReachableButtons(qApp));
     qApp->installEventFilter(new DefaultButtons(qApp));
+    qApp->installEventFilter(new RepeatedInputFilter(qApp));
     trackInputDevice();
 }
 Q_COREAPP_STARTUP_FUNCTION(installWidgetFilters) // before there is any window

@@ -272,8 +272,7 @@ void MainWindow::showPalette()
 void MainWindow::goTo(const PaletteEntry::Target &target)
 {
     if (QAction *const *action = std::get_if<QAction *>(&target)) {
-        if ((*action)->isEnabled())
-            (*action)->trigger();
+        m_pageActions->runAsking(*action, m_tabs->pages());
     } else if (const auto *place = std::get_if<PageScope>(&target);
                place && m_tabs->pages().contains(place->page.data())) {
         m_tabs->select(place->page);
