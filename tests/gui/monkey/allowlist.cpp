@@ -42,7 +42,7 @@ const QStringList &actionNames()
         "showAsServices columns "
         "newKey editKey deleteKeys searchKeys showKey revokeLease copyUrl copyKey copyDocument "
         "copyRows refresh pause journal present back forward widen nextPane previousPane filter "
-        "showHeld clearFilter worstFirst flash schemeLight schemeDark signs"_s.split(u' ')
+        "showHeld clearFilter worstFirst flash schemeLight schemeDark signs find"_s.split(u' ')
             .replaceInStrings(QRegularExpression(u"$"_s), u"Action"_s);
     return names;
 }

@@ -3,6 +3,8 @@
 #include "churn.h"
 #include "etcdcluster.h"
 #include "fill.h"
+#include "gui/actions/palette.h"
+#include "model/session/sessionedits.h"
 #include "modelaudit.h"
 #include "monkey.h"
 #include "seededrandom.h"
@@ -11,6 +13,7 @@
 #include "testwindow.h"
 
 #include <QDeadlineTimer>
+#include <QSignalSpy>
 
 #include <malloc.h>
 
@@ -43,6 +46,7 @@ private Q_SLOTS:
 private:
     void openAnyTab(TestWindow &window, QRandomGenerator &random, StepLog &log) const;
     bool fillForeignRegistry() const;
+    static void findAnyService(TestWindow &window, QRandomGenerator &random, StepLog &log);
 
     EtcdCluster m_etcd;
 };
@@ -75,6 +79,51 @@ void TestMonkey::openAnyTab(TestWindow &window, QRandomGenerator &random, StepLo
     window->connectTo(connection, profile);
 }
 
+/// Other clients and earlier steps write to etcd all the time, so the oracle is the write guard
+/// while the palette's choice is carried out.
+void TestMonkey::findAnyService(TestWindow &window, QRandomGenerator &random, StepLog &log)
+{
+    const QPointer session = window->session();
+    if (random.bounded(3) == 0) { // so that Undo would write at once
+        log.add(u"register a test instance"_s);
+        session->model().join({{.name = u"test"_s,
+                                .nameSpace = session->connection().nameSpace,
+                                .hostname = u"127.0.0.1"_s,
+                                .port = random.bounded(1000, 9000)}});
+        QTest::qWait(50);
+    }
+    if (!session || session != window->session() || QApplication::activeModalWidget())
+        return;
+    // The monkey's own services, which may have just gone, and some that are named like actions.
+    QStringList names =
+        u"web test undo leave resume pause drain stop close join-service"_s.split(u' ');
+    if (const auto &services = session->services(); !services.isEmpty() && random.bounded(3) == 0)
+        names = QStringList{services.at(random.bounded(int(services.size()))).service};
+    const QString name = names.at(random.bounded(int(names.size())));
+    log.add(u"find \"%1\""_s.arg(name));
+    window.trigger("find");
+    const QPointer palette = window->findChildren<Palette *>().constLast();
+    const QSignalSpy writes(&session->writeGuard(), &WriteGuard::aboutToWrite);
+    // Undo also consults the guard before it asks or refuses.
+    const UndoStack &stack = session->edits().undoStack();
+    const QSignalSpy asked(&stack, &UndoStack::consentNeeded),
+        planned(&stack, &UndoStack::planNeeded), refused(&stack, &UndoStack::refused);
+    const auto countWrites = [&] {
+        return writes.size() - asked.size() - planned.size() - refused.size()
+               + (session ? stack.pendingLeaves().size() : 0);
+    };
+    qsizetype before = 0, after = 0;
+    const QObject context;
+    connect(palette, &QDialog::accepted, &context, [&] { before = countWrites(); });
+    connect(palette, &Palette::chosen, &context, [&] { after = countWrites(); });
+    child(*palette, {})->setText(name);
+    QTest::keyClick(child(*palette, {}), Qt::Key_Return);
+    QTRY_VERIFY(!palette || !textIn(palette).contains(u"Searching..."));
+    if (palette)
+        palette->close();
+    QVERIFY2(after <= before, qPrintable(name));
+}
+
 void TestMonkey::usesTheWindow()
 {
     QRandomGenerator random = seededRandom();
@@ -98,6 +147,7 @@ void TestMonkey::usesTheWindow()
 
     Monkey monkey(mainWindow, random, log);
     ModelAudit audit;
+    int searches = 0;
     const int seconds = qEnvironmentVariableIntValue("MONKEY_SECONDS");
     const QDeadlineTimer end(seconds > 0 ? 1s * seconds : 1min);
     while (!end.hasExpired() || log.count() < minSteps) {
@@ -107,6 +157,9 @@ void TestMonkey::usesTheWindow()
             QApplication::activeModalWidget() || QApplication::activePopupWidget();
         if (!isBlocked && (window->session() ? dice < 4 : dice < 200)) {
             openAnyTab(window, random, log);
+        } else if (!isBlocked && dice < 50) {
+            findAnyService(window, random, log);
+            ++searches;
         } else if (dice == 999) {
             log.add(u"restore the foreign registry"_s);
             QVERIFY(fillForeignRegistry());
@@ -119,8 +172,8 @@ void TestMonkey::usesTheWindow()
         }
         QTest::qWait(random.bounded(50) == 0 ? 250 : random.bounded(5));
     }
-    qInfo("%d steps, %d with the wheel\nwindows: %s\nmodels: %s", log.count(), monkey.wheelTurns(),
-          sortedNames(monkey.usedWindows()).constData(),
+    qInfo("%d steps, %d with the wheel, %d searches\nwindows: %s\nmodels: %s", log.count(),
+          monkey.wheelTurns(), searches, sortedNames(monkey.usedWindows()).constData(),
           sortedNames(audit.testedClasses()).constData());
     QVERIFY(monkey.usedWindows().size() > 1);
     QVERIFY(monkey.wheelTurns() > 0);
