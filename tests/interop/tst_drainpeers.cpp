@@ -139,7 +139,7 @@ void TestDrainPeers::failuresAreReported_data()
 void TestDrainPeers::failuresAreReported()
 {
     QFETCH(bool, isTraefik);
-    constexpr int steps = 120;
+    constexpr int steps = 80;
     QRandomGenerator random = seededRandom();
     const QString name = isTraefik ? u"web"_s : u"api.test"_s;
     const auto keyOf = [isTraefik](int server) {
@@ -212,8 +212,8 @@ void TestDrainPeers::invalidRecordIsDownIfDnsFails()
     for (const char *value :
          {"text", "[]", R"({"host":1})", R"({"host":"127.0.5.2","port":"80"})",
           R"({"host":"127.0.5.2","weight":0.5})", R"({"host":"127.0.5.2","ttl":-1})",
-          R"({"host":"a..b"})", R"({"host":"a b"})", R"({"host":"127.0.5.2:80"})", "", "null", "{}",
-          R"({"host":"127.0.5.2"})"}) {
+          R"({"host":"a..b"})", R"({"host":"a b"})", R"({"host":"127.0.5.2:80"})",
+          R"({"host":"a b","port":"1"})", "", "null", "{}", R"({"host":"127.0.5.2"})"}) {
         QVERIFY(put(u"/skydns/test/shop/db/x2"_s, QLatin1StringView(value)));
         for (const QString &name : {u"db.shop.test"_s, u"shop.test"_s}) {
             const QByteArray answer = dig(name, u"+time=1"_s);

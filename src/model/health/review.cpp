@@ -3,6 +3,7 @@
 
 #include "base/jsonpath.h"
 #include "etcd/leaseid.h"
+#include "layout/editrules.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
 #include "layout/servicenames.h"
@@ -56,6 +57,18 @@ void reviewTextRecords(ServiceReview &review, const ServiceId &id, const Rows &r
         const auto owned = rowsOfService(rows, {id.registry, id.nameSpace, id.name.sliced(prefix)});
         review.isTextOnly = !hasOnlyTextRecords(owned) && !hasOwnershipRecord(owned);
     }
+}
+
+/// For a broken DNS record. CoreDNS accepts null, and any text as a host unless a label is empty.
+bool failsQueries(const Instance &record, const LayoutDescription &layout)
+{
+    if (!record.isObject() || layout.host.field < 0)
+        return record.document.trimmed() != "null";
+    const QString path = layout.fields.at(layout.host.field).dottedPath();
+    const QByteArrayView host = Json::valueAt(record.document, path, layout.sensitivity());
+    const Result<QByteArray> repaired = withField(record, path, Json::quoted(QString()));
+    return !host.startsWith('"') || Json::text(host).prepend(u'.').contains(u"..") || !repaired
+           || withValue(record, *repaired).problem != Instance::Problem::None;
 }
 
 void addSymptoms(Symptoms &symptoms, const PackedInstancePtr &instance)
@@ -247,7 +260,7 @@ QSet<ServiceId> unresolvableNames(const QList<ServiceCounts> &services, const Ro
             continue;
         const std::span<const Row> own = rowsOfService(rows, service.id());
         for (const Row &row : own) {
-            if (row.state != InstanceState::Broken)
+            if (row.state != InstanceState::Broken || !failsQueries(*row.instance, *layout))
                 continue;
             const auto hidesIt = [directory =
                                       QString(row.instance->key() + u'/')](const Row &each) {
