@@ -83,6 +83,8 @@ set(long_tst_mainwindow FIRST saysThatNobodyAnswers livesALife:v3 filtersAndCoun
 set(long_tst_otherskeys FIRST "everyWriter:gateway join crashed" "everyWriter:v2 join renewing"
     "everyWriter:v2 apply permanent" backupKeepsAMovedRecord joinWaitsAtADatabase singleWrites
     becomesPermanent takeOverReplaces everyWayOfLeavingGivesBack:gateway withoutReadPermission)
+set(long_tst_maintenance FIRST undrainsFromElsewhere unknownAddressKeepsGatesClosed
+    leavesNoTraefikWeight joinHidesNoDnsRecord invalidDnsRecordIsAnOutage)
 set(long_tst_namesakes MOVED neverStandIn
     KEPT "neverStandIn:native v2 namespace" "neverStandIn:kratos v3 root")
 set(long_tst_overview FIRST showsWhatRanOnADeadHost)
@@ -119,7 +121,7 @@ set(guard_tests
     tst_windowguards tst_confirmations tst_drains tst_rotation tst_verdict tst_healthinvariants
     tst_deadservices_long tst_scopes_long tst_selection_long tst_ownregistrations_long
     tst_legibility tst_ownership_long tst_excuses_long tst_rollback_long
-    tst_otherskeys_long tst_namesakes_long)
+    tst_otherskeys_long tst_namesakes_long tst_maintenance_long)
 
 # These compute and have no deadlines. They run at a low priority, so as not to delay heartbeats.
 set(computing_tests tst_historynoise tst_incidents tst_sharedhistory tst_sharedstories
@@ -178,4 +180,4 @@ set(test_seconds
     tst_incidents_long=90 tst_team=90 tst_teamfaults=260 tst_sharedstories_long=90
     tst_allowedfields=40 tst_passwords=30 tst_passwords_long=90 tst_otherskeys_long=120
     tst_sharedhistory_long=70 tst_manyresolvers_long=90 tst_upgrade_long=150
-    tst_recovery=80 tst_recovery_long=1100 tst_newaddresses=40)
+    tst_recovery=80 tst_recovery_long=1100 tst_newaddresses=40 tst_maintenance=50 tst_maintenance_long=130)
