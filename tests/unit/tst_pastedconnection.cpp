@@ -5,6 +5,8 @@
 #include "seededrandom.h"
 #include "testmain.h"
 
+#include <QProcess>
+#include <QStandardPaths>
 #include <QTest>
 
 using namespace EtcdRegistry;
@@ -28,6 +30,8 @@ private Q_SLOTS:
     void refuses_data();
     void refuses();
     void everySyntaxMeansTheSame();
+    void agreesWithAShell_data();
+    void agreesWithAShell();
     void anyTextIsStableOrExplained();
 };
 
@@ -115,6 +119,64 @@ void TestPastedConnection::accepts_data()
     rows("u:p@a:1",
          {R"(clientv3.Config{Endpoints: []string{"a:1"}, Username: "u", Password: `p`})"});
     rows("a:1/user.rpc", {"etcd://a:1/user.rpc"}, "used as a namespace");
+
+    // What precedes the command
+    rows("u:p@a:1",
+         {"root@cp1:~# etcdctl --endpoints a:1 --user u:p member list",
+          "[me@cp1 ~]$ sudo -E env ETCDCTL_USER=u:p /opt/bin/etcdctl --endpoints a:1",
+          "(base) me@mac ~ % etcdctl --endpoints a:1 --user u:p",
+          "[10:32:01] me@cp1: ~/etcdctl $ etcdctl --endpoints a:1 --user u:p",
+          "cp1:~ # kubectl -n kube-system exec etcd-cp1 -- etcdctl --endpoints a:1 --user u:p",
+          "# etcdctl --endpoints a:1 \\\r\n> --user \\\r\n> u:p get x",
+          "# etcdctl --endpoints old:1\netcdctl --endpoints a:1 --user u:p # was --user x",
+          "➜  ~ git:(main) export ETCDCTL_ENDPOINTS=a:1\n➜  ~ export ETCDCTL_USER=u:p",
+          "root@cp1:~# export ETCDCTL_USER=u:p\nroot@cp1:~# etcdctl --endpoints a:1 get x\nx\n1",
+          "export ETCDCTL_USER=u:p; export ETCDCTL_ENDPOINTS=a:1 && etcdctl get x",
+          "docker run --name etcdctl --user 1000 -e ETCD_HOSTS=x --env=ETCDCTL_ENDPOINTS=a:1 "
+          R"(-e "ETCDCTL_USER=u:p" image etcdctl get x)",
+          R"(kubectl exec etcd-0 -- sh -c "ETCDCTL_USER=u:p etcdctl --endpoints a:1 get x")",
+          "alias e='etcdctl --endpoints a:1 --user u:p'", "`etcdctl --endpoints a:1 --user u:p`",
+          "value=$(etcdctl get x --endpoints a:1 --user u:p)",
+          "etcdctl get x --user u:p --endpoints a:1; echo done",
+          R"(etcdctl \ --endpoints a:1 \   --user u:p)", "etcdctl –endpoints a:1 –user u:p"});
+    rows("a:1?readonly", {"ETCD_READONLY=true etcdctl --endpoints a:1"});
+    rows("a:1,b:2", {"etcdctl --endpoints a:1 --endpoints=b:2", "--endpoints=a:1,\\\nb:2",
+                     "etcdctl --endpoints old:1 get x\netcdctl --endpoints a:1,b:2 get x"});
+    // What follows it
+    rows("a:1",
+         {"etcdctl --endpoints a:1 get x|curl -u joe:hunter",
+          "etcdctl --endpoints a:1 get x\ncurl -u joe:hunter",
+          "etcdctl --endpoints a:1 put -- key -u"},
+         "ignored: -u.");
+    rows("a:1", {"etcdctl --endpoints a:1 put user=joe it\\'s"}, "ignored: user.");
+    // Not a command
+    rows("etcdctl:a;b@a:1",
+         {"hosts: a:1 # as for etcdctl too\nuser: etcdctl\npassword: a;b",
+          "# for etcdctl users\nETCD_HOSTS=a:1\nETCD_USER=etcdctl\nETCD_PASSWORD=a;b",
+          "a:1 --user etcdctl --password a;b"});
+    // Each shell, and each format, has its own escapes.
+    rows("u:abc!def@a:1?ca=/My%20Certs/ca.pem",
+         {R"(--endpoints a:1 --user u:abc\!def --cacert=/My\ Certs/ca.pem)",
+          "set -e\netcdctl --endpoints a:1 --user u:abc\\!def --cacert '/My Certs'/ca.pem"});
+    rows(R"(u:a\b'%20&@a:1)",
+         {R"(etcdctl --endpoints a:1 --user u:a\\b\'\ \&)",
+          R"(PS C:\Users\O'Neil> .\etcdctl.exe --endpoints a:1 --user u:a\b`'' '`&)",
+          "& 'C:\\Program Files\\etcdctl.exe' --endpoints a:1 `\r\n>> --user 'u:a\\b'' &'",
+          "C:\\etcd>etcdctl.exe --endpoints a:1 ^\r\nMore? --user u:a\\b\"' \"^&",
+          R"(["--endpoints=a:1", "--user=u:a\\b' &", "get"])",
+          "- etcdctl\n- --endpoints=a:1\n- get\n- --user\n- 'u:a\\b'' &'",
+          "hosts: a:1\nuser: u\npassword: 'a\\b'' &'"});
+    rows(R"(a:1?ca=C:\My%20Certs\ca.pem&cert=\\files\pki\me.pem&key=pki\me.key)",
+         {R"(--endpoints a:1 --cacert "C:\My Certs\ca.pem" --cert \\files\pki\me.pem )"
+          R"(--key=pki\me.key)",
+          R"(--endpoints a:1 --cacert C:\\My\ Certs\\ca.pem --cert "\\files\pki\me.pem" )"
+          R"(--key 'pki\me.key')",
+          R"({"hosts":"a:1","ca":"C:\\My Certs\\ca.pem","cert":"\\\\files\\pki\\me.pem",)"
+          R"("key":"pki\\me.key"})",
+          R"(PS C:\> $env:ETCDCTL_CACERT = "C:\My Certs\ca.pem"; etcdctl --endpoints a:1 )"
+          R"(--cert \\files\pki\me.pem --key pki\me.key)",
+          "set ETCDCTL_CACERT=C:\\My Certs\\ca.pem\r\nREM set ETCDCTL_USER=old\r\n"
+          R"(etcdctl --endpoints a:1 --cert \\files\pki\me.pem --key pki\me.key)"});
 }
 
 void TestPastedConnection::accepts()
@@ -144,6 +206,13 @@ void TestPastedConnection::refuses_data()
     row("--user u:hunter", "names no hosts");
     row("--endpoints=$ENDPOINTS", "--endpoints contains a variable");
     row("--endpoints a:1 --user \"u:$hunter\"", "--user contains a variable");
+    for (const char *value : {"`cat hunter`", "$(cat hunter)", "<(cat hunter)", "$'hunter'",
+                              "hunter$$", "hunter%SECRET%"}) {
+        row(QByteArray("etcdctl --endpoints a:1 --user u --password ").append(value).constData(),
+            "--password contains a variable");
+    }
+    row("ETCDCTL_ENDPOINTS=a:1 etcdctl --endpoints b:2", "--endpoints contradicts");
+    row("ETCD_HOSTS=a:1 etcdctl get x", "names no hosts");
     row("hosts: ${ETCD}", "hosts contains a variable");
     row("clientv3.Config{Endpoints: endpoints}", "Endpoints contains a variable");
     row(R"(clientv3.Config{Endpoints: []string{"a:1"}, Username: "u", Password: hunter})",
@@ -209,10 +278,156 @@ void TestPastedConnection::everySyntaxMeansTheSame()
     }
 }
 
+/// Generates etcdctl commands, with each value in a random mix of a shell's quotes and escapes.
+class CommandGenerator
+{
+public:
+    QString command()
+    {
+        QStringList variables, arguments;
+        for (int i = m_random.bounded(1, 4); i > 0; --i) {
+            const QString host = oneOf({u"etcd-%1:2379"_s, u"[fe80::%1]:1"_s, u"a%1:1,b%1:2"_s});
+            arguments += flag(u"endpoints"_s, host.arg(i));
+        }
+        for (const auto &[name, value] :
+             {std::pair(u"user"_s, text()), std::pair(u"password"_s, text()),
+              std::pair(u"cacert"_s, QString(u'/' + text() + ".pem"_L1))}) {
+            if (m_random.bounded(4) == 0)
+                variables += u"ETCDCTL_%1=%2"_s.arg(name.toUpper(), quoted(value));
+            else
+                arguments.insert(m_random.bounded(arguments.size() + 1), flag(name, value));
+        }
+        arguments.insert(m_random.bounded(arguments.size() + 1), "get k"_L1 + quoted(text()));
+        const bool exports = m_random.bounded(2) == 0;
+        QString line;
+        for (const QString &variable : std::as_const(variables)) {
+            line += exports ? "export "_L1 + variable + oneOf({u"\n"_s, u"; "_s, u" && "_s})
+                            : variable + blank();
+        }
+        line += "etcdctl"_L1;
+        for (const QString &argument : std::as_const(arguments))
+            line += blank() + argument;
+        return line
+               + oneOf({u" -w json"_s, u";"_s, u"|cat"_s, u" 2>&1"_s, u" # --user it's"_s,
+                        u"&&true"_s});
+    }
+
+    /// The command as it is copied from a terminal.
+    QString copied(const QString &command)
+    {
+        const QString prompt = oneOf({{}, u"$ "_s, u"root@cp1:~# "_s, u"[me@cp1 ~]$ "_s});
+        return prompt + QString(command).replace(u'\n', oneOf({u"\n"_s, u"\r\n"_s}));
+    }
+
+private:
+    QString oneOf(const QStringList &choices) { return choices[m_random.bounded(choices.size())]; }
+    QString blank() { return oneOf({u" "_s, u" "_s, u" \t"_s, u" \\\n  "_s}); }
+
+    QString text()
+    {
+        constexpr QStringView alphabet = uR"(ab1ä  \\''""`$!#%&|;<>()[]{}*?~^=:,./@-)";
+        QString text;
+        for (int i = m_random.bounded(1, 8); i > 0; --i)
+            text += alphabet[m_random.bounded(alphabet.size())];
+        return text;
+    }
+
+    QString flag(const QString &name, const QString &value)
+    {
+        return oneOf({u"--%1=%2"_s.arg(name, quoted(value)),
+                      u"--%1%2%3"_s.arg(name, blank(), quoted(value)),
+                      inQuotes(u"--%1=%2"_s.arg(name, value))});
+    }
+
+    static QString escaped(const QString &text, QStringView special)
+    {
+        QString result;
+        for (const QChar c : text)
+            result += special.contains(c) ? u"\\"_s + c : QString(c);
+        return result;
+    }
+
+    QString inQuotes(const QString &text)
+    {
+        return oneOf({u"'%1'"_s.arg(QString(text).replace(u'\'', uR"('\'')"_s)),
+                      u"\"%1\""_s.arg(escaped(text, uR"("\$`)"))});
+    }
+
+    /// Leaves the shell nothing to expand or to run.
+    QString quoted(const QString &text)
+    {
+        const qsizetype size = m_random.bounded(text.size()) + 1;
+        const QString part = text.first(size);
+        const QString first = oneOf({inQuotes(part), escaped(part, uR"( \'"`$!#&|;<>()[]{}*?~)")});
+        return size == text.size() ? first
+                                   : first + oneOf({{}, {}, u"\\\n"_s}) + quoted(text.sliced(size));
+    }
+
+    QRandomGenerator m_random = seededRandom();
+};
+
+void TestPastedConnection::agreesWithAShell_data()
+{
+    QTest::addColumn<QString>("shell");
+    QTest::newRow("sh") << u"sh"_s;
+    QTest::newRow("bash") << u"bash"_s;
+}
+
+void TestPastedConnection::agreesWithAShell()
+{
+    QFETCH(QString, shell);
+    if (QStandardPaths::findExecutable(shell).isEmpty())
+        QSKIP("The shell is not installed");
+    // This etcdctl only prints its variables and arguments, with tabs between them.
+    QString script = uR"(etcdctl() {
+        printf '%s\t' "--user=$ETCDCTL_USER" "--password=$ETCDCTL_PASSWORD" \
+            "--cacert=$ETCDCTL_CACERT" "$@"
+        echo
+    }
+    )"_s;
+    CommandGenerator generator;
+    QStringList commands;
+    for (int round = 0; round < 400; ++round) {
+        commands += generator.command();
+        script += commands.last() + "\nunset ETCDCTL_USER ETCDCTL_PASSWORD ETCDCTL_CACERT\n"_L1;
+    }
+    QProcess process;
+    process.setEnvironment({"PATH="_L1 + qEnvironmentVariable("PATH")});
+    process.start(shell, {});
+    process.write(script.toUtf8());
+    process.closeWriteChannel();
+    QVERIFY(process.waitForFinished(-1));
+    QCOMPARE(process.readAllStandardError(), QByteArray());
+    const QStringList lines =
+        QString::fromUtf8(process.readAllStandardOutput()).split(u'\n', Qt::SkipEmptyParts);
+    QCOMPARE(lines.size(), commands.size());
+
+    for (qsizetype i = 0; i < lines.size(); ++i) {
+        QMap<QString, QStringList> flags;
+        for (QStringList words = lines[i].split(u'\t'); !words.isEmpty();) {
+            const QString word = words.takeFirst();
+            if (word.startsWith("--"_L1)) {
+                flags[word.section(u'=', 0, 0)] +=
+                    word.contains(u'=') ? word.section(u'=', 1) : words.takeFirst();
+            }
+        }
+        const QString text = generator.copied(commands[i]);
+        const auto parsed = ConnectionString::parse(text);
+        QVERIFY2(parsed, qPrintable(text + u'\n' + (parsed ? QString() : parsed.error().detail)));
+        const QString hosts = "https://"_L1 + flags[u"--endpoints"_s].join(u',');
+        QVERIFY2(parsed->endpoints == ConnectionString::parse(hosts)->endpoints
+                     && parsed->user == flags[u"--user"_s].last()
+                     && passwordOf(*parsed) == flags[u"--password"_s].last()
+                     && parsed->caFile == flags[u"--cacert"_s].last(),
+                 qPrintable(text + u'\n' + lines[i] + u'\n' + parsed->toString()));
+    }
+}
+
 void TestPastedConnection::anyTextIsStableOrExplained()
 {
     const QStringList pieces =
         u"a|b:2|[::1]| | |\n|,|;|:|/|?|&|=|@|\"|'|[|]|{|}|-|#|\\|%41|$|http://|https://|etcd://|"
+        "`|^|<|>|(|)|export |PS |"
         "--endpoints|--user|hosts:|password:|ETCD_HOSTS=|etcdctl|ca=|ttl=|30s|readonly"_s.split(
             u'|');
     QRandomGenerator random = seededRandom();

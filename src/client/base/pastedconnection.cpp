@@ -26,11 +26,11 @@ public:
             return refusal(tr("The connection string exceeds the limit of %1 characters.")
                                .arg(maxConnectionLength));
         }
-        if (!isPasted(text))
-            return UnwrappedConnection{withOurProtocol(text), m_warnings};
         const auto settings = pastedSettings(text);
         if (!settings)
             return settings.error();
+        if (settings->isEmpty())
+            return UnwrappedConnection{withOurProtocol(text), m_warnings};
         for (const PastedSetting &setting : withoutForeign(*settings)) {
             if (const Result<void> added = add(setting); !added)
                 return added.error();
@@ -50,24 +50,22 @@ private:
     /// Marks the settings as unknown whose names only resemble ours.
     static QList<PastedSetting> withoutForeign(QList<PastedSetting> settings)
     {
-        const auto has = [](const PastedSetting &setting, QLatin1StringView word) {
-            return setting.name.contains(word, Qt::CaseInsensitive);
+        QString names;
+        for (const PastedSetting &each : std::as_const(settings))
+            names += each.name.toLower() + u' ';
+        const auto count = [&](Role role) {
+            return std::ranges::count(settings, role, &PastedSetting::role);
         };
-        const auto any = [&](auto test) { return std::ranges::any_of(settings, test); };
-        const bool namesEtcd = any([&](auto &each) { return has(each, "etcd"_L1); });
-        const bool advertises = any([&](auto &each) { return has(each, "advertise"_L1); });
-        const bool hasCert = any([](auto &each) { return each.role == Role::Cert; });
         for (PastedSetting &each : settings) {
             // Among ETCD_ variables, USER and PASSWORD belong to another program.
-            const bool isOthers = namesEtcd && each.syntax == Syntax::Assignment
-                                  && each.name.isUpper() && !has(each, "etcd"_L1);
+            const bool isOthers = each.syntax == Syntax::Assignment && each.name.isUpper()
+                                  && !each.name.contains("ETCD"_L1) && names.contains("etcd"_L1);
             // In go-zero, Key is the name of the service.
             const bool isServiceKey = each.syntax == Syntax::Field && each.name.size() == 3
                                       && each.role == Role::Key
-                                      && (!hasCert || any([&](auto &other) {
-                                             return other.role == Role::Key && &other != &each;
-                                         }));
-            if (isOthers || isServiceKey || (advertises && has(each, "listen"_L1)))
+                                      && (count(Role::Cert) == 0 || count(Role::Key) > 1);
+            const bool listens = each.name.contains("listen"_L1, Qt::CaseInsensitive);
+            if (isOthers || isServiceKey || (listens && names.contains("advertise"_L1)))
                 each.role = Role::Unknown;
         }
         return settings;
@@ -85,23 +83,21 @@ private:
                    "shell command, put single quotes around a literal $.")
                     .arg(setting.name));
         }
-        if (const auto known = m_known.constFind(setting.role);
-            known != m_known.cend() && known->values != setting.values) {
+        const PastedSetting known = std::exchange(m_known[setting.role], setting);
+        if (known.name == setting.name && known.name == "--endpoints"_L1) // as in etcdctl
+            m_known[setting.role].values = known.values + setting.values;
+        else if (!known.values.isEmpty() && known.values != setting.values)
             return refusal(tr("%1 contradicts an earlier setting in the text. Keep only one.")
                                .arg(setting.name));
-        }
-        m_known.insert(setting.role, setting);
         return {};
     }
 
     /// Unknown settings are ignored, unless that could remove a guard or misdirect a password.
     Result<void> ignore(const PastedSetting &setting)
     {
-        constexpr auto anyCase = QRegularExpression::CaseInsensitiveOption;
         static const QRegularExpression ourSection(
-            u"etcd|registry|discovery|tls|ssl|auth|dubbo|client|config|providers"_s, anyCase);
-        static const QRegularExpression tls(u"tls|ssl|cert|secure|https|(\\b|_)ca(\\b|_)"_s,
-                                            anyCase);
+            u"(?i)etcd|registry|discovery|tls|ssl|auth|dubbo|client|config|providers"_s);
+        static const QRegularExpression tls(u"(?i)tls|ssl|cert|secure|https|(\\b|_)ca(\\b|_)"_s);
         if (resemblesReadOnly(setting.name)) {
             m_options += "readonly="_L1 + Percent::encoded(setting.values.value(0), u"&");
             return {};
@@ -193,9 +189,8 @@ private:
     /// Replaces the protocols that frameworks use for etcd. They don't say whether it has TLS.
     QString withOurProtocol(const QString &text)
     {
-        constexpr auto anyCase = QRegularExpression::CaseInsensitiveOption;
-        static const QRegularExpression plain(uR"((^|,)\s*(etcd(v?3)?|grpc|tcp)://)"_s, anyCase);
-        static const QRegularExpression secure(uR"((^|,)\s*(etcds|grpcs)://)"_s, anyCase);
+        static const QRegularExpression plain(uR"((?i)(^|,)\s*(etcd(v?3)?|grpc|tcp)://)"_s);
+        static const QRegularExpression secure(uR"((?i)(^|,)\s*(etcds|grpcs)://)"_s);
         static const QRegularExpression backup(u"(^|&)backup=([^&]*)"_s); // Dubbo's further hosts
         static const QRegularExpression path(u"(?<![:/])/+([^/,@]+)[^,@]*$"_s);
         if (text.indexOf(plain) != 0 && text.indexOf(secure) != 0)

@@ -25,11 +25,7 @@ struct PastedSetting
         Api,
         Deadline,
     };
-    enum class Syntax {
-        Flag,       ///< --name value, --name=value
-        Assignment, ///< NAME=value
-        Field,      ///< name: value, in YAML or JSON
-    };
+    enum class Syntax { Flag, Assignment, Field }; ///< `--name value`, `NAME=value`, `name: value`
 
     QString name; ///< as written; empty for hosts that stand alone
     Role role = Role::Hosts;
@@ -38,11 +34,8 @@ struct PastedSetting
     bool hasVariable = false; ///< a value has a shell's `$NAME`, or is a Go expression
 };
 
-/// Whether the text is quoted, a list, a command line or a configuration, rather than a connection
-/// string. Precondition: it is trimmed.
-bool isPasted(const QString &text);
-
-/// Splits such a text into its settings. Errors quote names, never values. Any thread.
+/// The settings in a trimmed text that is quoted, a list, a command line or a configuration; none
+/// for a connection string. Errors quote names, never values. Any thread.
 Result<QList<PastedSetting>> pastedSettings(const QString &text);
 
 } // namespace EtcdRegistry
