@@ -62,6 +62,7 @@ private Q_SLOTS:
     void savesWhatIsTyped();
     void editsAndFinds();
     void movesSettingsToTheirFields();
+    void savesAbsolutePaths();
     void showsErrorsAtTheirFields();
     void keepsEveryField_data();
     void keepsEveryField();
@@ -233,6 +234,24 @@ void TestConnections::movesSettingsToTheirFields()
     QCOMPARE(loadProfile(u"b (2)"_s).value().connection, u"http://b:2"_s);
 }
 
+void TestConnections::savesAbsolutePaths()
+{
+    const QString here = QDir::currentPath();
+    ProfileDialog *dialog = newConnection(u"etcdctl --endpoints b:1 --cacert pki/ca.pem"_s);
+    child(*dialog, u"certificate"_s)->setText(u"./me.pem"_s);
+    child(*dialog, u"key"_s)->setText(u"~/me.key"_s);
+    button(*dialog, u"Save"_s)->click();
+    QCOMPARE(
+        loadProfile(u"b"_s).value().connection,
+        connectionTo(u"b:1?ca=%1/pki/ca.pem&cert=%1/me.pem&key=~/me.key"_s.arg(here)).toString());
+    drainEvents();
+
+    // Recent connections, and those that signing in saves, are made from the open one.
+    m_window->connectTo(u"unixs://none.sock?ca=ca.pem"_s, {});
+    QCOMPARE(the<SessionPage>()->identity(),
+             connectionTo(u"unixs://%1/none.sock?ca=%1/ca.pem"_s.arg(here)).toString());
+}
+
 void TestConnections::showsErrorsAtTheirFields()
 {
     QCOMPARE(Profiles().save({.name = u"taken"_s, .connection = u"a:1"_s}), QString());
@@ -284,6 +303,7 @@ void TestConnections::keepsEveryField_data()
     row("Kubernetes", u"etcd:2379?kubecontext=p&kubenamespace=i&kubetarget=svc/etcd"_s,
         {.environment = Environment::Production});
     row("socket", u"unixs://ops@/run/e.sock?namespace=shop&ca=c"_s);
+    row("relative paths", u"unixs://e.sock?ca=pki/ca.pem"_s);
     row("discovery", u"discovery+http://d/token?ca=c&proxy=socks5://p:1"_s);
 }
 

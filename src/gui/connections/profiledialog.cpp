@@ -219,6 +219,7 @@ ConnectionForm ProfileDialog::form() const
     for (const auto &[line, option] : m_options)
         form.options.*option = enteredText(line);
     form.options.readOnly = m_ui->readOnly->isChecked();
+    form.saved = m_saved.find(m_formerName).value_or(Profile()).connection;
     return form;
 }
 

@@ -6,6 +6,7 @@
 #include "gui/page/sessionpage.h"
 #include "gui/window/bookmark.h"
 #include "gui/window/clustertabbar.h"
+#include "model/connections/connectionform.h"
 #include "model/session/session.h"
 #include "model/session/settings.h"
 
@@ -139,12 +140,13 @@ void PageTabs::openEmpty()
 void PageTabs::open(const QString &text, const Result<ConnectionString> &connection,
                     const Profile &profile)
 {
-    const auto found = std::ranges::find_if(m_tabs, [&](const ClusterTab *tab) {
-        return connection && tab->leadsTo(*connection, profile);
-    });
+    const auto target = // a typed connection will be saved, at least as a recent one
+        connection && profile.name.isEmpty() ? withAbsolutePaths(*connection) : connection;
+    const auto found = std::ranges::find_if(
+        m_tabs, [&](const ClusterTab *tab) { return target && tab->leadsTo(*target, profile); });
     if (found == m_tabs.end())
-        return idleTab(connection ? Bookmark::of(profile, *connection) : Bookmark{profile.name, {}})
-            ->open(text, connection, profile);
+        return idleTab(target ? Bookmark::of(profile, *target) : Bookmark{profile.name, {}})
+            ->open(text, target, profile);
     ClusterTab *from = currentTab();
     m_bar->setCurrentIndex(int(found - m_tabs.begin()));
     if (from->isIdle() && from->bookmark().isEmpty())

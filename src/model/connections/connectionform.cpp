@@ -2,11 +2,10 @@
 #include "model/connections/connectionform.h"
 
 #include "base/address.h"
+#include "base/userfile.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>
-
-#include <array>
 
 using namespace Qt::StringLiterals;
 
@@ -19,13 +18,7 @@ struct ConnectionFormText
     Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::ConnectionForm)
 };
 
-struct FormOption
-{
-    QString ConnectionString::*value;
-    ConnectionForm::Part part;
-};
-
-constexpr std::array<FormOption, 10> formOptions{{
+constexpr std::pair<QString ConnectionString::*, ConnectionForm::Part> formOptions[]{
     {&ConnectionString::user, ConnectionForm::Part::Address},
     {&ConnectionString::caFile, ConnectionForm::Part::Tls},
     {&ConnectionString::certFile, ConnectionForm::Part::Tls},
@@ -36,7 +29,7 @@ constexpr std::array<FormOption, 10> formOptions{{
     {&ConnectionString::kubeContext, ConnectionForm::Part::Route},
     {&ConnectionString::kubeNamespace, ConnectionForm::Part::Route},
     {&ConnectionString::kubeTarget, ConnectionForm::Part::Route},
-}};
+};
 
 ConnectionForm normalizedForm(ConnectionForm form)
 {
@@ -58,9 +51,9 @@ void ConnectionForm::normalize()
     if (!typed)
         return;
     ConnectionString rest = *typed;
-    for (const FormOption &option : formOptions) {
-        if (!(rest.*option.value).isEmpty())
-            options.*option.value = std::exchange(rest.*option.value, {});
+    for (const auto &[option, part] : formOptions) {
+        if (!(rest.*option).isEmpty())
+            options.*option = std::exchange(rest.*option, {});
     }
     options.readOnly |= std::exchange(rest.readOnly, false);
     if (const auto credentials = std::exchange(rest.credentials, {}))
@@ -81,11 +74,11 @@ Result<ConnectionString> ConnectionForm::connection(Part last) const
         return parsed;
     ConnectionString whole = *parsed;
     whole.readOnly = form.options.readOnly;
-    for (const FormOption &option : formOptions) {
-        if (option.part <= last)
-            whole.*option.value = form.options.*option.value;
+    for (const auto &[option, part] : formOptions) {
+        if (part <= last)
+            whole.*option = form.options.*option;
     }
-    parsed = ConnectionString::parse(whole.toString());
+    parsed = ConnectionString::parse(withAbsolutePaths(whole, saved).toString());
     if (!parsed || (form.password.isEmpty() && passphrase.isEmpty()))
         return parsed;
     const auto known = [](const QString &text) { return text.isEmpty() ? QString() : text; };
@@ -135,6 +128,22 @@ QString ConnectionForm::routeText() const
     if (route.usesKubernetes())
         values += ConnectionFormText::tr("Kubernetes %1").arg(route.kubeName());
     return values.isEmpty() ? ConnectionFormText::tr("Direct") : joinedValues(values);
+}
+
+ConnectionString withAbsolutePaths(ConnectionString connection, const QString &saved)
+{
+    using C = ConnectionString;
+    const Result<C> former = C::parse(saved);
+    const auto absolute = [](const QString &path, bool isSaved) {
+        const bool stays = isSaved || path.isEmpty() || !QFileInfo(expandedPath(path)).isRelative();
+        return stays ? path : QFileInfo(path).absoluteFilePath();
+    };
+    for (const auto file : {&C::caFile, &C::certFile, &C::keyFile})
+        connection.*file =
+            absolute(connection.*file, former && connection.*file == (*former).*file);
+    for (QUrl &each : connection.endpoints) // only a Unix socket has a path
+        each.setPath(absolute(each.path(), former && former->endpoints.contains(each)));
+    return connection;
 }
 
 QString defaultProfileName(const ConnectionString &connection)

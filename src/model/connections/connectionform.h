@@ -18,6 +18,7 @@ struct ConnectionForm
     ConnectionString options; ///< only the user, the TLS files and name, the route and `readOnly`
     QString password{};
     QString passphrase{};
+    QString saved{}; ///< the connection string before this edit, if it was saved
 
     /// Moves the settings that have a field out of the address, which becomes https if a TLS field
     /// is set. An address that is invalid, or needs no change, stays as it was typed.
@@ -32,6 +33,9 @@ struct ConnectionForm
     QString tlsText() const;
     QString routeText() const;
 };
+
+/// Resolves the relative paths, except those in `saved`, which may be meant for another folder.
+ConnectionString withAbsolutePaths(ConnectionString connection, const QString &saved = {});
 
 /// The name of a saved connection that the user has not named: its first host, without the port.
 QString defaultProfileName(const ConnectionString &connection);
