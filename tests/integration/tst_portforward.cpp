@@ -111,6 +111,9 @@ private Q_SLOTS:
         QVERIFY2(error.contains("not ready within 1 s"), error);
         error = errorWith(QByteArray::number(freePort()), connection());
         QVERIFY2(error.contains("refuses connections for port 2379"), error);
+        error = errorWith(QByteArray::number(freePort()),
+                          u"etcd:2379?kubecontext=c&kubenamespace=infra&kubetarget=svc/etcd"_s);
+        QVERIFY2(error.contains("kubectl: the pod refuses connections for port 2379"), error);
         error = errorWith(QByteArray::number(m_etcd.endpoints().constFirst().port()),
                           connection(u"other.invalid"_s));
         QVERIFY2(error.contains("TLS connection"), error);

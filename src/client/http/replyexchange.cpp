@@ -280,7 +280,20 @@ void ReplyExchange::ended()
         if (m_isSearching)
             return;
     }
-    finish(failure);
+    const std::optional<Dialer::LocalPort> forward = m_route.forwardTo(m_endpoint);
+    if (!forward || m_status > 0)
+        return finish(failure);
+    // kubectl accepts a connection before it has reached the pod, so only kubectl knows the cause.
+    *forward | then(this, [=, this](const Result<quint16> &port) {
+        if (m_isFinished)
+            return;
+        if (port && error != QNetworkReply::ConnectionRefusedError)
+            return finish(failure);
+        const QString lost =
+            QCoreApplication::translate("Transport", "the connection to the pod was lost");
+        finish(Error{.code = Error::Code::Unreachable,
+                     .detail = port ? QString("kubectl: "_L1 + lost) : port.error().detail});
+    });
 }
 
 std::optional<Error> ReplyExchange::replyFailure() const
