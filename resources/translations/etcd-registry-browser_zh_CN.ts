@@ -774,6 +774,14 @@
         <source>Add --layout all to include other frameworks.</source>
         <translation>添加 --layout all 可包含其他框架。</translation>
     </message>
+    <message>
+        <source>Nothing was registered. %1 Move the record to a key below its name, or pass --take-over.</source>
+        <translation>未注册任何实例。%1 请将该记录移到其名称之下的键，或传入 --take-over。</translation>
+    </message>
+    <message>
+        <source>These keys are deleted, but their leases are alive, as after a drain on another machine. Undrain them there, or restart their processes.</source>
+        <translation>这些键已删除，但其租约仍然有效，可能已在另一台机器上摘流。请在那台机器上恢复流量，或重启其进程。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Cli::CopyAsCommand</name>
@@ -1118,10 +1126,6 @@
         <translation>没有实例匹配 --where。</translation>
     </message>
     <message>
-        <source>The host of some drained instances of %1 is not stored on this machine. Undrain them where they were drained.</source>
-        <translation>本机未保存 %1 的部分已摘流实例所在的主机。请在当初摘流的地方恢复流量。</translation>
-    </message>
-    <message>
         <source>Nothing was written, because the service has changed meanwhile. Check the list and confirm again.</source>
         <translation>未写入，因为服务在此期间发生了变化。请检查列表后再次确认。</translation>
     </message>
@@ -1144,6 +1148,26 @@
     <message>
         <source>Instances that could not be read may match too, and were not changed. Fix the cause, or select one registry with --layout.</source>
         <translation>无法读取的实例也可能匹配，它们未被更改。请排除原因，或用 --layout 选择一个注册中心。</translation>
+    </message>
+    <message>
+        <source>The result could not be checked. %1</source>
+        <translation>无法核对结果。%1</translation>
+    </message>
+    <message>
+        <source>Another client has drained it again.</source>
+        <translation>另一个客户端再次将其摘流。</translation>
+    </message>
+    <message>
+        <source>Its owner has registered it again.</source>
+        <translation>其所有者已重新注册它。</translation>
+    </message>
+    <message>
+        <source>It was registered while this command ran.</source>
+        <translation>它是在此命令运行期间注册的。</translation>
+    </message>
+    <message>
+        <source>Not all instances are deregistered. Stop their processes, or fix the cause and run the command again.</source>
+        <translation>并非所有实例都已注销。请停止其进程，或排除原因后重新运行此命令。</translation>
     </message>
 </context>
 <context>
@@ -1416,6 +1440,10 @@
         <source>Its former owner may not have the key back. Run this command again before the key expires, and stop it.</source>
         <translation>该键可能尚未归还给其原注册方。请在该键过期前再次运行本命令，然后停止它。</translation>
     </message>
+    <message>
+        <source>%1 is drained. %2</source>
+        <translation>%1 已摘流。%2</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Cli::RunCommand</name>
@@ -1594,6 +1622,14 @@
     <message>
         <source>v2 and v3 are counted separately, because no client sees both.</source>
         <translation>v2 和 v3 分别计数，因为没有客户端能同时看到两者。</translation>
+    </message>
+    <message>
+        <source>A drain has deleted a permanent key of %1, so nothing shows when its process stops. Check the process itself.</source>
+        <translation>摘流删除了 %1 的一个永久键，因此无法得知其进程何时停止。请直接检查该进程。</translation>
+    </message>
+    <message>
+        <source>A key that was drained on another machine is not noticed if etcd&apos;s past no longer has it.</source>
+        <translation>如果 etcd 的历史版本中已没有在另一台机器上摘流的键，则无法发现它。</translation>
     </message>
 </context>
 <context>
@@ -2087,10 +2123,6 @@
         <translation>没有终端，无法请求确认。添加 --yes 以执行更改，或添加 --dry-run 以预览。</translation>
     </message>
     <message>
-        <source>Select the instances to deregister with a service NAME or --url.</source>
-        <translation>请用服务名 NAME 或 --url 选择要注销的实例。</translation>
-    </message>
-    <message>
         <source>Can&apos;t ask for confirmation without a terminal. Add --yes to deregister the instances.</source>
         <translation>没有终端，无法请求确认。添加 --yes 以注销这些实例。</translation>
     </message>
@@ -2338,6 +2370,14 @@
         <source>%1 is only at %2, which may be another environment. With --yes, write the path that you mean.</source>
         <translation>%1 仅存在于 %2，那可能是另一个环境。使用 --yes 时，请写出你所指的路径。</translation>
     </message>
+    <message>
+        <source>Select the instances to deregister with a service NAME, --url or --where.</source>
+        <translation>请用服务名 NAME、--url 或 --where 选择要注销的实例。</translation>
+    </message>
+    <message>
+        <source>Nothing was changed. %1</source>
+        <translation>未做任何更改。%1</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::CommandTable</name>
@@ -2382,10 +2422,6 @@ Runs until SIGINT or SIGTERM, then deregisters the instances and prints a summar
     <message>
         <source>put drained instances back into traffic</source>
         <translation>为已摘流的实例恢复流量</translation>
-    </message>
-    <message>
-        <source>Restores what drain changed. Output and exit statuses are those of edit.</source>
-        <translation>还原 drain 所做的更改。输出和退出状态与 edit 相同。</translation>
     </message>
     <message>
         <source>check whether a service&apos;s instances are reachable</source>
@@ -2896,10 +2932,6 @@ With PREFIX, you can correct the guess. A SOURCE is the number of a key segment,
         <translation>使用 --where 时，为所有匹配且支持摘流的实例摘流。若给出确切的主机（例如 host=10.4.2.7），可省略 NAME。没有匹配项时退出状态为 1；有实例仍在接收流量或有注册中心无法读取时为 3。</translation>
     </message>
     <message>
-        <source>--where selects as in drain. The exit status is then 3 if an instance stays drained.</source>
-        <translation>--where 的选择方式与 drain 相同。此时若有实例仍处于摘流状态，退出状态为 3。</translation>
-    </message>
-    <message>
         <source>Without COMMAND, registers the instance immediately and keeps it alive. On SIGINT or SIGTERM, deregisters it and exits. Gives up if the cluster confirms nothing for three seconds. While its key is a permanent entry, it waits.
 With COMMAND, runs it with PORT, HOST and SERVICE_NAME in its environment. The instance is registered when COMMAND accepts connections on the port, and deregistered when COMMAND exits. The exit status is that of COMMAND. Registration problems are reported on stderr.
 On SIGTERM, the instance is deregistered first. COMMAND receives SIGTERM after --wait, so that clients have time to stop using it, and SIGKILL after a further --slack. SIGINT skips --wait, and another signal cuts any wait short.
@@ -2930,14 +2962,6 @@ SCRIPT 是 -- node SCRIPT 的简写。它可以是文件（可省略扩展名）
 JSON fields: those of watch, and revision. etcd stores no times, so time is null for an event that was not observed; earliest and latest then give its bounds, if known. Inside a gap, the revision of a departure is null too. An event that only the shared history has adds shared, and stripped if its document has only the allowed fields.</source>
         <translation>先在不长时间延迟 etcd 写入的限度内，把自上次记录以来的事件补入历史记录，然后按从旧到新的顺序，为所有检测到的注册中心的每个事件输出一行。故障、部署和缺口在 stderr 上报告。没有事件时退出状态为 1。
 JSON 字段：watch 的各字段，以及 revision。etcd 不存储时间，因此未被观察到的事件的 time 为 null；若已知其范围，则由 earliest 和 latest 给出。在缺口之内，实例消失事件的 revision 也为 null。仅共享历史中才有的事件会增加 shared 字段；如果其文档只包含允许的字段，还会增加 stripped 字段。</translation>
-    </message>
-    <message>
-        <source>Finds the service in any detected registry, even if neither exists yet, and continues through a failover. Late instances do not count, and v2 and v3 are counted separately. Without --for, there is no time limit; --for 0 checks once.
-The exit status is 0 once the condition holds. At the time limit it is 1, or 3 if the cluster can&apos;t be read. It is 2 if NAME fits several services, or if --gone has seen only namesakes or may have misread NAME or the filter.
-JSON fields, at every exit status: name, met, matching, others and message.</source>
-        <translation>在所有检测到的注册中心中查找服务（即使二者尚不存在），故障转移期间也会继续等待。心跳延迟的实例不计入，v2 和 v3 分别计数。不带 --for 时没有时间限制；--for 0 只检查一次。
-条件满足时退出状态为 0。到达时限时为 1，无法读取集群时为 3。NAME 对应多个服务，或 --gone 只见到同名服务、可能误解了 NAME 或筛选条件时为 2。
-JSON 字段（任何退出状态下都会输出）：name、met、matching、others 和 message。</translation>
     </message>
     <message>
         <source>Looks in the native registry, and then in the others.
@@ -2992,6 +3016,26 @@ JSON fields: layout, namespace, name, state, instances, late (including expiring
 此命令从已保存的历史和 etcd 的历史修订版本中查找此前丢失的实例，不加 --record 时不保存任何内容。它们的共同点（例如主机）输出到 stderr。
 所有服务都健康时退出状态为 0。有服务不健康、未找到服务、etcd 有告警或注册中心搜索不完整时为 1，无法读取集群时为 3。
 JSON 字段：layout、namespace、name、state、instances、late（含 expiring）、unchecked、broken、drained、versions（各版本的数量）、root、expected、reasons（数组）和 confirmed（没有证据表明变化是故障时为 false）。</translation>
+    </message>
+    <message>
+        <source>--where selects as in drain, and the output is that of edit. The exit status is then 3 if an instance stays registered or reappears.</source>
+        <translation>--where 的选择方式与 drain 相同，输出与 edit 相同。此时若有实例仍处于注册状态或重新出现，退出状态为 3。</translation>
+    </message>
+    <message>
+        <source>Restores what drain changed, from this machine&apos;s record or else from etcd&apos;s earlier revisions. It also deletes a weight that has outlived its server. Output and exit statuses are those of edit.</source>
+        <translation>根据本机的记录或 etcd 的较早修订版本，恢复 drain 所做的更改。它还会删除服务器移除后遗留的权重。输出和退出状态与 edit 相同。</translation>
+    </message>
+    <message>
+        <source>--where selects as in drain. The exit status is then 3 if an instance stays drained, or may.</source>
+        <translation>--where 的选择方式与 drain 相同。此时若有实例仍处于或可能仍处于摘流状态，退出状态为 3。</translation>
+    </message>
+    <message>
+        <source>Finds the service in any detected registry, even if neither exists yet, and continues through a failover. Late instances do not count, and v2 and v3 are counted separately. Drained ones count only for --gone, or if --where has a term such as state:/alive|drained/. Without --for, there is no time limit; --for 0 checks once.
+The exit status is 0 once the condition holds. At the time limit it is 1, or 3 if the cluster can&apos;t be read. It is 2 if NAME fits several services, or if --gone has seen only namesakes or may have misread NAME or the filter.
+JSON fields, at every exit status: name, met, matching, others and message.</source>
+        <translation>在所有检测到的注册中心中查找服务（即使二者尚不存在），故障转移期间也会继续等待。心跳延迟的实例不计入，v2 和 v3 分别计数。已摘流的实例只在使用 --gone，或 --where 含有 state:/alive|drained/ 之类的条件时才计入。不带 --for 时没有时间限制；--for 0 只检查一次。
+条件满足时退出状态为 0。到达时限时为 1，无法读取集群时为 3。NAME 对应多个服务，或 --gone 只见到同名服务、可能误解了 NAME 或筛选条件时为 2。
+JSON 字段（任何退出状态下都会输出）：name、met、matching、others 和 message。</translation>
     </message>
 </context>
 <context>
@@ -5009,6 +5053,10 @@ JSON 字段：layout、namespace、name、state、instances、late（含 expirin
         <source>(changes)</source>
         <translation>（有变化）</translation>
     </message>
+    <message>
+        <source>Kubernetes&apos;s values are hidden, because they may contain secrets.</source>
+        <translation>Kubernetes 的值可能包含敏感信息，因此已隐藏。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::DocumentView</name>
@@ -5264,6 +5312,10 @@ JSON 字段：layout、namespace、name、state、instances、late（含 expirin
         <comment>6 of the 22 instances on a host</comment>
         <translation>%2中的 %1 个</translation>
     </message>
+    <message>
+        <source>Deregistered %1.</source>
+        <translation>已注销 %1。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::EditCommands</name>
@@ -5362,10 +5414,6 @@ JSON 字段：layout、namespace、name、state、instances、late（含 expirin
         <translation>它未被摘流。</translation>
     </message>
     <message>
-        <source>Its previous value is not stored for this cluster address. Undrain it where it was drained, or edit the document.</source>
-        <translation>此集群地址下没有保存它的原值。请在当初摘流的地方恢复流量，或编辑文档。</translation>
-    </message>
-    <message>
         <source>The previous value is no longer stored.</source>
         <translation>原值已不再保存。</translation>
     </message>
@@ -5422,10 +5470,6 @@ JSON 字段：layout、namespace、name、state、instances、late（含 expirin
         <translation>摘流会写入一个独立的永久键。如果移除该服务器，请同时对其恢复流量，否则该位置上的下一个服务器一开始就处于摘流状态。</translation>
     </message>
     <message>
-        <source>delete the key that the drain left behind</source>
-        <translation>删除摘流遗留的键</translation>
-    </message>
-    <message>
         <source>This leaves %1 without a positive total weight.</source>
         <translation>这会使 %1 的总权重不再为正数。</translation>
     </message>
@@ -5464,6 +5508,34 @@ JSON 字段：layout、namespace、name、state、instances、late（含 expirin
     <message>
         <source>This takes %1 below its minimum of %2.</source>
         <translation>这会使 %1 低于其最少实例数 %2。</translation>
+    </message>
+    <message>
+        <source>Drained instances of %1 may match too, but neither this machine nor etcd still has their addresses. Run the command where they were drained.</source>
+        <translation>%1 的已摘流实例也可能匹配，但本机和 etcd 都已没有它们的地址。请在执行摘流的机器上运行此命令。</translation>
+    </message>
+    <message>
+        <source>Only its weight is left. Undrain it to delete that.</source>
+        <translation>只剩下它的权重。恢复流量即可删除该权重。</translation>
+    </message>
+    <message>
+        <source>A drain has already deleted its key.</source>
+        <translation>摘流已经删除了它的键。</translation>
+    </message>
+    <message>
+        <source>Its previous value is not stored for this cluster address, and etcd does not have it. Undrain it where it was drained, or edit the document.</source>
+        <translation>此集群地址下未保存其原值，etcd 中也没有。请在执行摘流的机器上恢复流量，或编辑文档。</translation>
+    </message>
+    <message>
+        <source>The key is permanent, so nothing shows whether its server still runs. Do not undrain a server that is retired.</source>
+        <translation>该键是永久键，因此无法得知其服务器是否仍在运行。请勿对已退役的服务器恢复流量。</translation>
+    </message>
+    <message>
+        <source>The weight is a permanent key of its own. If you remove the server, undrain it afterwards, or its share of the requests fails.</source>
+        <translation>权重是一个独立的永久键。移除服务器后请对其恢复流量，否则分给它的请求会失败。</translation>
+    </message>
+    <message>
+        <source>delete the weight that is left behind</source>
+        <translation>删除遗留的权重</translation>
     </message>
 </context>
 <context>
@@ -6192,6 +6264,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>%1 is smaller (%2).</source>
         <translation>%1 的实例减少了（%2）。</translation>
     </message>
+    <message>
+        <source>An invalid record makes its DNS queries fail.</source>
+        <translation>一条无效记录导致其 DNS 查询失败。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::HealthFindings</name>
@@ -6282,6 +6358,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Start replacements. If the loss was intended, use &quot;Accept as normal&quot;.</source>
         <translation>请启动替代实例。如果这是预期的，请使用“视为正常”。</translation>
+    </message>
+    <message>
+        <source>Correct or delete the broken record at or below its name.</source>
+        <translation>请更正或删除该名称或其下级名称中损坏的记录。</translation>
     </message>
 </context>
 <context>
@@ -7206,6 +7286,26 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>%1 does not match %2, but may be meant to. Separate terms with spaces, and write an exact value as field:&quot;value&quot;.</source>
         <translation>%1 与 %2 不匹配，但本意可能是要匹配。请用空格分隔各条件，并将精确值写成 field:&quot;value&quot;。</translation>
     </message>
+    <message>
+        <source>%1 must name one host, not a list, a network or a URL. To exclude two, write host!=A host!=B. For alternatives, write host:/^(A|B):/.</source>
+        <translation>%1 必须指定一台主机，不能是列表、网段或 URL。要排除两台主机，请写 host!=A host!=B。要匹配多台之一，请写 host:/^(A|B):/。</translation>
+    </message>
+    <message>
+        <source>%1 resembles the field %2. Correct it, or remove the term %3.</source>
+        <translation>%1 与字段 %2 相似。请更正，或删除条件 %3。</translation>
+    </message>
+    <message>
+        <source>%1 can&apos;t exclude anything. Use one of these values: %2.</source>
+        <translation>%1 无法排除任何实例。请使用以下值之一：%2。</translation>
+    </message>
+    <message>
+        <source>%1 excludes no instance, but may be meant to. Write one term for each value, and an exact value as field!=&quot;value&quot;.</source>
+        <translation>%1 未排除任何实例，但本意可能是要排除。请为每个值各写一个条件，精确值请写成 field!=&quot;value&quot;。</translation>
+    </message>
+    <message>
+        <source>%1 excludes no instance.</source>
+        <translation>%1 未排除任何实例。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::InstanceList</name>
@@ -7665,6 +7765,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>accepted as permanent. It stays registered until it is deleted.</source>
         <translation>已接受为永久实例。它会一直保持注册，直到被删除。</translation>
+    </message>
+    <message>
+        <source>its address is deleted, but its weight remains, so its share of the requests fails. Undrain it to delete the weight.</source>
+        <translation>其地址已删除，但权重仍在，因此分给它的请求会失败。恢复流量即可删除该权重。</translation>
     </message>
 </context>
 <context>
@@ -8901,6 +9005,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>only keys that this user may read</source>
         <translation>仅限此用户有权读取的键</translation>
     </message>
+    <message>
+        <source>without Kubernetes&apos;s values</source>
+        <translation>不含 Kubernetes 的值</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::KeyTexts</name>
@@ -9277,10 +9385,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>只要有一个值无效，该服务的服务发现就会失败；名称是该服务名前缀的服务也一样。</translation>
     </message>
     <message>
-        <source>The default is 100. Weight 0 stops traffic only while another instance has a higher weight.</source>
-        <translation>默认值为 100。只有在其他实例的权重更高时，权重 0 才会停止流量。</translation>
-    </message>
-    <message>
         <source>The node writes its key again only when its services change or it loses its lease.</source>
         <translation>只有在服务变化或丢失租约时，节点才会重新写入它的键。</translation>
     </message>
@@ -9443,6 +9547,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>The calls do not stop. Clients ignore an empty list and keep calling the last instances.</source>
         <translation>调用不会停止。客户端会忽略空列表，继续调用最后的实例。</translation>
+    </message>
+    <message>
+        <source>The default is 100. Only the default selector uses weights: p2c and random ignore them. There, weight 0 stops traffic while another instance has a higher weight.</source>
+        <translation>默认值为 100。只有默认的选择器使用权重，p2c 和 random 会忽略权重。在默认选择器中，只要另一个实例的权重更高，权重 0 就会停止流量。</translation>
     </message>
 </context>
 <context>
@@ -10393,14 +10501,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>打开 URL(&amp;P)</translation>
     </message>
     <message>
-        <source>&amp;Open and run...</source>
-        <translation>打开并运行(&amp;O)...</translation>
-    </message>
-    <message>
-        <source>Open and run a scenario file</source>
-        <translation>打开并运行场景文件</translation>
-    </message>
-    <message>
         <source>&amp;Edit...</source>
         <translation>编辑(&amp;E)...</translation>
     </message>
@@ -10771,6 +10871,14 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Clear the filter</source>
         <translation>清除筛选</translation>
+    </message>
+    <message>
+        <source>&amp;Open...</source>
+        <translation>打开(&amp;O)...</translation>
+    </message>
+    <message>
+        <source>Open a scenario file</source>
+        <translation>打开场景文件</translation>
     </message>
 </context>
 <context>
@@ -11835,6 +11943,54 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>I&amp;nspect</source>
         <translation>检视(&amp;N)</translation>
     </message>
+    <message>
+        <source>Undo %1 on %2?</source>
+        <translation>要在 %2 上撤销“%1”吗？</translation>
+    </message>
+    <message>
+        <source>&amp;Undo</source>
+        <translation>撤销(&amp;U)</translation>
+    </message>
+    <message>
+        <source>This registers the former address again.</source>
+        <translation>这会重新注册原来的地址。</translation>
+    </message>
+    <message>
+        <source>This deregisters what you registered.</source>
+        <translation>这会注销你注册的实例。</translation>
+    </message>
+    <message>
+        <source>Resume the heartbeat of %1 on %2?</source>
+        <translation>要在 %2 上恢复 %1 的心跳吗？</translation>
+    </message>
+    <message>
+        <source>Pause the heartbeat of %1 on %2?</source>
+        <translation>要在 %2 上暂停 %1 的心跳吗？</translation>
+    </message>
+    <message>
+        <source>Deregister the scenario&apos;s instances from %1?</source>
+        <translation>要从 %1 注销该场景的实例吗？</translation>
+    </message>
+    <message>
+        <source>&amp;Stop</source>
+        <translation>停止(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Deregister your instances from %1?</source>
+        <translation>要从 %1 注销你的实例吗？</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>、</translation>
+    </message>
+    <message>
+        <source>&amp;Leave and disconnect</source>
+        <translation>注销并断开连接(&amp;L)</translation>
+    </message>
+    <message>
+        <source>&amp;Leave and quit</source>
+        <translation>注销并退出(&amp;L)</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Palette</name>
@@ -11897,6 +12053,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Nothing found. Try fewer words, or search in Keys.</source>
         <translation>未找到。请减少关键词，或在“键”中搜索。</translation>
+    </message>
+    <message>
+        <source>Enter runs it. It asks before it writes.</source>
+        <translation>按回车键执行。写入前会先询问。</translation>
     </message>
 </context>
 <context>
@@ -12779,6 +12939,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Another client revoked its lease, or etcd was restored.</source>
         <translation>其租约被其他客户端撤销，或 etcd 已从备份恢复。</translation>
     </message>
+    <message>
+        <source>Another client has deleted its key, which drains it in this framework. Undrain it, or restart it.</source>
+        <translation>另一个客户端删除了它的键，在此框架中这就是摘流。请恢复流量或重启它。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::RegistrationModel</name>
@@ -13198,6 +13362,14 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Delete the key with Leave, and register the instance again. Do not edit its name or URL in place.</source>
         <translation>请用“注销实例”删除该键，然后重新注册实例。不要直接修改其名称或 URL。</translation>
+    </message>
+    <message>
+        <source>The server&apos;s address is deleted, but its weight remains, so its share of the requests fails.</source>
+        <translation>服务器的地址已删除，但权重仍在，因此分给它的请求会失败。</translation>
+    </message>
+    <message>
+        <source>Undrain it, which deletes the weight.</source>
+        <translation>请对其恢复流量，这会删除该权重。</translation>
     </message>
 </context>
 <context>
@@ -14641,6 +14813,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Same name elsewhere: %1</source>
         <translation>别处的同名服务：%1</translation>
+    </message>
+    <message>
+        <source>Down, an invalid record makes queries fail</source>
+        <translation>不可用，一条无效记录导致查询失败</translation>
     </message>
 </context>
 <context>
@@ -17130,6 +17306,10 @@ The text seems to have been copied while its secrets were hidden. etcd would get
     <message>
         <source>the server is not etcd</source>
         <translation>该服务器不是 etcd</translation>
+    </message>
+    <message>
+        <source>the connection to the pod was lost</source>
+        <translation>与 Pod 的连接已断开</translation>
     </message>
 </context>
 </TS>
