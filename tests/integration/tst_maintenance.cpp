@@ -331,6 +331,8 @@ void TestMaintenance::leavesNoTraefikWeight()
     COMPARE_STATUS(second, "doctor --layout traefik --json", 1);
     QVERIFY2(second.output.contains(R"("error")") && second.output.contains(traefikWeight),
              second.printed);
+    COMPARE_STATUS(second, "export", 0);
+    QVERIFY2(!second.output.contains(traefikUrl), second.output);
     COMPARE_STATUS(second, "wait web --gone --where host=127.0.4.1 --for 0", 0);
     COMPARE_STATUS(second, "undrain web --where host=127.0.4.1 --yes", 0);
     QVERIFY(!get(traefikWeight));

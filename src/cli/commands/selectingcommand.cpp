@@ -76,6 +76,8 @@ QList<Instance> SelectingCommand::takeRows(const Rows &rows)
     QList<Instance> instances;
     instances.reserve(rows.size());
     for (const Row &row : rows) {
+        if (row.isDeleted && (!needsDrains() || m_options.scope.isBackup))
+            continue;
         Instance &instance = instances.emplaceBack(*row.instance);
         if (instance.ttl && row.ttlAtLeast.count() > 0) // as listed, not the live view's guess
             instance.ttl = row.ttlAtLeast;

@@ -69,8 +69,9 @@ void SurveyCommand::awaitListing()
     if (status.freshness == Session::Freshness::Connecting && status.error) {
         m_isListed = true;
         surveyFailed(*status.error);
-    } else if (m_session.isComplete() && isHistoryReady && m_session.edits().isSettled()
-               && (status.freshness == Session::Freshness::Live || status.error)) {
+    } else if (m_session.isComplete() && isHistoryReady
+               && ((status.freshness == Session::Freshness::Live && m_session.edits().isSettled())
+                   || status.error)) {
         m_isListed = true;
         if (m_options.name().isEmpty() || resolveAmong(knownServices(), runningServices(m_session)))
             surveyed();

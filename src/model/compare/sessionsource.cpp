@@ -4,7 +4,6 @@
 #include "base/continuation.h"
 #include "base/ready.h"
 #include "base/workers.h"
-#include "layout/entryreader.h"
 #include "layout/layouts.h"
 #include "model/base/timetext.h"
 #include "model/history/history.h"
@@ -90,15 +89,6 @@ QStringList stalenessOf(const Session &session)
     return gaps;
 }
 
-/// A session keeps showing an instance whose key it has deleted in order to drain it.
-bool isDrainedByDeletion(const PackedInstance &instance)
-{
-    if (!instance.isDrained)
-        return false;
-    const LayoutDescription *about = descriptionOf(instance.registry);
-    return !about || EntryReader(*about, instance).reasons(about->drained).isEmpty();
-}
-
 using SideRead = Result<CompareSide>;
 
 /// A source that calls `read` with the session and the workers once the session is listed.
@@ -138,7 +128,7 @@ CompareSource liveSource(Session &session, const QString &title)
         return workers.run([side, rows = listed.rows()]() mutable {
             side.instances.reserve(rows.size());
             for (const Row &row : std::as_const(rows)) {
-                if (!isDrainedByDeletion(*row.instance))
+                if (!row.isDeleted)
                     side.instances.append(row.instance);
             }
             return SideRead(std::move(side));

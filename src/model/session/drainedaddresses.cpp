@@ -25,6 +25,7 @@ namespace {
 constexpr int maxConcurrentReads = 16;
 constexpr int maxRevisionsRead = 32; ///< of one key; each edit of a drained instance adds one
 constexpr auto searchRetryDelay = 5s;
+constexpr auto searchInterval = 250ms; ///< each result makes a session assess all services again
 
 /// For each instance, the last version before its current one that had an address.
 QHash<InstanceId, Instance> sharedVersionsOf(const QList<Instance> &drained, QList<Entry> segments,
@@ -93,7 +94,7 @@ void DrainedAddresses::schedule()
     if (std::exchange(m_isScheduled, true))
         return;
     ++m_running;
-    QTimer::singleShot(0, this, [this] {
+    QTimer::singleShot(int(m_pause.remainingTime()), this, [this] {
         m_isScheduled = false;
         --m_running;
         advance();
@@ -123,6 +124,7 @@ void DrainedAddresses::advance()
         return;
     if (m_unresolved.isEmpty() || m_client.connection().hasLocalHistory) {
         m_unresolved.clear();
+        m_pause.setRemainingTime(searchInterval);
         Q_EMIT finished();
     } else {
         readShared();

@@ -6,6 +6,8 @@
 #include "model/edit/editplan.h"
 #include "model/rows/rowoverlay.h"
 
+#include <QDeadlineTimer>
+
 namespace EtcdRegistry {
 
 class InstanceFilter;
@@ -57,6 +59,7 @@ private:
     QList<Instance> m_unresolved; ///< etcd's past does not have them
     int m_running = 0;            ///< reads, and a scheduled advance()
     bool m_isScheduled = false;
+    QDeadlineTimer m_pause;
     Workers m_worker{1};
 };
 
