@@ -137,7 +137,8 @@ void TestPastedConnection::accepts_data()
           R"(kubectl exec etcd-0 -- sh -c "ETCDCTL_USER=u:p etcdctl --endpoints a:1 get x")",
           "alias e='etcdctl --endpoints a:1 --user u:p'", "`etcdctl --endpoints a:1 --user u:p`",
           "value=$(etcdctl get x --endpoints a:1 --user u:p)",
-          "etcdctl get x --user u:p --endpoints a:1; echo done",
+          "etcdctl get key: --user u:p --endpoints a:1; echo done",
+          "NOTE='see #1' etcdctl get x --endpoints a:1 --user u:p|cat",
           R"(etcdctl \ --endpoints a:1 \   --user u:p)", "etcdctl –endpoints a:1 –user u:p"});
     rows("a:1?readonly", {"ETCD_READONLY=true etcdctl --endpoints a:1"});
     rows("a:1,b:2", {"etcdctl --endpoints a:1 --endpoints=b:2", "--endpoints=a:1,\\\nb:2",
@@ -297,7 +298,7 @@ public:
             else
                 arguments.insert(m_random.bounded(arguments.size() + 1), flag(name, value));
         }
-        arguments.insert(m_random.bounded(arguments.size() + 1), "get k"_L1 + quoted(text()));
+        arguments.insert(m_random.bounded(arguments.size() + 1), "get /"_L1 + quoted(text()));
         const bool exports = m_random.bounded(2) == 0;
         QString line;
         for (const QString &variable : std::as_const(variables)) {

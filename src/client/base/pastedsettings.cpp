@@ -84,8 +84,7 @@ public:
             uR"((?=(export |")?\bETCDCTL_\w+\h*=| ["'`].*etcdctl|etcdctl(\.exe)?\s))"_s);
         static const Pattern section(uR"((?m)^\h*\[([A-Za-z][\w.-]*)\]\h*(?=\n))"_s);
         static const Pattern goConfig(uR"(^[\w\h,.:=(&]*\.Config\{)"_s);
-        static const Pattern shell(
-            uR"((?<!\S)#.*(*SKIP)(*F)|export |(?<!user )etcdctl[.ex"']* )"_s);
+        static const Pattern shell(uR"((^|\s)#.*(*SKIP)(*F)|export |(?<!user )etcdctl[.ex"']* )"_s);
         m_rest = QString(text).replace("\r\n"_L1, "\n"_L1);
         if (!m_rest.contains(uncommented)) // then # is the prompt of root
             m_rest.remove(hash);
@@ -118,7 +117,7 @@ public:
                     return !each.name.startsWith("ETCDCTL_"_L1) && !resemblesReadOnly(each.name);
                 });
                 m_settings.append({.role = Role::Unknown, .syntax = Syntax::Flag});
-                m_isShell = m_escape != noShell;
+                m_isScript = m_isShell = m_escape != noShell;
                 m_place = m_isShell ? Place::InCommand : Place::BeforeCommand;
             } else if (!readSetting()) {
                 readListItem();

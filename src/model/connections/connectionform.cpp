@@ -133,16 +133,15 @@ QString ConnectionForm::routeText() const
 ConnectionString withAbsolutePaths(ConnectionString connection, const QString &saved)
 {
     using C = ConnectionString;
-    const Result<C> former = C::parse(saved);
+    const Result<C> old = C::parse(saved);
     const auto absolute = [](const QString &path, bool isSaved) {
         const bool stays = isSaved || path.isEmpty() || !QFileInfo(expandedPath(path)).isRelative();
         return stays ? path : QFileInfo(path).absoluteFilePath();
     };
     for (const auto file : {&C::caFile, &C::certFile, &C::keyFile})
-        connection.*file =
-            absolute(connection.*file, former && connection.*file == (*former).*file);
+        connection.*file = absolute(connection.*file, old && connection.*file == (*old).*file);
     for (QUrl &each : connection.endpoints) // only a Unix socket has a path
-        each.setPath(absolute(each.path(), former && former->endpoints.contains(each)));
+        each.setPath(absolute(each.path(), old && old->endpoints.contains(each)));
     return connection;
 }
 
