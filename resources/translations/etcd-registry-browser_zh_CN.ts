@@ -779,8 +779,12 @@
         <translation>未注册任何实例。%1 请将该记录移到其名称之下的键，或传入 --take-over。</translation>
     </message>
     <message>
-        <source>These keys are deleted, but their leases are alive, as after a drain on another machine. Undrain them there, or restart their processes.</source>
-        <translation>这些键已删除，但其租约仍然有效，可能已在另一台机器上摘流。请在那台机器上恢复流量，或重启其进程。</translation>
+        <source>A key that was drained on another machine is not noticed if etcd&apos;s past no longer has it.</source>
+        <translation>如果 etcd 的历史版本中已没有在另一台机器上摘流的键，则无法发现它。</translation>
+    </message>
+    <message>
+        <source>These keys are deleted while their leases are alive. If a drain on another machine did that, undrain them there. Otherwise restart or stop their processes.</source>
+        <translation>这些键已删除，但其租约仍然有效。如果是另一台机器上的摘流所致，请在那台机器上恢复流量；否则请重启或停止其进程。</translation>
     </message>
 </context>
 <context>
@@ -1138,10 +1142,6 @@
         <translation>请排除原因后重新运行命令，或停止该进程。</translation>
     </message>
     <message>
-        <source>Running clients keep calling the last instances of %1. Start another instance elsewhere first.</source>
-        <translation>正在运行的客户端会继续调用 %1 的最后几个实例。请先在别处启动另一个实例。</translation>
-    </message>
-    <message>
         <source>Not all instances are back in traffic. Fix the cause and run the command again.</source>
         <translation>并非所有实例都已恢复流量。请排除原因后重新运行命令。</translation>
     </message>
@@ -1168,6 +1168,10 @@
     <message>
         <source>Not all instances are deregistered. Stop their processes, or fix the cause and run the command again.</source>
         <translation>并非所有实例都已注销。请停止其进程，或排除原因后重新运行此命令。</translation>
+    </message>
+    <message>
+        <source>Running clients keep calling the last instances of %1. Start another instance elsewhere, or undrain them.</source>
+        <translation>运行中的客户端仍会调用 %1 的最后几个实例。请在别处启动另一个实例，或为它们恢复流量。</translation>
     </message>
 </context>
 <context>
@@ -1626,10 +1630,6 @@
     <message>
         <source>A drain has deleted a permanent key of %1, so nothing shows when its process stops. Check the process itself.</source>
         <translation>摘流删除了 %1 的一个永久键，因此无法得知其进程何时停止。请直接检查该进程。</translation>
-    </message>
-    <message>
-        <source>A key that was drained on another machine is not noticed if etcd&apos;s past no longer has it.</source>
-        <translation>如果 etcd 的历史版本中已没有在另一台机器上摘流的键，则无法发现它。</translation>
     </message>
 </context>
 <context>
@@ -5537,6 +5537,10 @@ JSON 字段（任何退出状态下都会输出）：name、met、matching、oth
         <source>delete the weight that is left behind</source>
         <translation>删除遗留的权重</translation>
     </message>
+    <message>
+        <source>Its weight from before the drain is not known on this machine, so it gets the default.</source>
+        <translation>本机不知道它在摘流前的权重，因此将使用默认值。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::EditRules</name>
@@ -7287,10 +7291,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>%1 与 %2 不匹配，但本意可能是要匹配。请用空格分隔各条件，并将精确值写成 field:&quot;value&quot;。</translation>
     </message>
     <message>
-        <source>%1 must name one host, not a list, a network or a URL. To exclude two, write host!=A host!=B. For alternatives, write host:/^(A|B):/.</source>
-        <translation>%1 必须指定一台主机，不能是列表、网段或 URL。要排除两台主机，请写 host!=A host!=B。要匹配多台之一，请写 host:/^(A|B):/。</translation>
-    </message>
-    <message>
         <source>%1 resembles the field %2. Correct it, or remove the term %3.</source>
         <translation>%1 与字段 %2 相似。请更正，或删除条件 %3。</translation>
     </message>
@@ -7305,6 +7305,14 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>%1 excludes no instance.</source>
         <translation>%1 未排除任何实例。</translation>
+    </message>
+    <message>
+        <source>%1 must name one host, not a list, a network, a login or a URL. To exclude two, write host!=A host!=B. For alternatives, write host:/^(A|B):/.</source>
+        <translation>%1 必须指定一台主机，而不是列表、网段、登录名或 URL。要排除两台主机，请写 host!=A host!=B。要匹配其中之一，请写 host:/^(A|B):/。</translation>
+    </message>
+    <message>
+        <source>%1 excludes no instance, but resembles the service %2. Correct it, or remove the term.</source>
+        <translation>%1 未排除任何实例，但与服务 %2 相似。请更正或删除该条件。</translation>
     </message>
 </context>
 <context>

@@ -141,7 +141,7 @@ Findings brokenDocuments(const PackedInstances &registry)
                    {.check = Check::Document, .severity = severity, .what = what, .advice = advice},
                    [=](const PackedInstance &instance) {
                        return instance.problem == problem && !isGarbled(instance)
-                              && !isUnknown(instance) && !isLeftover(instance);
+                              && !isUnknown(instance) && !isFailingLeftover(instance);
                    })
                + onePerPlace(registry,
                              {.check = Check::Document,
@@ -177,7 +177,7 @@ Findings brokenDocuments(const PackedInstances &registry)
          .what = RegistryChecksText::tr("The server's address is deleted, but its weight remains, "
                                         "so its share of the requests fails."),
          .advice = RegistryChecksText::tr("Undrain it, which deletes the weight.")},
-        isLeftover<PackedInstance>);
+        isFailingLeftover<PackedInstance>);
     for (Finding &each : leftovers)
         each.where =
             directoryOf(each.where) + descriptionOf(registry.first()->registry)->weight.path;

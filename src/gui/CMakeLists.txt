@@ -18,6 +18,7 @@ etcd_registry_library(gui
         style/keyboardcues.cpp style/keyboardcues.h
         style/measures.cpp style/measures.h
         style/painting.cpp style/painting.h
+        style/repeatedinput.cpp style/repeatedinput.h
         style/restyle.cpp style/restyle.h
         style/style.cpp style/style.h
         style/stylesheet.cpp style/stylesheet.h
@@ -50,7 +51,6 @@ etcd_registry_library(gui
         widgets/signlabel.cpp widgets/signlabel.h
         widgets/tableview.cpp widgets/tableview.h
         widgets/viewswitch.cpp widgets/viewswitch.h
-        widgets/repeatedinput.cpp widgets/repeatedinput.h
         widgets/writeguards.cpp widgets/writeguards.h
         document/comparisonview.cpp document/comparisonview.h
         document/detailspanel.cpp document/detailspanel.h

@@ -346,6 +346,7 @@ void TestCliEdit::reportsADamagedFile()
         QCOMPARE(statusOf("weight intact 3"_L1 + QLatin1StringView(option)), 0);
         QVERIFY2(m_error.count("can't be undone") == 1, m_error);
     }
+    QVERIFY(RawKeys::compact(m_etcd)); // so that only the file has its address
     QCOMPARE(statusOf(u"probe damaged"_s), 1);
     QVERIFY2(m_error.contains(path.toUtf8()) && m_output.contains("Not checked"), m_error);
     QCOMPARE(saveFile(path, content), QString());

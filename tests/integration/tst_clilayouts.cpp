@@ -112,7 +112,7 @@ void TestCliLayouts::dnsNames()
     QCOMPARE(output(u"skydns list shop.test"_s), "db.shop.test\ndb2.shop.test\n");
     QCOMPARE(output(u"skydns list DB.shop.test."_s), "db.shop.test\n");
     QCOMPARE(Cli(arguments(u"skydns leave shop.test --yes"_s)).run().status(), 1);
-    Held join(arguments(u"skydns join Db.shop.test. -h 10.0.0.9"_s));
+    Held join(arguments(u"skydns join Db.shop.test. -h 10.0.0.9 --take-over"_s));
     QCOMPARE(join.cli.output, "db.shop.test 10.0.0.9\n");
     QTRY_VERIFY(join.cli.errorSoFar().contains("hides the record /skydns/test/shop/db:"));
     QVERIFY(output(u"skydns lookup db.shop.test --count 30"_s)

@@ -5,6 +5,7 @@
 #include "docpage.h"
 #include "layout/layouts.h"
 #include "layout/nativelayout.h"
+#include "model/rows/fieldtext.h"
 #include "model/rows/instancefilter.h"
 #include "model/session/settings.h"
 #include "testmain.h"
@@ -197,9 +198,7 @@ void TestDocs::expectationFields()
 
 void TestDocs::filterFields()
 {
-    QCOMPARE(mismatch(DocPage(u"docs/reference/filters.md"_s).names(u"Fields"_s),
-                      capturesOf(sourceText(u"src/model/rows/instancefilter.cpp"_s),
-                                 u"(?:\\bis|field\\.compare)\\(u?\"(\\w+)\""_s)),
+    QCOMPARE(mismatch(DocPage(u"docs/reference/filters.md"_s).names(u"Fields"_s), builtInFields()),
              QString());
     QStringList states;
     for (const InstanceState state : statesBySeverity)
@@ -343,10 +342,13 @@ void TestDocs::exemptionsAreUsed()
 {
     // Any other language, such as "bash", would hide its commands from commandsRun().
     const QStringList languages = u"sh text json jsonc cmake cpp c++ yaml"_s.split(u' ');
+    const QString scriptPage = u"docs/guides/editing.md"_s; // tst_maintenance runs its script
     QStringList used;
     for (const auto pages = DocPage::all(); const DocPage &page : pages) {
         for (auto block = page.code.cbegin(); block != page.code.cend(); ++block)
-            QVERIFY2(languages.contains(block.key()), qPrintable(page.path + u' ' + block.key()));
+            QVERIFY2(languages.contains(block.key())
+                         || (block.key() == "shell"_L1 && page.path == scriptPage),
+                     qPrintable(page.path + u' ' + block.key()));
         for (const auto commands = DocCommands::shownIn(page); const QString &command : commands)
             used += exemptionOf(command);
     }

@@ -129,7 +129,7 @@ void TestMaintenance::guideScript()
         QFile file(operators.home.filePath(u"log"_s));
         return file.open(QFile::ReadOnly) ? file.readAll() : QByteArray();
     };
-    QVERIFY(install("maintain", DocPage(u"docs/guides/editing.md"_s).code.value(u"bash"_s)));
+    QVERIFY(install("maintain", DocPage(u"docs/guides/editing.md"_s).code.value(u"shell"_s)));
     QVERIFY(install("ssh", u"#!/bin/sh\necho \"ssh $*\" >>log\n"_s));
     QVERIFY(install("sleep", u"#!/bin/sh\n"_s));
     QVERIFY(install(
@@ -193,6 +193,8 @@ void TestMaintenance::undrainsFromElsewhere()
         QVERIFY2(second.run(QLatin1StringView(line)) == 0, line + second.printed);
     COMPARE_STATUS(second, "wait cart --gone --where host=127.0.4.1 --for 0", 1);
     COMPARE_STATUS(second, "wait cart --gone --where host=127.0.4.3 --for 0", 0);
+    COMPARE_STATUS(second, "wait crat --gone --where host=127.0.4.1 --for 0", 2);
+    COMPARE_STATUS(second, "wait cart --gone --where host=root@127.0.4.1 --for 0", 2);
 
     COMPARE_STATUS(second, "undrain --where host=127.0.4.1 --yes", 3);
     QVERIFY2(second.printed.contains("drain on another machine"), second.printed);
@@ -293,6 +295,7 @@ void TestMaintenance::leavesAHost()
     TeamMachine first = machine();
     COMPARE_STATUS(first, "leave --where host:127.0.4 --yes", 2);
     COMPARE_STATUS(first, "leave --where host=127.0.4.1", 2); // nobody can confirm
+    COMPARE_STATUS(first, "leave --where host=127.0.4.1 --where service!=crat --yes", 2);
     COMPARE_STATUS(first, "leave --where host=127.0.4.3 --yes", 1);
     COMPARE_STATUS(first, "leave --where host=127.0.4.1 --where layout!=traefik --dry-run", 0);
     QVERIFY(isServing(1));
@@ -323,6 +326,9 @@ void TestMaintenance::leavesNoTraefikWeight()
     QVERIFY(restart());
     COMPARE_STATUS(first, "undrain web --yes", 0);
     QCOMPARE(get(traefikWeight), "4"_ba);
+    COMPARE_STATUS(first, "drain web --url 127.0.4.1:6 --yes", 0);
+    COMPARE_STATUS(second, "undrain web --yes", 0);
+    QCOMPARE(get(traefikWeight), "4"_ba);
     COMPARE_STATUS(second, "status web", 0);
 
     QVERIFY(stopHost(1));
@@ -337,6 +343,13 @@ void TestMaintenance::leavesNoTraefikWeight()
     COMPARE_STATUS(second, "undrain web --where host=127.0.4.1 --yes", 0);
     QVERIFY(!get(traefikWeight));
     COMPARE_STATUS(second, "status web", 0);
+
+    QVERIFY(startHost(1));
+    COMPARE_STATUS(first, "drain web --url 127.0.4.1:6 --yes", 0);
+    QVERIFY(stopHost(1));
+    COMPARE_STATUS(second, "status web", 0);
+    COMPARE_STATUS(second, "undrain web --where host=127.0.4.1 --yes", 0);
+    QVERIFY(!get(traefikWeight));
 }
 
 void TestMaintenance::joinAcceptsADrain()

@@ -52,7 +52,7 @@ void TestCommandTable::acceptsAliases()
 {
     QCOMPARE(messageOf(u"register web -p 80"_s), QString());
     QVERIFY(std::get<Invocation>(parsed(u"deregister web --yes"_s)).options.scope.changesInstances);
-    QVERIFY(messageOf(u"deregister --yes"_s).contains(u"NAME or --url"));
+    QVERIFY(messageOf(u"deregister --yes"_s).contains(u"NAME, --url or --where"));
     QVERIFY(messageOf(u"register -- true"_s).contains(u"register needs NAME"));
     QCOMPARE(messageOf(u"help deregister"_s), helpText(findCommand(u"leave"_s)));
     QVERIFY(helpText().contains(u"(alias: register)"));

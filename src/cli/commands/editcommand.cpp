@@ -79,6 +79,8 @@ EditCommand::EditCommand(const Options &options, EditRequest request, bool isPro
     m_request.isPreview = true;
     m_session.storeServicesIn(ServiceFile::defaultFolder(), ServiceFile::Access::ReadOnly);
     m_session.setGuards({.isProduction = isProduction});
+    if (m_request.action == Edit::Action::Undrain)
+        m_session.edits().showAllLeftovers();
     connect(&m_session.edits().editor(), &Editor::moved, this,
             [this](const QString &oldKey, const OwnExit &exit) {
                 noteOwnExits({{oldKey, exit}}, m_session.registry());

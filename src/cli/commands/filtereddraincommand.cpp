@@ -67,18 +67,14 @@ void FilteredDrainCommand::select()
             [&](const Instance &each) { return isSameRow(each, *row.instance); });
     if (!unplaced.isEmpty() && !isDrain()) // a drain has nothing to do for them
         m_doubts += unknownAddressText(unplaced, m_options);
-    if (!isUndrain())
-        return planSelection();
-    const auto isWanted = [this](const Row &row) {
-        return isSelected(*row.instance, m_options) && hasUrl(*row.instance, m_options)
-               && m_options.filter.matches(row)
-               && !m_session.update()->cluster.ownExits.contains(row.instance->key());
-    };
-    m_deletedKeys.find(isWanted) | then(this, [this](const Result<Rows> &deleted) {
-        m_doubts +=
-            deleted ? deletedKeyTexts(*deleted, m_options) : QStringList{deleted.error().message()};
-        planSelection();
-    });
+    if (isUndrain()) {
+        m_deleted = m_deletedKeys.candidates([this](const Row &row) {
+            return isSelected(*row.instance, m_options) && hasUrl(*row.instance, m_options)
+                   && m_options.filter.matches(row);
+        });
+        complainOnce(m_deletedKeys.limitText(servicesOf(instancesOf(m_rows))));
+    }
+    planSelection();
 }
 
 void FilteredDrainCommand::planSelection()
@@ -231,6 +227,20 @@ void FilteredDrainCommand::verify(const EditPlan &plan)
 void FilteredDrainCommand::conclude(const EditPlan &plan, ExitStatus statusIfComplete)
 {
     using Status = EditStep::Status;
+    if (!m_deleted.isEmpty()) {
+        const auto resume = [=, this](const Result<Rows> &rows) {
+            const auto isRunning = [this](const Row &row) { return m_deletedKeys.hasRenewed(row); };
+            if (!rows)
+                m_doubts += rows.error().message();
+            else if (std::ranges::any_of(*rows, isRunning))
+                m_doubts += deletedKeyTexts(*rows, m_options);
+            else
+                std::ranges::for_each(deletedKeyTexts(*rows, m_options), complain);
+            conclude(plan, statusIfComplete);
+        };
+        m_deletedKeys.awaitRenewal(std::exchange(m_deleted, {})) | then(this, resume);
+        return;
+    }
     const bool isPrinted =
         (plan.steps.isEmpty() && !m_options.isJson()) || print(stepsText(plan, m_options));
     QMap<QString, QStringList> spared; // by the reason
@@ -263,7 +273,7 @@ void FilteredDrainCommand::conclude(const EditPlan &plan, ExitStatus statusIfCom
                        "and run the command again.");
     if (isDrain() && !plan.stillCalled.isEmpty())
         failures += tr("Running clients keep calling the last instances of %1. Start another "
-                       "instance elsewhere first.")
+                       "instance elsewhere, or undrain them.")
                         .arg(fullNames(plan.stillCalled, m_options));
     if (!m_hasSeenAll)
         failures += tr("Instances that could not be read may match too, and were not changed. Fix "

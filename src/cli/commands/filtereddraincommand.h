@@ -44,6 +44,7 @@ private:
 
     const QString m_host;
     DeletedKeys m_deletedKeys{m_session};
+    Rows m_deleted;            ///< its candidates, until their leases are checked
     bool m_hasSeenAll = false; ///< no registry or key that could match was unreadable
     Rows m_rows;               ///< that the filter has chosen from
     /// Why instances that are not in the plan may be in another state than the wanted one.

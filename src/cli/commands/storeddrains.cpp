@@ -30,7 +30,7 @@ QFuture<RowOverlay> StoredDrains::read(const QList<Instance> &listed)
         m_addresses.note(each);
     QList<QFuture<void>> parts;
     if (m_addresses.isSearching())
-        parts += QtFuture::connect(&m_addresses, &DrainedAddresses::finished);
+        parts += QFuture<void>(m_addresses.whenFinished());
     const auto review = [this](const Result<QList<Node>> &members) {
         const ClusterIdentity cluster = ClusterIdentity::of(members);
         m_editor.setLog(std::make_shared<EditLog>(editLogFolder(), cluster.id,

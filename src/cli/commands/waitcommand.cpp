@@ -238,13 +238,14 @@ void WaitCommand::findDeletedKeys()
         return !m_seen.contains(row.instance->id()) && isSelected(*row.instance, m_options)
                && m_options.filter.matches(row);
     };
-    m_deletedKeys->find(isWanted) | then(this, [this](const Result<Rows> &found) {
-        callAfter(1s, [this] { m_isFindingDeleted = false; });
-        if (!found)
-            return complainOnce(found.error().message());
-        m_deleted = *found;
-        update();
-    });
+    m_deletedKeys->alive(m_deletedKeys->candidates(isWanted))
+        | then(this, [this](const Result<Rows> &found) {
+              callAfter(1s, [this] { m_isFindingDeleted = false; });
+              if (!found)
+                  return complainOnce(found.error().message());
+              m_deleted = *found;
+              update();
+          });
 }
 
 bool WaitCommand::isCurrent() const
@@ -311,8 +312,18 @@ QString WaitCommand::goneDoubt() const
         m_options.namesLayout && !m_options.coversAll() && layoutInPath(name).value_or(own) != own)
         return tr("%1 is not in the layout %2. Remove the layout from the name or the connection.")
             .arg(name, own);
-    const QList<ServiceId> similar =
+    QList<ServiceId> similar =
         mistakenFor(name, runningServices(m_session), m_options.connection.nameSpace);
+    // NAME has left no trace, while a service that is spelt almost alike has a matching instance.
+    const auto isNamed = [this](const ServiceId &id) { return isSelected(id, m_options); };
+    const auto matches = [this](const Row &row) { return m_options.filter.matches(row); };
+    const QHash<ServiceId, ServicePast> &pasts = m_session.update()->pasts;
+    if (m_deleted && m_misses && std::none_of(pasts.keyBegin(), pasts.keyEnd(), isNamed))
+        std::ranges::copy_if(
+            m_misses->services, std::back_inserter(similar), [&](const ServiceId &id) {
+                return !similar.contains(id)
+                       && std::ranges::any_of(rowsOfService(m_session.rows(), id), matches);
+            });
     return similar.isEmpty()
                ? QString()
                : tr("%1 selects no service, but resembles %2. Check the name and namespace.")
@@ -374,14 +385,20 @@ void WaitCommand::report(ExitStatus status)
     QStringList notes;
     if (!isMet) {
         notes += tr("Timed out. %1").arg(summary());
-        Rows rows = m_rows; // those that keep the gate closed come first
-        std::stable_partition(rows.begin(), rows.end(), [this](const Row &row) {
-            return m_options.filter.matches(row) == m_condition.isGone;
-        });
+        QSet<InstanceId> others;
+        for (const Row &row : std::as_const(m_others))
+            others += row.instance->id();
+        const auto matches = [&others](const Row &row) {
+            return !others.contains(row.instance->id());
+        };
+        Rows rows =
+            m_rows + m_deleted.value_or(Rows()); // those that keep the gate closed come first
+        std::stable_partition(rows.begin(), rows.end(),
+                              [&](const Row &row) { return matches(row) == m_condition.isGone; });
         for (const Rows listed = rows.mid(0, maxListed); const Row &row : listed)
-            notes += u"  %1: %2  %3  %4"_s.arg(
-                m_options.filter.matches(row) ? tr("matching") : tr("not matching"),
-                addressText(*row.instance), stateWord(row.state), versionOf(*row.instance));
+            notes += u"  %1: %2  %3  %4"_s.arg(matches(row) ? tr("matching") : tr("not matching"),
+                                               addressText(*row.instance), stateWord(row.state),
+                                               versionOf(*row.instance));
         if (m_isInBothStores)
             notes += tr("v2 and v3 are counted separately, because no client sees both.");
         notes += m_session.registries().gaps() + m_session.registries().limits();
@@ -389,13 +406,8 @@ void WaitCommand::report(ExitStatus status)
         notes += tr("No instance of %1 was seen. Check the name if you expected one.")
                      .arg(m_options.name());
     }
-    const auto lacksPast = [this](const ServiceId &id) {
-        return isDrainedByDeletion(id.registry)
-               && m_session.update()->cluster.firstRevisions.value(id.registry, 2) > 1;
-    };
-    if (isMet && m_deleted && !m_hasMatched && std::ranges::any_of(m_services, lacksPast))
-        notes += tr("A key that was drained on another machine is not noticed if etcd's past no "
-                    "longer has it.");
+    if (isMet && m_deleted && !m_hasMatched)
+        notes += m_deletedKeys->limitText(m_services);
     if (!m_wasSeen && m_misses && namesakeText(m_misses->services, m_options).isEmpty())
         notes += suggestion(m_misses->services, m_options);
     notes += choiceNote(m_services, m_options);

@@ -114,9 +114,9 @@ bool SiblingKeys::isOrphan(const Sibling &sibling) const
     return m_values.value(folded(key)).json.isEmpty() && layoutOf(m_registry).has(key);
 }
 
-bool SiblingKeys::takesTraffic(const Sibling &sibling) const
+bool SiblingKeys::isWeight(const Sibling &sibling) const
 {
-    return m_about->weight.allowsZero && sibling.json != "0"
+    return m_about->weight.allowsZero
            && sibling.key.endsWith(u'/' + m_about->weight.path, Qt::CaseInsensitive);
 }
 
@@ -124,7 +124,7 @@ QStringList SiblingKeys::orphans() const
 {
     QStringList keys;
     for (const Sibling &each : m_values) {
-        if (isOrphan(each) && !takesTraffic(each))
+        if (isOrphan(each) && (!isWeight(each) || each.json == "0"))
             keys += each.key;
     }
     keys.sort();
@@ -137,12 +137,12 @@ QList<Instance> SiblingKeys::leftovers() const
     if (!m_about || !m_about->siblings.contains(m_about->weight.path))
         return instances;
     for (const Sibling &each : m_values) {
-        if (!takesTraffic(each) || !isOrphan(each))
+        if (!isWeight(each) || !isOrphan(each))
             continue;
         const Entry absent{.key = instanceKeyOf(each), .modRevision = each.revision};
         Instance &instance = instances.emplaceBack(
             attachedTo(layoutOf(m_registry).decode(absent, m_registry.api(), {})));
-        instance.problem = Instance::Problem::Unfit;
+        instance.problem = each.json == "0" ? Instance::Problem::None : Instance::Problem::Unfit;
         instance.isDrained = true;
     }
     std::ranges::sort(instances, {}, &Instance::key);

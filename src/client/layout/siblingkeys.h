@@ -30,11 +30,10 @@ public:
     /// The instance with its current siblings, and the state that follows from them.
     Instance attachedTo(Instance instance) const;
 
-    /// The fields' keys that have no instance beside them, sorted, except those of leftovers().
+    /// The fields' keys that have no instance beside them and fail no request, sorted.
     QStringList orphans() const;
-    /// A weight above 0 that has outlived its instance still gets its share of the requests, which
-    /// fail. Each is returned as a broken instance without a document, which counts as drained
-    /// until the weight is deleted. Its modRevision is the weight's. Sorted by key.
+    /// For each weight that has outlived its instance: an instance without a document, which counts
+    /// as drained until the weight is deleted. Its modRevision is the weight's. Sorted by key.
     QList<Instance> leftovers() const;
 
 private:
@@ -49,7 +48,7 @@ private:
     void put(const Entry &entry, bool exists);
     QString instanceKeyOf(const Sibling &sibling) const;
     bool isOrphan(const Sibling &sibling) const;
-    bool takesTraffic(const Sibling &sibling) const;
+    bool isWeight(const Sibling &sibling) const;
 
     RegistryId m_registry;
     const LayoutDescription *m_about = nullptr; ///< null: the layout has no siblings
@@ -57,8 +56,9 @@ private:
     bool m_hasChanged = false;
 };
 
-/// Whether it is one of SiblingKeys::leftovers().
-bool isLeftover(const auto &instance)
+/// Whether it is one of SiblingKeys::leftovers() whose weight is not 0. It is broken, because it
+/// still gets its share of the requests, which fail.
+bool isFailingLeftover(const auto &instance)
 {
     return instance.isDrained && instance.problem != Instance::Problem::None;
 }

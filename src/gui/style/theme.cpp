@@ -4,10 +4,10 @@
 #include "gui/style/colors.h"
 #include "gui/style/desktop.h"
 #include "gui/style/keyboardcues.h"
+#include "gui/style/repeatedinput.h"
 #include "gui/style/restyle.h"
 #include "gui/style/style.h"
 #include "gui/style/stylesheet.h"
-#include "gui/widgets/repeatedinput.h"
 
 #include <QAbstractSpinBox>
 #include <QApplication>

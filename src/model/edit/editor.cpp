@@ -284,7 +284,43 @@ QFuture<Result<EditSurvey>> Editor::survey(const QList<Instance> &instances)
                });
     };
     return reload() | then(this, query)
+           | then(this,
+                  [this, instances](const Result<EditSurvey> &survey) {
+                      return readFormerSiblings(survey, instances);
+                  })
            | then(this, [this](const Result<EditSurvey> &survey) { return finishSurvey(survey); });
+}
+
+QFuture<Result<EditSurvey>> Editor::readFormerSiblings(const Result<EditSurvey> &survey,
+                                                       const QList<Instance> &instances)
+{
+    QHash<InstanceId, InstanceId> wanted; // by the sibling's key in lower case
+    for (const Instance &each : instances) {
+        const LayoutDescription *about = descriptionOf(each.registry);
+        if (each.isDrained && each.api == Api::V3 && about
+            && about->siblings.contains(about->drain.path))
+            wanted.insert(
+                {each.registry, QString(directoryOf(each.key) + about->drain.path).toLower()},
+                each.id());
+    }
+    if (!survey || wanted.isEmpty())
+        return ready(survey);
+    const auto result = std::make_shared<EditSurvey>(*survey);
+    EditorRequests requests;
+    for (const auto &[id, entry] : keyValues(survey->entries)) {
+        const auto instance = wanted.constFind({id.registry, id.key.toLower()});
+        if (instance == wanted.cend() || entry.modRevision == entry.createRevision)
+            continue;
+        requests += [this, result, id = *instance, key = entry.key, at = entry.modRevision - 1] {
+            return readValue(*RegistryAccess::connectionTo(m_registry, id.registry).calls(), key,
+                             at)
+                   | then(this, [result, id](const Result<Listing> &former) {
+                         result->formerSiblings.insert(id, former);
+                     });
+        };
+    }
+    return sendInWaves(requests, this)
+           | then(this, [result] { return Result<EditSurvey>(*result); });
 }
 
 /// Stores the deadlines of deleted instances' leases where they are missing, or void after an

@@ -57,6 +57,8 @@ private:
     QFuture<Result<void>> useLog(const std::function<Result<Edits>(EditLog &log)> &use);
     void setEdits(const Edits &edits);
     QFuture<bool> isLoggedEdit(const Entry &found); ///< see EditCheck
+    QFuture<Result<EditSurvey>> readFormerSiblings(const Result<EditSurvey> &survey,
+                                                   const QList<Instance> &instances);
     QFuture<Result<EditSurvey>> finishSurvey(const Result<EditSurvey> &survey);
     QFuture<void> testRestoring(const std::shared_ptr<Run> &run, qsizetype index);
     void recordAndApply(const std::shared_ptr<Run> &run);

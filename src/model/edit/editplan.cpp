@@ -183,7 +183,8 @@ private:
         const EditSurvey::Owner owner = m_survey.ownerOf(edit, m_request.time);
         // A late owner is awaited too, as it may always renew shortly before the lease ends.
         m_step.awaitsOwner = owner != EditSurvey::Owner::Renewing && !m_isRegistered;
-        m_step.leaseTtl = m_survey.leases.value(edit.instance.lease).granted;
+        if (m_step.awaitsOwner)
+            m_step.leaseTtl = m_survey.leases.value(edit.instance.lease).granted;
         if (m_step.awaitsOwner && m_request.isPreview)
             m_step.warnings +=
                 tr("A deleted key is restored only if its owner sends another heartbeat.");
@@ -274,7 +275,12 @@ private:
         const bool restoresDefault =
             control.path == m_about->weight.path && !siblingKey(control.path).isEmpty()
             && control.restore == QByteArray::number(m_about->weight.defaultWeight);
-        if (drain && drain->key != m_now.key)
+        const auto sibling = m_survey.formerSiblings.constFind(m_now.id());
+        const bool hadSibling = sibling != m_survey.formerSiblings.cend();
+        const Entry previous = hadSibling && *sibling ? sibling->value().entries.value(0) : Entry();
+        if (previous.value.toInt() > 0) // it is more recent than a stored drain can be
+            setSibling(previous.key, previous.value);
+        else if (drain && drain->key != m_now.key)
             setSibling(drain->key, drain->before);
         else if (drain || past)
             restoreDrainedField(drain ? drain->instance : *past);
@@ -286,6 +292,9 @@ private:
             end(Status::Refused,
                 tr("Its previous value is not stored for this cluster address, and etcd does not "
                    "have it. Undrain it where it was drained, or edit the document."));
+        if (hadSibling && !*sibling && !drain)
+            m_step.warnings += tr("Its weight from before the drain is not known on this machine, "
+                                  "so it gets the default.");
     }
 
     /// The open drain that changed the registration which has the key now; null: none.
@@ -462,7 +471,7 @@ private:
             m_step.warnings +=
                 tr("The drain is a permanent key of its own. If you remove the server, undrain it "
                    "too, or the next server in its place starts drained.");
-        else if (value && !seen.hasTtl && m_request.action != Edit::Action::Undo)
+        else if (value && !seen.hasTtl && m_request.action == Edit::Action::Weight)
             m_step.warnings +=
                 tr("The weight is a permanent key of its own. If you remove the server, undrain it "
                    "afterwards, or its share of the requests fails.");

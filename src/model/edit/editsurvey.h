@@ -32,6 +32,8 @@ struct EditSurvey
     QHash<qint64, LeaseTime> leases;
     QSet<qint64> endedLeases;
     QHash<QString, Result<Listing>> pastKeys; ///< v3: the key at pastRevisionOf(), by edit ID
+    /// v3: the previous revision of a sibling key that drains its instance, by that instance.
+    QHash<InstanceId, Result<Listing>> formerSiblings;
     Edits edits;
     QSet<QString> setAside; ///< the IDs of another cluster's edits, which are not in `edits`
     QString logError;       ///< why `edits` is empty

@@ -208,18 +208,28 @@ bool isPartFound(const FilterTerm &term, const Rows &rows)
 /// For a term that is found in none of the rows.
 FilterReview reviewOfUnfound(const FilterTerm &term, const Rows &rows)
 {
-    static const QRegularExpression severalHosts(uR"([,;/\s])"_s);
+    static const QRegularExpression severalHosts(uR"([,;/@\s])"_s);
     if (term.isAbout(u"host") && term.isLiteral() && term.value().contains(severalHosts))
-        return {InstanceFilter::tr("%1 must name one host, not a list, a network or a URL. To "
-                                   "exclude two, write host!=A host!=B. For alternatives, write "
-                                   "host:/^(A|B):/.")
-                    .arg(term.typed)};
+        return {
+            InstanceFilter::tr("%1 must name one host, not a list, a network, a login or a URL. To "
+                               "exclude two, write host!=A host!=B. For alternatives, write "
+                               "host:/^(A|B):/.")
+                .arg(term.typed)};
     const bool isAddress = isAddressTerm(term);
     const bool isAbsent = !term.field.isEmpty() && !isAddress && !anyHasField(term, rows)
                           && !builtInFields().contains(term.field, Qt::CaseInsensitive);
     if (const QString meant = isAbsent ? intendedField(term, rows) : QString(); !meant.isEmpty())
         return {InstanceFilter::tr("%1 resembles the field %2. Correct it, or remove the term %3.")
                     .arg(term.field, meant, term.typed)};
+    const auto isMisspelt = [value = term.value().toLower()](const Row &row) {
+        return isTypoOf(value, row.instance->service.toLower());
+    };
+    if (term.negated && term.isAbout(u"service") && term.isLiteral()) {
+        if (const auto row = std::ranges::find_if(rows, isMisspelt); row != rows.end())
+            return {InstanceFilter::tr("%1 excludes no instance, but resembles the service %2. "
+                                       "Correct it, or remove the term.")
+                        .arg(term.typed, row->instance->service)};
+    }
     if (term.negated && !canMatchField(term, term.field.toLower()))
         return {InstanceFilter::tr("%1 can't exclude anything. Use one of these values: %2.")
                     .arg(term.typed, possibleValues(term.field.toLower()).join(", "_L1))};

@@ -179,7 +179,7 @@ static QString registrationSentence(const Row &row, Instance::Clock::time_point 
     const auto sentence = [&row](const QString &rest) {
         return InstanceStateText::tr("%1: %2").arg(stateName(row.state), rest);
     };
-    if (isLeftover(instance))
+    if (isFailingLeftover(instance))
         return sentence(InstanceStateText::tr(
             "its address is deleted, but its weight remains, so its share of the requests fails. "
             "Undrain it to delete the weight."));

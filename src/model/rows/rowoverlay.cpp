@@ -5,6 +5,7 @@
 #include "base/plaintext.h"
 #include "layout/editrules.h"
 #include "layout/layouts.h"
+#include "layout/siblingkeys.h"
 #include "model/rows/fieldtext.h"
 
 #include <algorithm>
@@ -29,7 +30,8 @@ Rows RowOverlay::over(Rows rows, const QSet<RegistryId> &listed) const
     };
     for (const Instance &each : leftovers) {
         if (const auto [at, isThere] = find(each); !isThere)
-            insertDeleted(at, each, InstanceState::Broken);
+            insertDeleted(at, each,
+                          isFailingLeftover(each) ? InstanceState::Broken : InstanceState::Drained);
     }
     for (const auto &[original, isDeleted] : drained) {
         const auto [at, isThere] = find(*original);

@@ -89,6 +89,11 @@ void DrainedAddresses::forget(const InstanceId &id)
         schedule();
 }
 
+QFuture<bool> DrainedAddresses::whenFinished()
+{
+    return m_waiters.wait([] {});
+}
+
 void DrainedAddresses::schedule()
 {
     if (std::exchange(m_isScheduled, true))
@@ -126,6 +131,7 @@ void DrainedAddresses::advance()
         m_unresolved.clear();
         m_pause.setRemainingTime(searchInterval);
         Q_EMIT finished();
+        m_waiters.tell(true);
     } else {
         readShared();
     }
@@ -229,7 +235,8 @@ Rows DrainedAddresses::undecided(const Rows &rows, const InstanceFilter &filter)
     Rows found;
     std::ranges::copy_if(rows, std::back_inserter(found), [&](const Row &row) {
         const PackedInstance &instance = *row.instance;
-        return lacksAddress(instance) && instance.modRevision != instance.createRevision
+        return lacksAddress(instance) && !row.isDeleted
+               && instance.modRevision != instance.createRevision
                && !m_searches.value(instance.id()).hadNoAddress && filter.dependsOnAddress(row);
     });
     return found;

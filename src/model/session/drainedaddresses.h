@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "base/waiters.h"
 #include "base/workers.h"
 #include "live/liveinstance.h"
 #include "model/edit/editplan.h"
@@ -27,6 +28,7 @@ public:
     void note(const Instance &instance);
     void forget(const InstanceId &id);
     bool isSearching() const { return m_running > 0; }
+    QFuture<bool> whenFinished(); ///< call it only while isSearching()
 
     /// The `stored` drains together with what was found. For each key, the latest version counts.
     QList<DrainedInstance> addedTo(QList<DrainedInstance> stored) const;
@@ -60,6 +62,7 @@ private:
     int m_running = 0;            ///< reads, and a scheduled advance()
     bool m_isScheduled = false;
     QDeadlineTimer m_pause;
+    Waiters<bool> m_waiters;
     Workers m_worker{1};
 };
 

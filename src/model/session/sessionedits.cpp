@@ -3,6 +3,7 @@
 
 #include "layout/addresschange.h"
 #include "layout/editrules.h"
+#include "layout/siblingkeys.h"
 #include "layout/titledlayout.h"
 #include "live/changekinds.h"
 #include "model/edit/edittexts.h"
@@ -46,15 +47,17 @@ void SessionEdits::noticeListing(const QList<PackedLiveInstance> &instances)
     }
 }
 
-void SessionEdits::setLeftovers(RegistryId registry, const QList<Instance> &leftovers)
+void SessionEdits::setLeftovers(RegistryId registry, QList<Instance> leftovers)
 {
+    if (!m_showsAllLeftovers)
+        leftovers.removeIf(std::not_fn(isFailingLeftover<Instance>));
     for (const QList<Instance> former = m_leftovers.value(registry);
          const Instance &each : former) {
         if (!leftovers.contains(each))
             m_addresses.forget(each.id());
     }
     m_leftovers.insert(registry, leftovers);
-    for (const Instance &each : leftovers)
+    for (const Instance &each : std::as_const(leftovers))
         m_addresses.note(each);
     publishAndSettle();
 }

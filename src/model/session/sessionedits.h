@@ -32,7 +32,9 @@ public:
     open(const Result<QList<Node>> &members); ///< finishes when overlay() has the drains
     void notice(const QList<Change> &changes);
     void noticeListing(const QList<PackedLiveInstance> &instances);
-    void setLeftovers(RegistryId registry, const QList<Instance> &leftovers);
+    void setLeftovers(RegistryId registry, QList<Instance> leftovers);
+    /// Also those that fail no request, and so are no concern of the verdict. Call it first.
+    void showAllLeftovers() { m_showsAllLeftovers = true; }
     const DrainedAddresses &addresses() const { return m_addresses; }
     /// Whether the rows have the leftovers, and all addresses that can be found.
     bool isSettled() const { return !m_addresses.isSearching() && m_unpublished == 0; }
@@ -81,6 +83,7 @@ private:
     QString m_folder;
     QHash<InstanceId, Row> m_probed;
     bool m_hasOverlay = false;
+    bool m_showsAllLeftovers = false;
 };
 
 } // namespace EtcdRegistry

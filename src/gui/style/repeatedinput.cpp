@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "gui/widgets/repeatedinput.h"
+#include "gui/style/repeatedinput.h"
 
 #include <QAbstractButton>
 #include <QApplication>
