@@ -198,7 +198,7 @@ void TestMaintenance::undrainsFromElsewhere()
 
     COMPARE_STATUS(second, "undrain --where host=127.0.4.1 --yes", 3);
     QVERIFY2(second.printed.contains("drain on another machine"), second.printed);
-    QCOMPARE(get(dnsKey), keysOf(1)[dnsKey]);
+    QCOMPARE(get(dnsKey), keysOf(1).value(dnsKey));
     QVERIFY(get(kratosKey)->contains("[\"grpc://127.0.4.1:9\"]"));
     QVERIFY(get(kratosKey)->contains(R"("version":"2")"));
     QVERIFY(!get(traefikWeight) && !get(namingKey));

@@ -191,7 +191,7 @@ void TestValueRules::considersWhatIsRegistered()
                  && m_cli->printed.contains("zone is not stored"),
              m_cli->printed);
     QVERIFY(m_cli->put("/skydns/test/db", R"({"host":"127.0.0.1"})"));
-    QVERIFY2(m_cli->run("--layout skydns join db.test -h 127.0.0.2 --write-only") == 0
+    QVERIFY2(m_cli->run("--layout skydns join db.test -h 127.0.0.2 --write-only --take-over") == 0
                  && m_cli->printed.contains("hides the record"),
              m_cli->printed);
 }

@@ -123,14 +123,15 @@ private Q_SLOTS:
              {"host!=a,b", "host=x,y", R"(host!="a b")", "host!=10.0.0.0/8", "host!=grpc://a:9"});
         rows(u"but may be meant to"_s, {},
              {"service!=pay,cart", R"(service!="cart, pay")", "service!=shop/pay", "!pay,cart",
-              "service!='pay'", "service!==pay", "service!=$NAME", "version!=2.x", "port!=8,9"});
+              "service!='pay'", "service!=$NAME", "version!=2.x", "port!=8,9"});
+        rows(u"resembles the service pay"_s, {}, {"service!=pya", "service!==pay"});
         rows(u"one of these values"_s, {}, {"state!=draind", "held!=true", "store!=3"});
         rows(u"ambiguous"_s, {}, {"os!=bsd"});
         rows({}, u"No instance has the field"_s,
              {"preview!=true", "preview=true", "stage!=canary", "canary.version!=v9"});
         rows({}, u"excludes no instance."_s,
-             {"service!=pya", "!canary", "host!=::1", "!10.0.0.1:80", "![fd00::1]:80", "!http://b/",
-              R"(note!="x,y")", R"(!"x,y")"});
+             {"service!=other", "!canary", "host!=::1", "!10.0.0.1:80", "![fd00::1]:80",
+              "!http://b/", R"(note!="x,y")", R"(!"x,y")"});
         rows({}, {},
              {"service!=pay", "version!=2", "note!=a,b", "state!=drained", "state!=healthy",
               "host=b", "host1:80", "host:/^(a|b){1,2}:/"});

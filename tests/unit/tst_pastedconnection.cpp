@@ -132,8 +132,8 @@ void TestPastedConnection::accepts_data()
           "➜  ~ git:(main) export ETCDCTL_ENDPOINTS=a:1\n➜  ~ export ETCDCTL_USER=u:p",
           "root@cp1:~# export ETCDCTL_USER=u:p\nroot@cp1:~# etcdctl --endpoints a:1 get x\nx\n1",
           "export ETCDCTL_USER=u:p; export ETCDCTL_ENDPOINTS=a:1 && etcdctl get x",
-          "docker run --name etcdctl --user 1000 -e ETCD_HOSTS=x --env=ETCDCTL_ENDPOINTS=a:1 "
-          R"(-e "ETCDCTL_USER=u:p" image etcdctl get x)",
+          ("docker run --name etcdctl --user 1000 -e ETCD_HOSTS=x --env=ETCDCTL_ENDPOINTS=a:1 "
+           R"(-e "ETCDCTL_USER=u:p" image etcdctl get x)"),
           R"(kubectl exec etcd-0 -- sh -c "ETCDCTL_USER=u:p etcdctl --endpoints a:1 get x")",
           "alias e='etcdctl --endpoints a:1 --user u:p'", "`etcdctl --endpoints a:1 --user u:p`",
           "value=$(etcdctl get x --endpoints a:1 --user u:p)",

@@ -42,8 +42,9 @@ Rows DeletedKeys::candidates(const std::function<bool(const Row &)> &isWanted) c
         QSet<QString> addresses;
         for (const Row &row : rowsOfService(update.registered, past.key()))
             addresses += row.instance->host();
-        for (auto each = past->departures.crbegin(); each != past->departures.crend(); ++each) {
-            Instance instance = *each->instance;
+        const QList<Lifetime> latestFirst(past->departures.crbegin(), past->departures.crend());
+        for (const Lifetime &each : latestFirst) {
+            Instance instance = *each.instance;
             instance.isDrained = true;
             const Row row{LiveInstance{.instance = std::make_shared<const Instance>(instance)},
                           InstanceState::Drained};

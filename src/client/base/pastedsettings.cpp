@@ -20,7 +20,7 @@ constexpr QStringView endpointPattern = uR"((?>\w+://[\w.\[\]:-]+|[\w.\[\]:-]+:\
 
 Role roleOfSetting(const QString &name)
 {
-    using enum Role;
+    using enum PastedSetting::Role;
     static const Pattern punctuation(u"[^a-z0-9]"_s);
     static const Pattern prefix(
         u"^(.*etcd(ctl|v?3)?)?((dubbo|micro)?registry)?(tls|ssl)?(client(?!url))?"_s);
