@@ -62,6 +62,7 @@ etcd_registry_library(model
         edit/moveplan.cpp edit/moveplan.h
         edit/probe.cpp edit/probe.h
         edit/rebase.cpp edit/rebase.h
+        edit/stepplanner.cpp edit/stepplanner.h
         edit/stepwriter.cpp edit/stepwriter.h
         edit/writeguard.cpp edit/writeguard.h
         facts/connectionfacts.cpp facts/connectionfacts.h
