@@ -113,8 +113,12 @@ Leaving::Ended Leaving::giveBackAndDelete(const QList<Leave> &leaves, bool mayRe
     using Outcome = Result<FormerOwners::Outcome>;
     QList<QFuture<Outcome>> returns;
     for (const Leave &leave : leaves) {
-        returns +=
-            whenAll(leave.underWay, this) | then(this, [this, leave] { return giveBack(leave); });
+        returns += whenAll(leave.underWay, this) | then(this, [this, current = leave]() mutable {
+                       // Such a write shows whether the key had been deleted or only overwritten.
+                       if (const HeldRegistration *held = m_table.find(current.id))
+                           current.formerOwners = held->formerOwners;
+                       return giveBack(current);
+                   });
     }
     return whenAll(returns, this) | then(this, [=, this](const QList<Outcome> &done) {
                QList<Ended> ends;
