@@ -163,11 +163,11 @@ void WaitCommand::count()
     auto unplaced = m_unplaced.cbegin();
     for (const Row &row : std::as_const(m_rows)) {
         bool matches = m_options.filter.matches(row);
+        m_hasMatched |= matches;
         if (unplaced != m_unplaced.cend() && unplaced->instance == row.instance) {
             matches = condition.isGone; // the gate stays closed
             ++unplaced;
         }
-        m_hasMatched |= matches;
         if (m_deletedKeys && isDrainedByDeletion(row.instance->registry))
             m_seen.insert(row.instance->id());
         // If the filter depends on a lease that is not checked yet, the gate stays closed.
