@@ -620,7 +620,8 @@ void TestOthersKeys::joinsThatTookTurns()
         for (const Process &cli : both)
             cli->end();
         const Stored now = stored(QString::fromUtf8(keyOf(port)));
-        QVERIFY2(now.lease == lease && now.value == owners, QByteArray::number(port));
+        QVERIFY2(now.lease == lease && now.value == owners,
+                 QByteArray::number(port) + ' ' + both[0]->error + both[1]->error);
     }
 }
 
