@@ -142,8 +142,11 @@ QFuture<Result<FormerOwners::Outcome>> FormerOwners::giveBack(Store &store, cons
             rest.m_best = claim;
         return rest.giveBack(store, ours);
     };
-    return beatSince(store, latest.lease, m_since, BootClock::now() + leaseTimeResolution)
-           | then(&store, decide);
+    // A second for each earlier join in the key's history would outlast the time for a shutdown.
+    const bool isEarlierJoin = m_versionsRead > 0 && isJoinLease(latest.lease);
+    const auto askUntil =
+        isEarlierJoin ? BootClock::time_point() : BootClock::now() + leaseTimeResolution;
+    return beatSince(store, latest.lease, m_since, askUntil) | then(&store, decide);
 }
 
 /// A join of ours comes last, because it registers again by itself.
