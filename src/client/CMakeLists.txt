@@ -24,6 +24,7 @@ etcd_registry_library(client
         base/kubernetesvalue.h
         base/localaddress.cpp base/localaddress.h
         base/log.cpp base/log.h
+        base/pacing.cpp base/pacing.h
         base/parallel.h
         base/pastedconnection.cpp base/pastedconnection.h
         base/pastedsettings.cpp base/pastedsettings.h
@@ -34,7 +35,7 @@ etcd_registry_library(client
         base/secrets.cpp base/secrets.h
         base/typedtext.cpp base/typedtext.h
         base/readonlyspelling.cpp base/readonlyspelling.h
-    base/ready.h
+        base/ready.h
         base/result.h
         base/sentence.h
         base/databasefile.cpp base/databasefile.h

@@ -2,12 +2,10 @@
 #include "doctor/takenkeys.h"
 
 #include "base/continuation.h"
+#include "base/pacing.h"
 #include "base/ready.h"
 #include "etcd/leaseid.h"
 #include "etcd/leaserenewal.h"
-
-#include <QPromise>
-#include <QTimer>
 
 using namespace std::chrono_literals;
 
@@ -25,13 +23,10 @@ static QFuture<bool> awaitLeaseRenewal(KeyspaceV3 &keyspace, qint64 lease,
         const LeaseRenewal renewal = renewalBetween(start, reply->time);
         if (renewal != LeaseRenewal::NotSeen || reply->time.observed > start.observed + maxWait)
             return ready(renewal == LeaseRenewal::Seen);
-        const auto pause = std::make_shared<QPromise<void>>();
-        pause->start();
-        QTimer::singleShot(1s, &keyspace, [pause] { pause->finish(); });
         const auto again = [&keyspace, lease, start] {
             return awaitLeaseRenewal(keyspace, lease, start);
         };
-        return pause->future() | then(&keyspace, again);
+        return finishAfter(1s, &keyspace) | then(&keyspace, again);
     };
     return keyspace.lease(lease) | then(&keyspace, judge);
 }

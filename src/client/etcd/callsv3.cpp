@@ -2,6 +2,7 @@
 #include "etcd/callsv3.h"
 
 #include "base/continuation.h"
+#include "base/pacing.h"
 #include "base/ready.h"
 #include "etcd/answer.h"
 #include "etcd/etcderror.h"
@@ -9,7 +10,6 @@
 #include "http/transport.h"
 
 #include <QCoreApplication>
-#include <QTimer>
 
 #include <algorithm>
 
@@ -34,14 +34,6 @@ static bool saysAuthIsDisabled(const Error &error)
 static bool saysTokenIsUnknown(const Error &error)
 {
     return error.detail.contains("invalid auth token"_L1);
-}
-
-static QFuture<void> finishAfter(std::chrono::milliseconds delay, QObject *context)
-{
-    const auto promise = std::make_shared<QPromise<void>>();
-    promise->start();
-    QTimer::singleShot(delay, context, [promise] { promise->finish(); });
-    return promise->future();
 }
 
 static bool needsOtherToken(const Error &error, bool hadToken)

@@ -2,12 +2,11 @@
 #include "holding/formerowners.h"
 
 #include "base/continuation.h"
+#include "base/pacing.h"
 #include "base/ready.h"
 #include "etcd/etcderror.h"
 #include "etcd/leaserenewal.h"
 #include "layout/layouts.h"
-
-#include <QTimer>
 
 using namespace std::chrono_literals;
 
@@ -40,14 +39,6 @@ void FormerOwners::add(const Entry &displaced)
     m_entries += displaced;
 }
 
-static QFuture<void> delayOf(std::chrono::milliseconds time, QObject *context)
-{
-    const auto over = std::make_shared<QPromise<void>>();
-    over->start();
-    QTimer::singleShot(time, context, [over] { over->finish(); });
-    return over->future();
-}
-
 enum class OwnersBeat { Seen, Missed, DueSoon };
 
 /// A lease was last renewed one TTL before it ends. An election looks the same, which at worst
@@ -65,7 +56,7 @@ beatSince(Store &store, qint64 lease, BootClock::time_point start, BootClock::ti
         if (renewal - time->roundTrip > start)
             return ready(Beat(OwnersBeat::Seen));
         if (renewal + leaseTimeResolution > start && time->observed <= askUntil) {
-            return delayOf(100ms, &store)
+            return finishAfter(100ms, &store)
                    | then(&store, [=, &store] { return beatSince(store, lease, start, askUntil); });
         }
         // etcd's clients renew after a third of the TTL.
@@ -198,7 +189,7 @@ QFuture<bool> FormerOwners::confirm(Store &store, const Entry &unconfirmed,
         if (*beat == OwnersBeat::Missed)
             return owners.passOn(store, unconfirmed, waiting);
         waiting();
-        return delayOf(500ms, &store)
+        return finishAfter(500ms, &store)
                | then(&store, [=, &store] { return owners.confirm(store, unconfirmed, waiting); });
     };
     return beatSince(store, unconfirmed.lease, m_since, {}) | then(&store, decide);

@@ -2,6 +2,7 @@
 #include "model/edit/editor.h"
 
 #include "base/keyvalues.h"
+#include "base/pacing.h"
 #include "base/ready.h"
 #include "cluster/connection.h"
 #include "etcd/etcderror.h"
@@ -29,21 +30,6 @@ struct SurveyReplies
     QHash<qint64, Result<LeaseTime>> leases;
     std::optional<Error> outage; ///< no further requests are sent
 };
-
-using EditorRequests = QList<std::function<QFuture<void>()>>;
-
-/// Sends a few at a time, because each response costs the transport a scan of its queue.
-QFuture<void> sendInWaves(const EditorRequests &requests, QObject *context, qsizetype from = 0)
-{
-    constexpr qsizetype waveSize = 64;
-    QList<QFuture<void>> wave;
-    for (; from < requests.size() && wave.size() < waveSize; ++from)
-        wave += requests.at(from)();
-    if (from == requests.size())
-        return whenAll(wave, context);
-    return whenAll(wave, context)
-           | then(context, [=] { return sendInWaves(requests, context, from); });
-}
 
 Result<EditSurvey> surveyFrom(const SurveyReplies &replies)
 {
@@ -228,7 +214,7 @@ QFuture<Result<EditSurvey>> Editor::survey(const QList<Instance> &instances)
             replies->survey.edits = m_edits;
         else
             replies->survey.logError = loaded.error().message();
-        EditorRequests requests;
+        RequestSenders requests;
         const auto collect = [&](auto *into, const auto &key, const auto &send) {
             requests += [this, replies, into, key, send] {
                 if (replies->outage)
@@ -306,7 +292,7 @@ QFuture<Result<EditSurvey>> Editor::readFormerSiblings(const Result<EditSurvey> 
     if (!survey || wanted.isEmpty())
         return ready(survey);
     const auto result = std::make_shared<EditSurvey>(*survey);
-    EditorRequests requests;
+    RequestSenders requests;
     for (const auto &[id, entry] : keyValues(survey->entries)) {
         const auto instance = wanted.constFind({id.registry, id.key.toLower()});
         if (instance == wanted.cend() || entry.modRevision == entry.createRevision)
