@@ -12948,8 +12948,8 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>其租约被其他客户端撤销，或 etcd 已从备份恢复。</translation>
     </message>
     <message>
-        <source>Another client has deleted its key, which drains it in this framework. Undrain it, or restart it.</source>
-        <translation>另一个客户端删除了它的键，在此框架中这就是摘流。请恢复流量或重启它。</translation>
+        <source>Its key is deleted, which drains it in this framework. Undrain it, or restart it.</source>
+        <translation>它的键已被删除，在此框架中这等同于摘流。请恢复流量，或重启它。</translation>
     </message>
 </context>
 <context>

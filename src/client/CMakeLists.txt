@@ -200,6 +200,7 @@ etcd_registry_library(client
         holding/joining.cpp holding/joining.h
         holding/keepalive.cpp holding/keepalive.h
         holding/keywrites.h
+        holding/lastlease.cpp holding/lastlease.h
         holding/latewrites.cpp holding/latewrites.h
         holding/leaving.cpp holding/leaving.h
         holding/pacer.cpp holding/pacer.h

@@ -34,6 +34,7 @@ private Q_SLOTS:
     void leavesAHost();
     void leavesNoTraefikWeight();
     void joinAcceptsADrain();
+    void joinReturnsAfterAnotherOwnerHasLeft();
     void joinHidesNoDnsRecord();
     void invalidDnsRecordIsAnOutage();
 
@@ -356,7 +357,7 @@ void TestMaintenance::joinAcceptsADrain()
 {
     m_owner.reset();
     QVERIFY(m_etcd.emplace(EtcdClusterOptions{.members = 3, .v2 = false}).start());
-    TeamMachine first = machine(), server(m_etcd->connectionString(u"?ttl=20&heartbeat=1000"_s));
+    TeamMachine first = machine(), server(m_etcd->connectionString(u"?ttl=20&heartbeat=1"_s));
     const auto owner = server.command(u"--layout etcd-naming join mail -h 127.0.4.1 -p 8"_s);
     QVERIFY(owner->startAndRead(1));
     const auto keys = [this] {
@@ -381,6 +382,21 @@ void TestMaintenance::joinAcceptsADrain()
     QTRY_COMPARE(owner->errorSoFar().count("is drained"), 2);
     QVERIFY(revoke(moved));
     QTRY_COMPARE(keys().size(), 1);
+}
+
+void TestMaintenance::joinReturnsAfterAnotherOwnerHasLeft()
+{
+    const TeamMachine server(m_etcd->connectionString(u"?ttl=20&heartbeat=2"_s));
+    const auto owner = server.command(u"--layout etcd-naming join news -h 127.0.4.1 -p 8"_s);
+    QVERIFY(owner->startAndRead(1));
+    const QJsonObject all{{u"key"_s, RawKeys::encoded("news/")},
+                          {u"range_end"_s, RawKeys::encoded("news0")}};
+    const QByteArray key = QByteArray::fromBase64(
+        m_etcd->post(u"/v3/kv/range"_s, all).json()[u"kvs"][0][u"key"].toString().toLatin1());
+    const qint64 other = RawKeys::grant(*m_etcd, 120);
+    QVERIFY(put(key, get(key).value_or(""), other) && revoke(other));
+    QTRY_VERIFY2(get(key), owner->errorSoFar());
+    QVERIFY2(!owner->errorSoFar().contains("is drained"), owner->errorSoFar());
 }
 
 void TestMaintenance::joinHidesNoDnsRecord()

@@ -84,6 +84,9 @@ void TestSessionModels::listsRegistrations()
     QCOMPARE(model.index(0, RegistrationModel::State).data().toString(), u"Paused"_s);
     QCOMPARE(watch.resets, 0);
     QCOMPARE(watch.changes, 1);
+    held[1].cause = Registration::Cause::Drained;
+    model.setRows(held);
+    QCOMPARE(model.index(1, RegistrationModel::State).data().toString(), u"Drained"_s);
 }
 
 void TestSessionModels::listsNodes()

@@ -4,6 +4,7 @@
 #include "base/continuation.h"
 #include "base/log.h"
 #include "base/ready.h"
+#include "holding/lastlease.h"
 
 #include <QPointer>
 
@@ -323,7 +324,7 @@ void Heartbeat::findDrained(const QStringList &taken, bool shouldMove)
             else if (!all.at(i))
                 return end({}); // the next beat looks again
             else if (m_keys.contains(key))
-                m_drained.insert(key, id);
+                acceptDrain(key, id);
         }
         const bool hasDrained = std::ranges::count(std::as_const(m_drained), lease().id) > 0;
         if (shouldMove && !m_paused && !hasDrained)
@@ -336,6 +337,22 @@ void Heartbeat::findDrained(const QStringList &taken, bool shouldMove)
     if (reads.isEmpty())
         return conclude({});
     whenAll(reads, &m_store) | then(&m_store, conclude);
+}
+
+/// A key that another process had taken ends with that process, which is no drain. The search for
+/// that runs beside the beats, so that it cannot delay them.
+void Heartbeat::acceptDrain(const QString &key, qint64 ownLease)
+{
+    m_drained.insert(key, ownLease);
+    const Kept written = m_keys.value(key);
+    lastLeaseOf(m_store, key, written, this) | then(this, [=, this](qint64 last) {
+        if (last == ownLease || last == written.lease || !isDrained(key))
+            return;
+        m_drained.remove(key);
+        m_keys[key].revision = 0;
+        m_missing.insert(key);
+        Q_EMIT keysGone({key}, Registration::Cause::KeyGone);
+    });
 }
 
 void Heartbeat::gone(const QStringList &keys, Registration::Cause cause)

@@ -49,10 +49,9 @@ public:
     /// A withheld key was deleted to drain it. It is not written, but its lease is renewed.
     bool isWithheld(const QString &key) const { return m_withheld.contains(key) || isDrained(key); }
     void withhold(const QString &key) { m_withheld.insert(key); }
-    /// For a layout whose drain deletes the key. A key that another client deletes is then withheld
-    /// for as long as its lease lives, and elections do not replace that lease.
+    /// For a layout whose drain deletes the key. A key that another client deletes from our lease
+    /// is then withheld for as long as that lease lives, and elections do not replace it.
     void acceptDrains() { m_acceptsDrains = true; }
-    bool isDrained(const QString &key) const; ///< by another client
 
     Kept kept(const QString &key) const { return m_keys.value(key); }
     /// Stops keeping this key alive; the key itself is left alone.
@@ -106,6 +105,7 @@ Q_SIGNALS:
     void ended(const std::optional<EtcdRegistry::Error> &error, const QStringList &keys);
 
 private:
+    bool isDrained(const QString &key) const; ///< by another client
     QFuture<Result<void>> write(const QString &key, WhenThere whenThere = WhenThere::Replace,
                                 bool again = true);
     Result<void> wrote(const QString &key, const Kept &sent, const Lease &lease,
@@ -113,6 +113,7 @@ private:
     void putExpired();
     void beaten(Clock::time_point sent, const Result<Renewal> &renewal);
     void findDrained(const QStringList &taken, bool shouldMove);
+    void acceptDrain(const QString &key, qint64 ownLease);
     void gone(const QStringList &keys, Registration::Cause cause);
     void putAgain(const QStringList &keys);
     void end(const std::optional<Error> &error, const QStringList &keys = {});

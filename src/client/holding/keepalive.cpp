@@ -130,7 +130,7 @@ void KeepAlive::beaten(const Heartbeat &heartbeat, const QStringList &keys, Regi
         HeldRegistration *held = m_table.find(key);
         if (!held || held->registration.state == State::Joining) // left or joined meanwhile
             continue;
-        const Cause success = heartbeat.isDrained(key) ? Cause::Drained : Cause::Beat;
+        const Cause success = heartbeat.isWithheld(key) ? Cause::Drained : Cause::Beat;
         if (!held->happen(what, error ? Cause::BeatFailed : success))
             continue;
         Registration &registration = held->registration;

@@ -44,8 +44,8 @@ struct Registration
         /// Its former owner has the key again. While Leaving, that owner's heartbeat is awaited,
         /// and the key is deleted if none comes. Since 2.0.0.
         GivenBack,
-        /// It is Alive, but another client has deleted its key, which is a drain in its layout. It
-        /// registers again only if its lease ends. Since 2.0.0.
+        /// It is Alive, but its key is deleted, which is a drain in its layout. After another
+        /// client's drain, it registers again if its lease ends. Since 2.0.0.
         Drained,
     };
 

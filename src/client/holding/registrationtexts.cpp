@@ -41,8 +41,8 @@ QString causeText(const Registration &registration)
     case Registration::Cause::KeyGone:
         return RegistrationText::tr("Its key was deleted or overwritten by another client.");
     case Registration::Cause::Drained:
-        return RegistrationText::tr("Another client has deleted its key, which drains it in this "
-                                    "framework. Undrain it, or restart it.");
+        return RegistrationText::tr(
+            "Its key is deleted, which drains it in this framework. Undrain it, or restart it.");
     case Registration::Cause::DirectoryGone:
         return RegistrationText::tr("Its v2 directory expired or was deleted.");
     case Registration::Cause::LeaseGone:

@@ -11,11 +11,17 @@ namespace EtcdRegistry {
 
 namespace {
 
+bool isDrainedRegistration(const Registration &registration)
+{
+    return registration.state == Registration::State::Alive
+           && registration.cause == Registration::Cause::Drained;
+}
+
 std::optional<InstanceState> registrationSign(const Registration &registration)
 {
     switch (registration.state) {
     case Registration::State::Alive:
-        return InstanceState::Alive;
+        return isDrainedRegistration(registration) ? InstanceState::Drained : InstanceState::Alive;
     case Registration::State::Late:
         return InstanceState::Late;
     case Registration::State::Lost:
@@ -45,6 +51,8 @@ QList<RegistrationModel::ColumnSpec> RegistrationModel::columns(const Connection
     using Item = const Registration &;
     using Format = ColumnFormat;
     const auto state = [](Item each) {
+        if (isDrainedRegistration(each))
+            return stateName(InstanceState::Drained);
         return hasExpired(each) ? tr("%1, expired").arg(stateName(each.state))
                                 : stateName(each.state);
     };
