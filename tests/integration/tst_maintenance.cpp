@@ -27,6 +27,7 @@ private Q_SLOTS:
     void guideScript();
     void undrainsFromElsewhere();
     void ignoresAnOutdatedStoredDrain();
+    void ignoresADrainFromBeforeARestart();
     void unknownAddressKeepsGatesClosed();
     void findsTheAddressInTheSharedHistory();
     void deletedKeyCountsUntilItsLeaseEnds();
@@ -221,6 +222,23 @@ void TestMaintenance::ignoresAnOutdatedStoredDrain()
     QCOMPARE(get(dnsKey), moved);
 }
 
+void TestMaintenance::ignoresADrainFromBeforeARestart()
+{
+    TeamMachine first = machine(), second = machine();
+    COMPARE_STATUS(first, "drain cart --url 127.0.4.1:9 --yes", 0);
+    const qint64 lease = RawKeys::grant(*m_etcd, 120);
+    m_owner->keep(lease, 1s);
+    QVERIFY(put(kratosKey, keysOf(1).value(kratosKey).replace(".4.1:", ".4.3:"), lease));
+    COMPARE_STATUS(second, "drain cart --url 127.0.4.3:9 --yes", 0);
+    QVERIFY(RawKeys::compact(*m_etcd));
+    const std::optional<QByteArray> drained = get(kratosKey);
+    COMPARE_STATUS(first, "wait cart --gone --where host=127.0.4.3 --for 0", 1);
+    COMPARE_STATUS(first, "undrain cart --yes", 2);
+    QCOMPARE(get(kratosKey), drained);
+    COMPARE_STATUS(second, "undrain cart --yes", 0);
+    QVERIFY(get(kratosKey)->contains("127.0.4.3:9"));
+}
+
 void TestMaintenance::unknownAddressKeepsGatesClosed()
 {
     TeamMachine first = machine(), second = machine();
@@ -234,6 +252,7 @@ void TestMaintenance::unknownAddressKeepsGatesClosed()
     COMPARE_STATUS(second, "wait cart --gone --where host=127.0.4.3 --for 0", 1);
     QVERIFY2(second.printed.contains(reason), second.printed);
     COMPARE_STATUS(second, "wait cart --gone --where host=127.0.4.3 --where id=2 --for 0", 0);
+    COMPARE_STATUS(second, "wait cart --gone --where 127.0.4.1:9 --for 0", 1);
     COMPARE_STATUS(second, "undrain --where host=127.0.4.1 --yes", 3);
     QVERIFY2(second.printed.contains(reason), second.printed);
     QVERIFY(!get(traefikWeight));

@@ -105,6 +105,23 @@ private Q_SLOTS:
         }
     }
 
+    void knowsWhatAnUnknownAddressLeavesOpen()
+    {
+        const Row drained = rowOf(kratos("'version':'1','endpoints':[]"));
+        const auto openOnes = [&drained](QStringList filters) {
+            filters.removeIf([&drained](const QString &each) {
+                return !InstanceFilter::parse(each)->dependsOnAddress(drained);
+            });
+            return filters;
+        };
+        const QStringList open =
+            u"host=a,!port=9,10.0.0.1:9,grpc://a,isSecure=false,/a:9/,"
+            "endpoints.0:a,host:/^(?!b)/,endpoints!=[],version=1 url:a"_s.split(u',');
+        QCOMPARE(openOnes(open), open);
+        QCOMPARE(openOnes(u"version=1,version=2,service:x,pay,!pay,id=b host=a"_s.split(u',')),
+                 QStringList());
+    }
+
     void reviews_data()
     {
         QTest::addColumn<QString>("refusal");

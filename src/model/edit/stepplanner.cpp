@@ -303,7 +303,8 @@ private:
         // A key of its own also outlasts a restart of the instance.
         const bool isKept = drain->key != m_now.key && drain->instance.url == m_now.url;
         return isKept || m_now.api == Api::V2 || m_request.ours.contains(m_now.id())
-                       || drain->instance.createRevision == m_now.createRevision
+                       || (drain->instance.createRevision == m_now.createRevision
+                           && !isRestart(m_now, drain->instance.lease))
                        || wasRestoredSince(*drain)
                    ? drain
                    : nullptr;

@@ -38,14 +38,15 @@ bool InstanceFilter::matches(const Row &row) const
 bool InstanceFilter::dependsOnAddress(const Row &row) const
 {
     const LayoutDescription *about = descriptionOf(row.instance->registry);
-    const QStringList addressFields{u"host"_s, u"port"_s, u"url"_s,
-                                    about ? about->drain.path : QString()};
+    const QString drained = u'.' + (about ? about->drain.path : QString()) + u'.';
     bool isOpen = false;
     for (const FilterTerm &term : m_terms) {
+        const QString field = u'.' + term.field + u'.';
+        const bool readsAddress = term.addressPart || drained.contains(field, Qt::CaseInsensitive)
+                                  || field.startsWith(drained, Qt::CaseInsensitive);
         const bool isFound = term.isFoundIn(row);
-        if (!isFound
-            && (term.field.isEmpty()
-                || addressFields.contains(term.field.section(u'.', 0, 0), Qt::CaseInsensitive)))
+        // A term whose field is absent is searched as text, as is 10.0.0.1:80.
+        if (readsAddress || (!isFound && (term.field.isEmpty() || !term.valuesOf(row))))
             isOpen = true;
         else if (isFound == term.negated)
             return false;

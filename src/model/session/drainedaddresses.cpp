@@ -203,15 +203,28 @@ void DrainedAddresses::readShared()
           });
 }
 
+/// Whether the key has had another address since a stored drain, or may have had one.
+bool DrainedAddresses::isOutdated(const Instance &stored) const
+{
+    const auto search = m_searches.constFind(stored.id());
+    if (search == m_searches.cend())
+        return false;
+    if (search->former)
+        return search->former->modRevision > stored.modRevision;
+    const Instance &now = search->drained;
+    const bool isRecreated = now.api == Api::V3 && now.createRevision > stored.modRevision;
+    return (isRecreated || isRestart(now, stored.lease)) && !search->hadNoAddress
+           && !RegistryAccess::holds(m_client, now.id());
+}
+
 QList<DrainedInstance> DrainedAddresses::addedTo(QList<DrainedInstance> stored) const
 {
     QSet<InstanceId> current; // of the stored ones
     stored.removeIf([&](const DrainedInstance &each) {
-        const std::optional<Instance> former = m_searches.value(each.original->id()).former;
-        const bool isOutdated = former && former->modRevision > each.original->modRevision;
-        if (!isOutdated)
-            current += each.original->id();
-        return isOutdated;
+        if (isOutdated(*each.original))
+            return true;
+        current += each.original->id();
+        return false;
     });
     for (const Search &each : m_searches) {
         if (each.former && !current.contains(each.drained.id()))

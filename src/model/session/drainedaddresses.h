@@ -49,6 +49,7 @@ private:
     };
 
     Search *currentSearch(const Instance &drained); ///< null: the key has changed since
+    bool isOutdated(const Instance &stored) const;
     void schedule();
     void advance();
     void readBefore(const Instance &drained, qint64 revision, int attempts);
