@@ -14826,6 +14826,14 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Down, an invalid record makes queries fail</source>
         <translation>不可用，一条无效记录导致查询失败</translation>
     </message>
+    <message>
+        <source>1 weight without a server</source>
+        <translation>1 个权重没有对应的服务器</translation>
+    </message>
+    <message>
+        <source>%L1 weights without a server</source>
+        <translation>%L1 个权重没有对应的服务器</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::ServiceTree</name>

@@ -354,6 +354,7 @@ void TestMaintenance::leavesNoTraefikWeight()
     QVERIFY(stopHost(1));
     COMPARE_STATUS(second, "status web", 1);
     QVERIFY2(second.output.contains("degraded"), second.printed);
+    QVERIFY2(second.printed.contains("1 weight without a server"), second.printed);
     COMPARE_STATUS(second, "doctor --layout traefik --json", 1);
     QVERIFY2(second.output.contains(R"("error")") && second.output.contains(traefikWeight),
              second.printed);

@@ -7,6 +7,7 @@
 #include "layout/layouts.h"
 #include "layout/semantics.h"
 #include "layout/servicenames.h"
+#include "layout/siblingkeys.h"
 #include "layout/usability.h"
 #include "layout/valuerules.h"
 #include "live/changekinds.h"
@@ -79,6 +80,8 @@ void addSymptoms(Symptoms &symptoms, const PackedInstancePtr &instance)
         symptoms.busy += instance;
     else if (report == SelfReport::Stopped)
         symptoms.stopped += instance;
+    else if (isFailingLeftover(*instance))
+        ++symptoms.leftovers;
     else if (!instance->isDrained && instance->problem == Instance::Problem::None
              && !isTextRecord(*instance))
         ++(hasUnusableEndpoint(*instance) || hasIgnoredKey(*instance) ? symptoms.unusable

@@ -259,7 +259,13 @@ QStringList stateCountTexts(const ServiceCounts &service)
     const int stopped =
         std::min(int(service.symptoms.stopped.size()), counts[InstanceState::Drained]);
     counts.of.at(size_t(InstanceState::Drained)) -= stopped;
+    const int leftovers = std::min(service.symptoms.leftovers, counts[InstanceState::Broken]);
+    counts.of.at(size_t(InstanceState::Broken)) -= leftovers;
     QStringList parts = stateCountTexts(counts);
+    if (leftovers > 0)
+        parts += leftovers == 1
+                     ? ServiceStateText::tr("1 weight without a server")
+                     : ServiceStateText::tr("%L1 weights without a server").arg(leftovers);
     if (stopped > 0)
         parts += ServiceStateText::tr("%L1 stopped").arg(stopped);
     return parts;

@@ -55,6 +55,7 @@ struct Symptoms
     PackedInstances stopped{}; ///< those that keep renewing are also in `failed`
     int unusable = 0;          ///< see hasUnusableEndpoint() and hasIgnoredKey()
     int usable = 0;
+    int leftovers = 0;           ///< see isFailingLeftover()
     QMap<QString, qint64> lag{}; ///< the largest of each field, if it is over the layout's maxLag
 
     bool operator==(const Symptoms &) const = default;
