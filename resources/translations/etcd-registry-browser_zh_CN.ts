@@ -786,6 +786,10 @@
         <source>These keys are deleted while their leases are alive. If a drain on another machine did that, undrain them there. Otherwise restart or stop their processes.</source>
         <translation>这些键已删除，但其租约仍然有效。如果是另一台机器上的摘流所致，请在那台机器上恢复流量；否则请重启或停止其进程。</translation>
     </message>
+    <message>
+        <source>The past has not been read yet, so keys that a drain has deleted may be missing.</source>
+        <translation>尚未读取过去的记录，因此可能遗漏被摘流删除的键。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Cli::CopyAsCommand</name>
@@ -1120,7 +1124,7 @@
     </message>
 </context>
 <context>
-    <name>EtcdRegistry::Cli::FilteredDrainCommand</name>
+    <name>EtcdRegistry::Cli::FilteredWriteCommand</name>
     <message>
         <source>No matching instance is drained.</source>
         <translation>匹配的实例均未摘流。</translation>

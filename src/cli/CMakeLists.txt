@@ -11,7 +11,7 @@ etcd_registry_library(cli
         commands/editcommand.cpp commands/editcommand.h
         commands/expectcommand.cpp commands/expectcommand.h
         commands/exportatcommand.cpp commands/exportatcommand.h
-        commands/filtereddraincommand.cpp commands/filtereddraincommand.h
+        commands/filteredwritecommand.cpp commands/filteredwritecommand.h
         commands/historycommands.cpp commands/historycommands.h
         commands/importplancommand.cpp commands/importplancommand.h
         commands/importservices.cpp commands/importservices.h

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "docpage.h"
 #include "leasekeeper.h"
+#include "recordingrelay.h"
 #include "teamfixture.h"
 #include "testmain.h"
 
@@ -31,6 +32,10 @@ private Q_SLOTS:
     void unknownAddressKeepsGatesClosed();
     void findsTheAddressInTheSharedHistory();
     void deletedKeyCountsUntilItsLeaseEnds();
+    void slowOwnerCountsAsRunning();
+    void longLeaseKeepsAnUndrainOpen();
+    void drainDuringAWaitIsNoExit();
+    void unreadablePastKeepsGatesClosed();
     void lastEndpointOfAProtocolIsStillCalled();
     void leavesAHost();
     void leavesNoTraefikWeight();
@@ -50,11 +55,7 @@ private:
         return RawKeys::put(*m_etcd, key, value, lease);
     }
     std::optional<QByteArray> get(const QByteArray &key) { return RawKeys::get(*m_etcd, key); }
-    bool revoke(qint64 lease)
-    {
-        return m_etcd->post(u"/v3/lease/revoke"_s, {{u"ID"_s, QString::number(lease)}}).status
-               == 200;
-    }
+    bool revoke(qint64 lease) { return revokeLease(*m_etcd, lease); }
     TeamMachine machine() const { return TeamMachine(m_etcd->connectionString()); }
 
     std::optional<EtcdCluster> m_etcd;
@@ -295,6 +296,72 @@ void TestMaintenance::deletedKeyCountsUntilItsLeaseEnds()
     for (TeamMachine *each : {&first, &second})
         COMPARE_STATUS(*each, "wait mail --gone --where host=127.0.4.1 --for 0", 0);
     COMPARE_STATUS(first, "wait mail --gone --for 0", 1);
+}
+
+/// An owner may renew its lease at the last moment.
+void TestMaintenance::slowOwnerCountsAsRunning()
+{
+    const qint64 lease = RawKeys::grant(*m_etcd, 15);
+    const QByteArray key = "mail/127.0.4.3:8";
+    QVERIFY(put(key, keysOf(3).value(key), lease));
+    QVERIFY(m_etcd->remove(Api::V3, QString::fromUtf8(key)));
+    TeamMachine second = machine();
+    COMPARE_STATUS(second, "wait mail --gone --where host=127.0.4.3 --for 1m", 0);
+    QVERIFY2(!revoke(lease), "the lease was still alive");
+}
+
+void TestMaintenance::longLeaseKeepsAnUndrainOpen()
+{
+    TeamMachine first = machine(), second = machine();
+    const qint64 lease = RawKeys::grant(*m_etcd, 600);
+    const QByteArray key = "mail/127.0.4.3:8";
+    QVERIFY(put(key, keysOf(3).value(key), lease));
+    QVERIFY(put("/microservices/cart/3", keysOf(3).value("/microservices/cart/3")));
+    COMPARE_STATUS(first, "drain --where host=127.0.4.3 --yes", 0);
+    COMPARE_STATUS(second, "undrain --where host=127.0.4.3 --yes", 3);
+    QVERIFY2(second.printed.contains("drain on another machine"), second.printed);
+    QVERIFY(revoke(lease));
+    COMPARE_STATUS(second, "undrain --where host=127.0.4.3 --yes", 0);
+}
+
+void TestMaintenance::drainDuringAWaitIsNoExit()
+{
+    TeamMachine first = machine();
+    const std::array waits{first.command(u"wait mail --gone --for 1m"_s),
+                           first.command(u"wait mail --gone --where host=127.0.4.1 --for 1m"_s)};
+    const auto hasOneEnded = [&waits] {
+        return std::ranges::any_of(
+            waits, [](const auto &each) { return each->state() == QProcess::NotRunning; });
+    };
+    for (const auto &each : waits)
+        each->start();
+    QVERIFY(!QTest::qWaitFor(hasOneEnded, 2500));
+    COMPARE_STATUS(first, "drain mail --yes", 0);
+    QVERIFY(!QTest::qWaitFor(hasOneEnded, 2500));
+    QVERIFY(stopHost(1) && stopHost(2));
+    for (const auto &each : waits)
+        QVERIFY2(each->end().status() == 0, each->error);
+}
+
+void TestMaintenance::unreadablePastKeepsGatesClosed()
+{
+    RecordingRelay relay;
+    relay.setTarget(m_etcd->endpoints().constFirst().port());
+    // Any request for a revision from before the drain becomes invalid.
+    relay.rewrite([](QByteArray &bytes) {
+        static const QRegularExpression past(uR"((?<=revision":")[1-8](?="))"_s);
+        bytes = QString::fromLatin1(bytes).replace(past, u"x"_s).toLatin1();
+    });
+    TeamMachine first = machine(),
+                second(relay.url().toString() + u"?wire=gateway&refresh=false"_s);
+    COMPARE_STATUS(first, "drain --where host=127.0.4.1 --yes", 0);
+    for (const char *line : {"wait mail --gone --where host=127.0.4.1 --for 0",
+                             "undrain mail --where host=127.0.4.1 --yes"}) {
+        QVERIFY2(second.run(QLatin1StringView(line)) == 3, line + second.printed);
+        QVERIFY2(second.printed.contains("past events could not be read"), second.printed);
+    }
+    COMPARE_STATUS(second, "wait web --gone --where host=127.0.4.3 --for 0", 0);
+    COMPARE_STATUS(second, "undrain web --where host=127.0.4.2 --yes", 0);
 }
 
 void TestMaintenance::lastEndpointOfAProtocolIsStillCalled()

@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: MIT
 #include "cli/commands/deletedkeys.h"
 
+#include "base/pacing.h"
 #include "base/ready.h"
 #include "cli/commands/historycommands.h"
 #include "cli/options/selection.h"
 #include "cluster/connection.h"
 #include "etcd/leaserenewal.h"
 #include "layout/layouts.h"
-#include "model/edit/editsurvey.h"
 #include "model/health/review.h"
+#include "model/history/history.h"
 #include "model/rows/rowoverlay.h"
 #include "registryaccess.h"
 
@@ -30,6 +31,21 @@ void DeletedKeys::readPastFor(const Options &options)
     const LayoutDescription *named = descriptionOf(options.connection);
     if (!options.namesLayout || options.coversAll() || (named && named->drain.deletes))
         replayPast(m_session);
+}
+
+QStringList DeletedKeys::unreadPast(const QList<ServiceId> &services) const
+{
+    const auto isWanted = [&services](RegistryId registry) {
+        return isDrainedByDeletion(registry)
+               && (services.isEmpty()
+                   || std::ranges::count(services, registry, &ServiceId::registry) > 0);
+    };
+    if (m_session.knowsPast())
+        return m_session.history().problems(isWanted);
+    return services.isEmpty() || std::ranges::any_of(m_session.registries().shown(), isWanted)
+               ? QStringList(Command::tr("The past has not been read yet, so keys that a drain has "
+                                         "deleted may be missing."))
+               : QStringList();
 }
 
 Rows DeletedKeys::candidates(const std::function<bool(const Row &)> &isWanted) const
@@ -59,55 +75,51 @@ Rows DeletedKeys::candidates(const std::function<bool(const Row &)> &isWanted) c
 
 QFuture<Result<Rows>> DeletedKeys::alive(const Rows &rows)
 {
-    QList<QFuture<Result<LeaseTime>>> readings;
-    for (const Row &row : rows) {
-        Connection &target =
-            RegistryAccess::connectionTo(m_session.registry(), row.instance->registry);
-        readings += target.withStore<LeaseTime>(
-            [&target, lease = row.instance->lease] { return target.store().timeToLive(lease); });
+    const auto error = std::make_shared<std::optional<Error>>();
+    const auto take = [this, error](qint64 lease, const Result<LeaseTime> &time) {
+        constexpr auto maxWait = 2min;
+        if (!time && time.error().code == Error::Code::NotFound) {
+            m_endedLeases.insert(lease);
+        } else if (!time) {
+            *error = time.error();
+        } else if (const auto deadline = time->observed + time->left;
+                   !m_firstDeadlines.contains(lease) && time->left <= maxWait) {
+            m_firstDeadlines.insert(lease, deadline);
+        } else if (deadline - time->roundTrip > m_firstDeadlines.value(lease) + minRenewalStep) {
+            m_lastingLeases.insert(lease);
+        }
+    };
+    QHash<qint64, RegistryId> leases;
+    for (const Row &row : rows)
+        leases.insert(row.instance->lease, row.instance->registry);
+    RequestSenders requests;
+    for (auto each = leases.cbegin(); each != leases.cend(); ++each) {
+        requests += [=, this, lease = each.key(), registry = each.value()] {
+            if (*error)
+                return sendInWaves({}, this);
+            Connection &target = RegistryAccess::connectionTo(m_session.registry(), registry);
+            return target.withStore<LeaseTime>([&target, lease] {
+                return target.store().timeToLive(lease);
+            }) | then(this, std::bind_front(take, lease));
+        };
     }
-    return whenAll(readings, this)
-           | then(this, [this, rows](const QList<Result<LeaseTime>> &times) -> Result<Rows> {
-                 Rows running;
-                 for (qsizetype i = 0; i < rows.size(); ++i) {
-                     const Result<LeaseTime> &time = times.at(i);
-                     if (!time && time.error().code != Error::Code::NotFound)
-                         return time.error();
-                     const qint64 lease = rows.at(i).instance->lease;
-                     if (!time) {
-                         m_endedLeases.insert(lease);
-                         continue;
-                     }
-                     const LeaseRenewal renewal =
-                         renewalBetween(m_firstReadings.value(lease, *time), *time);
-                     if (renewal == LeaseRenewal::Seen)
-                         m_renewed.insert(lease);
-                     if (renewal == LeaseRenewal::Incomparable || !m_firstReadings.contains(lease))
-                         m_firstReadings.insert(lease, *time);
-                     if (!isOwnerLate(*rows.at(i).instance, *time))
-                         running += rows.at(i);
-                 }
-                 return running;
-             });
+    return sendInWaves(requests, this) | then(this, [this, running = rows, error]() mutable {
+               running.removeIf(
+                   [this](const Row &row) { return m_endedLeases.contains(row.instance->lease); });
+               return *error ? Result<Rows>(**error) : running;
+           });
 }
 
-QFuture<Result<Rows>> DeletedKeys::awaitRenewal(const Rows &rows)
+QFuture<Result<Rows>> DeletedKeys::awaitLeaseEnds(const Rows &rows)
 {
-    const auto isWorthWaiting = [this](const Row &row) {
-        constexpr std::chrono::milliseconds maxAwaitedTtl = 2min, briefLook = 4s;
-        const LeaseTime first = m_firstReadings.value(row.instance->lease);
-        return BootClock::now() - first.observed
-               < (first.granted > maxAwaitedTtl ? briefLook : first.granted);
+    const auto lasts = [this](const Row &row) {
+        return m_lastingLeases.contains(row.instance->lease);
     };
-    return alive(rows) | then(this, [=, this](const Result<Rows> &running) {
-               if (!running || std::ranges::none_of(*running, isWorthWaiting)
-                   || std::ranges::any_of(*running, [this](auto &row) { return hasRenewed(row); }))
+    return alive(rows) | then(this, [this, lasts](const Result<Rows> &running) {
+               if (!running || running->isEmpty() || std::ranges::any_of(*running, lasts))
                    return ready(running);
-               const auto pause = std::make_shared<QPromise<void>>();
-               pause->start();
-               QTimer::singleShot(1s, this, [pause] { pause->finish(); });
-               return pause->future()
-                      | then(this, [this, running] { return awaitRenewal(*running); });
+               return finishAfter(1s, this)
+                      | then(this, [this, running] { return awaitLeaseEnds(*running); });
            });
 }
 

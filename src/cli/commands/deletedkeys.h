@@ -7,7 +7,7 @@
 namespace EtcdRegistry::Cli {
 
 /// Finds instances that a drain on another machine may have deleted: the past has their keys, and
-/// their owners still renew the leases. Lives in the thread of the session, which must outlive it.
+/// their leases are alive. Lives in the thread of the session, which must outlive it.
 class DeletedKeys : public QObject
 {
 public:
@@ -18,23 +18,24 @@ public:
     /// Makes the session read the past if the options can select such a layout. Call it before
     /// Session::start().
     void readPastFor(const Options &options);
+    /// Sentences on why the past of such a registry is not read, or not yet; empty: it is. Only
+    /// registries that have one of `services` count, or all if there is no service.
+    QStringList unreadPast(const QList<ServiceId> &services) const;
 
     /// The deleted instances that are wanted, and whose address is not registered again.
     Rows candidates(const std::function<bool(const Row &)> &isWanted) const;
-    /// Those whose lease is alive. An owner that has stopped without revoking its lease counts
-    /// until a heartbeat is overdue.
+    /// Those whose lease is alive. Only its end shows that the owner has stopped.
     QFuture<Result<Rows>> alive(const Rows &rows);
-    /// The same once one of them hasRenewed(), or once that is no longer worth waiting for.
-    QFuture<Result<Rows>> awaitRenewal(const Rows &rows);
-    bool hasRenewed(const Row &row) const { return m_renewed.contains(row.instance->lease); }
+    /// The same once all leases have ended, or once one was extended or has over two minutes left.
+    QFuture<Result<Rows>> awaitLeaseEnds(const Rows &rows);
     /// A sentence if keys of these services may be missing from the past; else empty.
     QString limitText(const QList<ServiceId> &services) const;
 
 private:
     Session &m_session;
     QSet<qint64> m_endedLeases;
-    QSet<qint64> m_renewed;
-    QHash<qint64, LeaseTime> m_firstReadings;
+    QHash<qint64, BootClock::time_point> m_firstDeadlines; ///< by lease
+    QSet<qint64> m_lastingLeases;                          ///< whose end is not worth waiting for
 };
 
 bool isDrainedByDeletion(RegistryId registry);

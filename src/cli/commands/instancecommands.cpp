@@ -4,7 +4,7 @@
 #include "base/continuation.h"
 #include "base/plaintext.h"
 #include "base/ready.h"
-#include "cli/commands/filtereddraincommand.h"
+#include "cli/commands/filteredwritecommand.h"
 #include "cli/commands/historycommands.h"
 #include "cli/commands/namesearch.h"
 #include "cli/commands/scope.h"
@@ -309,7 +309,7 @@ CommandFactory LeaveCommand::parse(CommandLine &line)
 {
     if (line.isSet(u"where"_s)) {
         line.options.scope.registries = CommandScope::Registries::Detected;
-        return FilteredDrainCommand::parse<Edit::Action::Delete>(line);
+        return FilteredWriteCommand::parse<Edit::Action::Delete>(line);
     }
     if (line.options.name().isEmpty() && line.options.url.isEmpty())
         line.fail(CommandLine::tr(

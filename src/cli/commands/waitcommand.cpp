@@ -42,7 +42,7 @@ WaitCommand::WaitCommand(const Options &options, const Condition &condition)
     , m_condition(condition)
     , m_session(scopeOf(options))
 {
-    if ((condition.isGone || !options.filter.isEmpty()) && StoredDrains::mayExist())
+    if (condition.isGone || (!options.filter.isEmpty() && StoredDrains::mayExist()))
         m_session.storeServicesIn(ServiceFile::defaultFolder(), ServiceFile::Access::OnlyDrains);
     if (condition.isGone && !options.filter.isEmpty())
         m_deletedKeys.emplace(m_session).readPastFor(options);
@@ -75,7 +75,7 @@ void WaitCommand::start()
             update();
         });
         callAfter(*limit + lookTime,
-                  [this] { m_session.flush() | then(this, [this] { timeOut(); }); });
+                  [this] { readNewDrains() | then(this, [this] { timeOut(); }); });
     }
     if (m_session.registries().isAutomatic())
         searchAfter(5s);
@@ -104,16 +104,27 @@ void WaitCommand::update()
     }
     if (m_session.isComplete())
         count();
+    if (m_session.knowsPast())
+        std::ranges::for_each(unreadPast(), complainOnce);
     if (m_session.isComplete() && !error && !m_wasSeen && !m_misses && !m_isSearching)
         explainAbsence();
     findDeletedKeys();
     if (error && m_isLastLook)
         timeOut();
     else if (hasResult())
-        m_session.flush() | then(this, [this] { decide(); });
+        readNewDrains() | then(this, [this] { decide(); });
     else if (m_session.isComplete() && !m_isLastLook && !isMet()
              && !m_hasUnchecked) // it has to wait
         m_session.learnSpares();
+}
+
+/// A drain is logged before it deletes a key, so the log tells such a deletion from an exit.
+QFuture<void> WaitCommand::readNewDrains()
+{
+    if (!m_condition.isGone || m_seen.isEmpty())
+        return m_session.flush();
+    return m_session.edits().editor().reload()
+           | then(this, [this](const Result<void> &) { return m_session.flush(); });
 }
 
 void WaitCommand::select()
@@ -168,7 +179,7 @@ void WaitCommand::count()
             matches = condition.isGone; // the gate stays closed
             ++unplaced;
         }
-        if (m_deletedKeys && isDrainedByDeletion(row.instance->registry))
+        if (condition.isGone && isDrainedByDeletion(row.instance->registry))
             m_seen.insert(row.instance->id());
         // If the filter depends on a lease that is not checked yet, the gate stays closed.
         using enum InstanceState;
@@ -227,11 +238,14 @@ bool WaitCommand::needsDeletedKeys() const
                          : m_services.isEmpty() || std::ranges::any_of(m_services, mayHaveSome));
 }
 
+QStringList WaitCommand::unreadPast() const
+{
+    return needsDeletedKeys() ? m_deletedKeys->unreadPast(m_services) : QStringList();
+}
+
 void WaitCommand::findDeletedKeys()
 {
-    constexpr qint64 maxPastReadingMs = 30'000;
-    if (!needsDeletedKeys() || !m_session.isComplete()
-        || !(m_session.knowsPast() || m_elapsed.hasExpired(maxPastReadingMs))
+    if (!needsDeletedKeys() || !m_session.isComplete() || !unreadPast().isEmpty()
         || std::exchange(m_isFindingDeleted, true))
         return;
     const auto isWanted = [this](const Row &row) {
@@ -350,7 +364,7 @@ void WaitCommand::timeOut()
         return;
     if (isCurrent())
         return report(isMet() ? Done : NothingFound);
-    QStringList sentences = m_session.errors();
+    QStringList sentences = m_session.errors() + unreadPast();
     if (const auto &error = m_session.status().error)
         sentences += error->message();
     if (m_wasSeen)

@@ -30,10 +30,12 @@ public:
 
 private:
     void update();
+    QFuture<void> readNewDrains(); ///< the rows are up to date afterwards
     void select();
     void explainAbsence();
     void count();
     bool needsDeletedKeys() const;
+    QStringList unreadPast() const; ///< see DeletedKeys; empty if that is not needed
     void findDeletedKeys();
     bool isCurrent() const;
     bool isMet() const;
@@ -60,7 +62,7 @@ private:
     Rows m_unplaced;                          ///< see DrainedAddresses::undecided()
     std::optional<DeletedKeys> m_deletedKeys; ///< with --gone and --where
     std::optional<Rows> m_deleted;            ///< its last result
-    QSet<InstanceId> m_seen;                  ///< with m_deletedKeys; their deletion is an exit
+    QSet<InstanceId> m_seen;                  ///< with --gone, in layouts that drain by deletion
     bool m_isFindingDeleted = false;
     qsizetype m_matching = 0;    ///< processes in traffic; with --gone, instances
     qsizetype m_unproven = 0;    ///< matching instances in traffic that are not known to be alive

@@ -8,7 +8,7 @@
 #include "cli/commands/doctorcommand.h"
 #include "cli/commands/editcommand.h"
 #include "cli/commands/expectcommand.h"
-#include "cli/commands/filtereddraincommand.h"
+#include "cli/commands/filteredwritecommand.h"
 #include "cli/commands/historycommands.h"
 #include "cli/commands/instancecommands.h"
 #include "cli/commands/joinoptions.h"
@@ -227,7 +227,7 @@ QList<CommandInfo> CommandTable::commands()
          .least = 1,
          .most = 1,
          .options = QStringList{u"where"_s} + edit,
-         .handler = &FilteredDrainCommand::parse<Edit::Action::Drain>,
+         .handler = &FilteredWriteCommand::parse<Edit::Action::Drain>,
          .scope = Scopes::change,
          .traits = CommandInfo::FilterReplacesName},
         {.name = u"undrain"_s,
@@ -242,7 +242,7 @@ QList<CommandInfo> CommandTable::commands()
          .least = 1,
          .most = 1,
          .options = QStringList{u"where"_s} + edit,
-         .handler = &FilteredDrainCommand::parse<Edit::Action::Undrain>,
+         .handler = &FilteredWriteCommand::parse<Edit::Action::Undrain>,
          .scope = Scopes::change,
          .traits = CommandInfo::FilterReplacesName},
         {.name = u"probe"_s,

@@ -35,7 +35,7 @@ qint64 pastRevisionOf(const Edit &edit)
     return std::max({edit.revision, edit.instance.modRevision, edit.instance.createRevision});
 }
 
-bool isOwnerLate(Instance instance, const LeaseTime &time)
+static bool isOwnerLate(Instance instance, const LeaseTime &time)
 {
     instance.ttl = time.granted;
     instance.expires = time.observed + time.left + leaseTimeResolution;

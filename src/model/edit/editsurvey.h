@@ -50,7 +50,6 @@ struct EditSurvey
 /// A key prefix that covers the instance's whole service, with its siblings.
 InstanceId serviceKeysOf(const Instance &instance);
 qint64 pastRevisionOf(const Edit &edit); ///< one at which its instance was registered
-bool isOwnerLate(Instance instance, const LeaseTime &time); ///< a heartbeat is overdue
 /// Records the lease's deadline, so that EditSurvey::ownerOf() can recognise a later renewal.
 void markLease(Edit &edit, const LeaseTime &time);
 

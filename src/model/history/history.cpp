@@ -246,13 +246,15 @@ bool History::hasRecorderFailed() const
                   > 0;
 }
 
-QStringList History::problems() const
+QStringList History::problems(const std::function<bool(RegistryId)> &isWanted) const
 {
     QStringList problems;
     if (!m_error.isEmpty())
         problems.append(m_error);
     const RegistryTitles titles(m_isPartial.keys());
     for (auto status = m_statuses.cbegin(); status != m_statuses.cend(); ++status) {
+        if (isWanted && !isWanted(status.key()))
+            continue;
         const QString title = titles.registry(status.key());
         if (status->state == RecorderStatus::State::TooLarge && isScratch())
             problems.append(tr("%1 is too large for its past to be read.").arg(title));

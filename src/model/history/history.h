@@ -40,7 +40,8 @@ public:
     bool hasRecorderFailed() const; ///< the same, or a registry is waiting for another attempt
     const QStringList &warnings() const { return m_warnings; } ///< from opening it; sentences
     const QString &error() const { return m_error; }           ///< of the database; empty: none
-    QStringList problems() const; ///< a sentence for each thing that is not recorded, error() first
+    /// A sentence for each thing that is not recorded, error() first. Null `isWanted`: of all.
+    QStringList problems(const std::function<bool(RegistryId)> &isWanted = {}) const;
 
     /// The history is not settled until the next setShared().
     void awaitShared();

@@ -12,7 +12,7 @@ std::chrono::milliseconds ownerReturnTime(const Options &options);
 /// The commands `drain`, `undrain` and `leave` with --where. Like the window, and unlike its base
 /// class, it covers several services and registries, and changes those instances that allow it. Its
 /// exit status is 0 only if the whole selection is in the wanted state afterwards.
-class FilteredDrainCommand : public EditCommand
+class FilteredWriteCommand : public EditCommand
 {
     Q_OBJECT
 public:
@@ -23,7 +23,7 @@ public:
                                                    : EditCommand::parse<action>(line);
     }
     /// `host`: see readDrainFilter().
-    FilteredDrainCommand(const Options &options, Edit::Action action, bool isProduction,
+    FilteredWriteCommand(const Options &options, Edit::Action action, bool isProduction,
                          QString host);
 
 private:

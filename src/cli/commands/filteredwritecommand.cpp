@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "cli/commands/filtereddraincommand.h"
+#include "cli/commands/filteredwritecommand.h"
 
 #include "base/keyvalues.h"
 #include "base/plaintext.h"
@@ -26,15 +26,15 @@ std::chrono::milliseconds ownerReturnTime(const Options &options)
     return std::min(options.connection.heartbeat, usualHeartbeat) + margin;
 }
 
-CommandFactory FilteredDrainCommand::parseAction(CommandLine &line, Edit::Action action)
+CommandFactory FilteredWriteCommand::parseAction(CommandLine &line, Edit::Action action)
 {
     const QString host = readDrainFilter(line);
     line.readExpectations();              // for the minimums
     line.options.scope.acceptsAll = true; // so that the options of a list can be reused
-    return factoryOf<FilteredDrainCommand>(action, readGuards(line), host);
+    return factoryOf<FilteredWriteCommand>(action, readGuards(line), host);
 }
 
-FilteredDrainCommand::FilteredDrainCommand(const Options &options, Edit::Action action,
+FilteredWriteCommand::FilteredWriteCommand(const Options &options, Edit::Action action,
                                            bool isProduction, QString host)
     : EditCommand(options, {.action = action}, isProduction)
     , m_host(std::move(host))
@@ -43,14 +43,14 @@ FilteredDrainCommand::FilteredDrainCommand(const Options &options, Edit::Action 
         m_deletedKeys.readPastFor(options);
 }
 
-void FilteredDrainCommand::surveyed()
+void FilteredWriteCommand::surveyed()
 {
     if (m_options.filter.dependsOnState())
         return checkLeases([this] { select(); });
     select();
 }
 
-void FilteredDrainCommand::select()
+void FilteredWriteCommand::select()
 {
     m_rows = selectedRows();
     if (m_options.name().isEmpty())
@@ -72,12 +72,14 @@ void FilteredDrainCommand::select()
             return isSelected(*row.instance, m_options) && hasUrl(*row.instance, m_options)
                    && m_options.filter.matches(row);
         });
+        m_doubts += m_deletedKeys.unreadPast(
+            m_options.name().isEmpty() ? QList<ServiceId>() : servicesOf(instancesOf(m_rows)));
         complainOnce(m_deletedKeys.limitText(servicesOf(instancesOf(m_rows))));
     }
     planSelection();
 }
 
-void FilteredDrainCommand::planSelection()
+void FilteredWriteCommand::planSelection()
 {
     const bool hasMatch = !m_request.instances.isEmpty();
     if (isUndrain()) // the others are in traffic already, also if their framework has no drain
@@ -95,7 +97,7 @@ void FilteredDrainCommand::planSelection()
 }
 
 /// Returns false if that ends the command.
-bool FilteredDrainCommand::applyFilter()
+bool FilteredWriteCommand::applyFilter()
 {
     QSet<InstanceId> matching;
     for (const Rows rows = selectedRows(); const Row &row : rows) {
@@ -110,7 +112,7 @@ bool FilteredDrainCommand::applyFilter()
     return !refuse(review.refusal) && !refuse(otherHostsRefusal(m_host, m_request.instances));
 }
 
-void FilteredDrainCommand::review(const EditPlan &plan)
+void FilteredWriteCommand::review(const EditPlan &plan)
 {
     EditPlan shown = withTrafficTexts(plan, m_request.titles);
     const auto isCovered = [](const EditStep &now, const EditStep &confirmed) {
@@ -134,17 +136,17 @@ void FilteredDrainCommand::review(const EditPlan &plan)
     makePlan();
 }
 
-QString FilteredDrainCommand::listedName(const Instance &instance) const
+QString FilteredWriteCommand::listedName(const Instance &instance) const
 {
     return plainLine(m_request.titles.placeAndName(ServiceId::of(instance)));
 }
 
-bool FilteredDrainCommand::needsTypedName(const EditPlan &plan) const
+bool FilteredWriteCommand::needsTypedName(const EditPlan &plan) const
 {
     return EditCommand::needsTypedName(plan) || plan.harm >= Harm::EmptiesService;
 }
 
-void FilteredDrainCommand::report(const EditPlan &plan)
+void FilteredWriteCommand::report(const EditPlan &plan)
 {
     if (plan.count(EditStep::Status::Done) + plan.count(EditStep::Status::Gone) == 0
         || m_options.dryRun)
@@ -165,7 +167,7 @@ void FilteredDrainCommand::report(const EditPlan &plan)
           });
 }
 
-void FilteredDrainCommand::noteExits(const QList<EditStep> &steps, bool haveOwnersReturned)
+void FilteredWriteCommand::noteExits(const QList<EditStep> &steps, bool haveOwnersReturned)
 {
     OwnExits exits;
     for (const EditStep &step : steps) {
@@ -179,7 +181,7 @@ void FilteredDrainCommand::noteExits(const QList<EditStep> &steps, bool haveOwne
 }
 
 /// Lists the services again: an owner may have undone a write, or registered under a new key.
-void FilteredDrainCommand::verify(const EditPlan &plan)
+void FilteredWriteCommand::verify(const EditPlan &plan)
 {
     using Status = EditStep::Status;
     const auto isAsWanted = [this](const Instance &each) {
@@ -224,21 +226,16 @@ void FilteredDrainCommand::verify(const EditPlan &plan)
     m_session.edits().editor().survey(services.values()) | then(this, compare);
 }
 
-void FilteredDrainCommand::conclude(const EditPlan &plan, ExitStatus statusIfComplete)
+void FilteredWriteCommand::conclude(const EditPlan &plan, ExitStatus statusIfComplete)
 {
     using Status = EditStep::Status;
     if (!m_deleted.isEmpty()) {
         const auto resume = [=, this](const Result<Rows> &rows) {
-            const auto isRunning = [this](const Row &row) { return m_deletedKeys.hasRenewed(row); };
-            if (!rows)
-                m_doubts += rows.error().message();
-            else if (std::ranges::any_of(*rows, isRunning))
-                m_doubts += deletedKeyTexts(*rows, m_options);
-            else
-                std::ranges::for_each(deletedKeyTexts(*rows, m_options), complain);
+            m_doubts +=
+                rows ? deletedKeyTexts(*rows, m_options) : QStringList(rows.error().message());
             conclude(plan, statusIfComplete);
         };
-        m_deletedKeys.awaitRenewal(std::exchange(m_deleted, {})) | then(this, resume);
+        m_deletedKeys.awaitLeaseEnds(std::exchange(m_deleted, {})) | then(this, resume);
         return;
     }
     const bool isPrinted =
