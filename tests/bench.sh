@@ -80,6 +80,8 @@
 #                  through the survivor and with every member named, against 5 s
 #   doctor-hung    `doctor` on a frozen node, which must end within two deadlines
 #   undrain-1k     the CPU time of undrain for 1,000 instances, against 12 times that for 100
+#   maintenance    drain, wait --gone and undrain for one host, among 200 and 20,000 Kratos instances
+#                  and native ones that come and go: against `etcdctl get --prefix`
 #   recorder-20k   `watch --record --metrics --targets` for a minute, with 20,000 instances and one
 #                  replacement a second: etcd_registry_up is always 1, a new target appears in 5 s,
 #                  and it takes half the CPU time of BASELINE_COMMAND, if that names 1.1.0's command
@@ -112,7 +114,7 @@ names=("$@")
     status-follower first-verdict compacted-verdict distant-verdict kratos-verdict no-quorum doctor-hung
     ten-clusters overview-5k idle-guest keys-1m history-1m history-start history-backfill list-1m
     history-week team-week team-heartbeats team-status
-    shared-store history-growth large-document changing-document highlight-10k join-10k
+    maintenance shared-store history-growth large-document changing-document highlight-10k join-10k
 )
 
 build() { cmake --build --preset ci --target "$@" >/dev/null; }
@@ -181,6 +183,10 @@ for name in "${names[@]}"; do
     undrain-1k)
         build bench_undrain
         build/ci/bin/bench_undrain
+        ;;
+    maintenance)
+        build bench_maintenance
+        build/ci/bin/bench_maintenance
         ;;
     resolver)
         build bench_resolver

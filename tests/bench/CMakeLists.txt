@@ -35,6 +35,10 @@ add_executable(bench_undrain bench_undrain.cpp)
 target_link_libraries(bench_undrain PRIVATE measure testsupport)
 add_dependencies(bench_undrain etcd-registry)
 
+add_executable(bench_maintenance bench_maintenance.cpp)
+target_link_libraries(bench_maintenance PRIVATE EtcdRegistry::Model measure testsupport)
+add_dependencies(bench_maintenance etcd-registry)
+
 add_executable(bench_resolver bench_resolver.cpp)
 target_link_libraries(bench_resolver PRIVATE measure testsupport)
 add_dependencies(bench_resolver etcd-registry)

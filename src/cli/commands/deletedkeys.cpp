@@ -31,6 +31,7 @@ void DeletedKeys::readPastFor(const Options &options)
     const LayoutDescription *named = descriptionOf(options.connection);
     if (!options.namesLayout || options.coversAll() || (named && named->drain.deletes))
         replayPast(m_session);
+    m_session.history().keepTo(isDrainedByDeletion);
 }
 
 QStringList DeletedKeys::unreadPast(const QList<ServiceId> &services) const

@@ -15,8 +15,8 @@ public:
         : m_session(session)
     {}
 
-    /// Makes the session read the past if the options can select such a layout. Call it before
-    /// Session::start().
+    /// Makes the session read the past of such layouts, if the options can select one. Call it
+    /// before Session::start().
     void readPastFor(const Options &options);
     /// Sentences on why the past of such a registry is not read, or not yet; empty: it is. Only
     /// registries that have one of `services` count, or all if there is no service.

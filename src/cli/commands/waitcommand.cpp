@@ -149,6 +149,7 @@ void WaitCommand::select()
 void WaitCommand::explainAbsence()
 {
     m_isSearching = true;
+    m_session.history().keepTo({}); // goneDoubt() looks for the name in any registry's past
     nearMisses(&m_session) | then(this, [this](const NearMisses &misses) {
         m_misses = misses;
         m_isSearching = false;

@@ -191,13 +191,23 @@ void History::open()
 
 void History::setRegistries(const QMap<RegistryId, bool> &isPartial)
 {
-    if (std::exchange(m_isPartial, isPartial) == isPartial)
+    QMap<RegistryId, bool> wanted = m_offered = isPartial;
+    if (m_isWanted)
+        wanted.removeIf(
+            [this](QMap<RegistryId, bool>::iterator each) { return !m_isWanted(each.key()); });
+    if (std::exchange(m_isPartial, wanted) == wanted)
         return;
     m_statuses.removeIf([this](QMap<RegistryId, RecorderStatus>::iterator each) {
         return !m_isPartial.contains(each.key());
     });
     record();
     Q_EMIT statusChanged();
+}
+
+void History::keepTo(std::function<bool(RegistryId)> isWanted)
+{
+    m_isWanted = std::move(isWanted);
+    setRegistries(m_offered);
 }
 
 void History::awaitShared()

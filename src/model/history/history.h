@@ -33,6 +33,8 @@ public:
     bool isOnDisk() const { return m_isOnDisk; }
     /// The registries that queries cover, and whether the user may read only some of their keys.
     void setRegistries(const QMap<RegistryId, bool> &isPartial);
+    /// Leaves out the other registries, whose past is costly to read. Null: none is left out.
+    void keepTo(std::function<bool(RegistryId)> isWanted);
 
     bool isOpen() const { return m_isOpen; }
     bool isSettled() const;      ///< open, and no registry is waiting for a baseline or a backfill
@@ -106,6 +108,8 @@ private:
     LiveSide *m_liveSide; ///< in the live thread
     std::optional<HistoryOptions> m_options;
     std::optional<HistoryOwner> m_owner;
+    QMap<RegistryId, bool> m_offered; ///< to setRegistries()
+    std::function<bool(RegistryId)> m_isWanted;
     QMap<RegistryId, bool> m_isPartial;
     QMap<RegistryId, RecorderStatus> m_statuses;
     RegistryTitles m_titles;
