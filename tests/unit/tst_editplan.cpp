@@ -40,6 +40,7 @@ private Q_SLOTS:
     void neverWritesZeroWhereItRaisesTraffic();
     void warnsOfTheLastInstance();
     void undrainKeepsLaterChanges();
+    void promisesNoUndoOfALeftover();
     void storesEdits();
     void neverOverwritesADamagedLog_data();
     void neverOverwritesADamagedLog();
@@ -282,6 +283,19 @@ void TestEditPlan::undrainKeepsLaterChanges()
     const EditRequest undo{
         .action = Action::Undo, .instances = {drain.edit.instance}, .editId = drain.edit.id};
     QCOMPARE(planEdits(undo, later).steps.value(0).status, Status::Conflict);
+}
+
+void TestEditPlan::promisesNoUndoOfALeftover()
+{
+    const QString server = u"traefik/http/services/web/loadbalancer/servers/0/"_s;
+    const EditSurvey running =
+        surveyOf(u"traefik"_s, {{server + "url"_L1, "http://a:1"}, {server + "weight"_L1, "0"}});
+    const EditRequest undrain{Action::Undrain, running.instances.values()};
+    QCOMPARE(planEdits(undrain, running).harm, Harm::None);
+    const EditPlan retired =
+        planEdits(undrain, surveyOf(u"traefik"_s, {{server + "weight"_L1, "0"}}));
+    QCOMPARE(retired.count(Status::Planned), 1);
+    QCOMPARE(retired.harm, Harm::Irreversible);
 }
 
 void TestEditPlan::storesEdits()

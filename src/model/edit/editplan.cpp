@@ -99,6 +99,12 @@ EditPlan planEdits(const EditRequest &request, const EditSurvey &survey)
     }
     plan.warnings = compareTraffic(plan, request, survey.instances, planned) + plan.warnings;
     plan.warnings.removeDuplicates();
+    // A weight that has outlived its server is never written again, as it makes requests fail.
+    const auto deletesLeftover = [](const EditStep &step) {
+        return step.status == EditStep::Status::Planned && !step.result;
+    };
+    if (request.action == Edit::Action::Undrain && std::ranges::any_of(plan.steps, deletesLeftover))
+        plan.harm = Harm::Irreversible;
     if (!survey.logError.isEmpty() && plan.count(EditStep::Status::Planned) > 0) {
         plan.warnings += noUndoWarning(survey.logError);
         plan.harm = Harm::Irreversible;
