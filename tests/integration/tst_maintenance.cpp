@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "docpage.h"
+#include "etcd/leaseid.h"
 #include "leasekeeper.h"
 #include "recordingrelay.h"
 #include "teamfixture.h"
@@ -484,6 +485,13 @@ void TestMaintenance::joinReturnsAfterAnotherOwnerHasLeft()
     QVERIFY(put(key, get(key).value_or(""), other) && revoke(other));
     QTRY_VERIFY2(get(key), owner->errorSoFar());
     QVERIFY2(!owner->errorSoFar().contains("is drained"), owner->errorSoFar());
+
+    // While the other join runs, the deletion is a drain of both.
+    const qint64 running = RawKeys::grant(*m_etcd, 120, newLeaseId({}));
+    QVERIFY(put(key, get(key).value_or(""), running));
+    QVERIFY(m_etcd->remove(Api::V3, QString::fromUtf8(key)));
+    QTRY_VERIFY2(owner->errorSoFar().contains("is drained"), owner->errorSoFar());
+    QVERIFY(!get(key));
 }
 
 void TestMaintenance::joinHidesNoDnsRecord()

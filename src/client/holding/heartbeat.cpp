@@ -345,14 +345,35 @@ void Heartbeat::acceptDrain(const QString &key, qint64 ownLease)
 {
     m_drained.insert(key, ownLease);
     const Kept written = m_keys.value(key);
-    lastLeaseOf(m_store, key, written, this) | then(this, [=, this](qint64 last) {
-        if (last == ownLease || last == written.lease || !isDrained(key))
-            return;
-        m_drained.remove(key);
-        m_keys[key].revision = 0;
-        m_missing.insert(key);
-        Q_EMIT keysGone({key}, Registration::Cause::KeyGone);
+    const auto wasDrained = [=, this](qint64 last) {
+        const bool isOurs = last == ownLease || last == written.lease;
+        if (isOurs || !isJoinLease(last))
+            return ready(isOurs);
+        // A join that leaves revokes its lease.
+        return m_store.timeToLive(last) | then(this, [](const Result<LeaseTime> &time) {
+                   return time || time.error().code != Error::Code::NotFound;
+               });
+    };
+    lastLeaseOf(m_store, key, written, this) | then(this, wasDrained)
+        | then(this, [this, key](bool isDrain) {
+              if (!isDrain && isDrained(key))
+                  putBack(key);
+          });
+}
+
+/// Between two beats. If the write fails, the next beat repeats it.
+void Heartbeat::putBack(const QString &key)
+{
+    m_drained.remove(key);
+    m_keys[key].revision = 0;
+    m_missing.insert(key);
+    if (m_paused)
+        return;
+    write(key) | then(this, [this, key](const Result<void> &put) {
+        if (put)
+            Q_EMIT rejoined({key});
     });
+    Q_EMIT keysGone({key}, Registration::Cause::KeyGone);
 }
 
 void Heartbeat::gone(const QStringList &keys, Registration::Cause cause)

@@ -49,8 +49,8 @@ public:
     /// A withheld key was deleted to drain it. It is not written, but its lease is renewed.
     bool isWithheld(const QString &key) const { return m_withheld.contains(key) || isDrained(key); }
     void withhold(const QString &key) { m_withheld.insert(key); }
-    /// For a layout whose drain deletes the key. A key that another client deletes from our lease
-    /// is then withheld for as long as that lease lives, and elections do not replace it.
+    /// For a layout whose drain deletes the key. A key that another client drains is then withheld
+    /// for as long as its lease lives, and elections do not replace that lease.
     void acceptDrains() { m_acceptsDrains = true; }
 
     Kept kept(const QString &key) const { return m_keys.value(key); }
@@ -114,6 +114,7 @@ private:
     void beaten(Clock::time_point sent, const Result<Renewal> &renewal);
     void findDrained(const QStringList &taken, bool shouldMove);
     void acceptDrain(const QString &key, qint64 ownLease);
+    void putBack(const QString &key);
     void gone(const QStringList &keys, Registration::Cause cause);
     void putAgain(const QStringList &keys);
     void end(const std::optional<Error> &error, const QStringList &keys = {});
