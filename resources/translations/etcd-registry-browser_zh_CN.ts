@@ -790,6 +790,10 @@
         <source>The past has not been read yet, so keys that a drain has deleted may be missing.</source>
         <translation>尚未读取过去的记录，因此可能遗漏被摘流删除的键。</translation>
     </message>
+    <message>
+        <source>Waiting for the leases of deleted keys to end, or to show that their owners still run...</source>
+        <translation>正在等待已删除键的租约结束，或确认其注册方仍在运行...</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Cli::CopyAsCommand</name>

@@ -119,6 +119,8 @@ QFuture<Result<Rows>> DeletedKeys::awaitLeaseEnds(const Rows &rows)
     return alive(rows) | then(this, [this, lasts](const Result<Rows> &running) {
                if (!running || running->isEmpty() || std::ranges::any_of(*running, lasts))
                    return ready(running);
+               complainOnce(Command::tr("Waiting for the leases of deleted keys to end, or to show "
+                                        "that their owners still run..."));
                return finishAfter(1s, this)
                       | then(this, [this, running] { return awaitLeaseEnds(*running); });
            });
