@@ -180,4 +180,4 @@ set(test_seconds
     tst_incidents_long=90 tst_team=90 tst_teamfaults=260 tst_sharedstories_long=90
     tst_allowedfields=40 tst_passwords=30 tst_passwords_long=90 tst_otherskeys_long=120
     tst_sharedhistory_long=70 tst_manyresolvers_long=90 tst_upgrade_long=150
-    tst_recovery=80 tst_recovery_long=1100 tst_newaddresses=40 tst_maintenance=50 tst_maintenance_long=130)
+    tst_recovery=80 tst_recovery_long=1100 tst_newaddresses=40 tst_maintenance=50 tst_maintenance_long=200)

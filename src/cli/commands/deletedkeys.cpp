@@ -5,6 +5,7 @@
 #include "base/ready.h"
 #include "cli/commands/historycommands.h"
 #include "cli/options/selection.h"
+#include "cli/output/output.h"
 #include "cluster/connection.h"
 #include "etcd/leaserenewal.h"
 #include "layout/layouts.h"
