@@ -783,8 +783,8 @@
         <translation>如果 etcd 的历史版本中已没有在另一台机器上摘流的键，则无法发现它。</translation>
     </message>
     <message>
-        <source>These keys are deleted while their leases are alive. If a drain on another machine did that, undrain them there. Otherwise restart or stop their processes.</source>
-        <translation>这些键已删除，但其租约仍然有效。如果是另一台机器上的摘流所致，请在那台机器上恢复流量；否则请重启或停止其进程。</translation>
+        <source>These keys are deleted while their leases are alive. If a drain on another machine did that, undrain them there. Otherwise restart their processes, or stop them and wait until the leases end.</source>
+        <translation>这些键已删除，但其租约仍然有效。如果是另一台机器上的摘流所致，请在那台机器上恢复流量；否则请重启其进程，或停止进程并等待租约结束。</translation>
     </message>
     <message>
         <source>The past has not been read yet, so keys that a drain has deleted may be missing.</source>

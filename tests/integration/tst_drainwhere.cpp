@@ -101,6 +101,11 @@ void TestDrainWhere::cleanup()
         QVERIFY(m_etcd.setAuthEnabled(false));
     m_options = u"?api=v3"_s;
     QCOMPARE(m_etcd.post(u"/v3/kv/deleterange"_s, allKeys()).status, 200);
+    // A deleted key whose lease lives on looks like another machine's drain.
+    const QJsonArray leases =
+        m_etcd.post(u"/v3/lease/leases"_s, {}).json().value(u"leases").toArray();
+    for (const auto &each : leases)
+        QCOMPARE(m_etcd.post(u"/v3/lease/revoke"_s, each.toObject()).status, 200);
 }
 
 /// These layouts drain by removing the address, by deleting the key, by a field and by another key.

@@ -145,7 +145,8 @@ QStringList deletedKeyTexts(const Rows &rows, const Options &options)
         return {};
     QStringList lines{Command::tr(
         "These keys are deleted while their leases are alive. If a drain on another machine did "
-        "that, undrain them there. Otherwise restart or stop their processes.")};
+        "that, undrain them there. Otherwise restart their processes, or stop them and wait until "
+        "the leases end.")};
     for (const Row &row : rows)
         lines += u"  %1  %2"_s.arg(fullNames({ServiceId::of(*row.instance)}, options),
                                    addressText(*row.instance));
