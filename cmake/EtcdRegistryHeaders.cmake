@@ -1,7 +1,7 @@
 # Copies the client's public headers to include/EtcdRegistry in the current build folder.
 set(headers
     base/api.h base/bootclock.h base/connectionstring.h base/continuation.h base/credentials.h
-    base/error.h base/result.h
+    base/error.h base/failurereason.h base/result.h
     cluster/cluster.h cluster/node.h
     etcd/whenthere.h
     holding/registration.h

@@ -15,6 +15,7 @@ etcd_registry_library(client
         base/error.cpp base/error.h
         base/errordetails.h
         base/exithook.cpp base/exithook.h
+        base/failurereason.h
         base/json.cpp base/json.h
         base/jsonedit.cpp base/jsonedit.h
         base/jsonparser.h
@@ -126,6 +127,7 @@ etcd_registry_library(client
         layout/documentfields.cpp layout/documentfields.h
         layout/editrules.cpp layout/editrules.h
         layout/entryreader.cpp layout/entryreader.h
+        layout/failuremark.cpp layout/failuremark.h
         layout/fieldtype.cpp layout/fieldtype.h
         layout/inference.cpp layout/inference.h
         layout/inferredlayout.cpp layout/inferredlayout.h
@@ -190,6 +192,7 @@ etcd_registry_library(client
         cluster/statusqueries.cpp cluster/statusqueries.h
         cluster/v2availability.cpp cluster/v2availability.h
         cluster/valuesampler.cpp cluster/valuesampler.h
+        holding/failurereport.cpp holding/failurereport.h
         holding/formerowners.cpp holding/formerowners.h
         holding/handover.cpp holding/handover.h
         holding/heartbeat.cpp holding/heartbeat.h

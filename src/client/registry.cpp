@@ -80,7 +80,7 @@ public:
     Registry *otherFor(const Service &service);
     Registry *otherWith(qint64 id) const;
     QList<Holding *> holdersOf(const InstanceId &id);
-    QFuture<Result<void>> leave(const QList<qint64> &ids);
+    QFuture<Result<void>> leave(const QList<qint64> &ids, FailureReason failure = {});
     Leaving::Ended shutDown(QTimer *limit); ///< deletes the timer
     QFuture<Result<Snapshot>> list(const QString &name, const RegistryAccess::TakePage &take,
                                    const RegistryAccess::InspectPage &inspect);
@@ -309,11 +309,11 @@ QFuture<Result<void>> Registry::change(qint64 registration, const QByteArray &do
     return d->holding.change(registration, document);
 }
 
-QFuture<Result<void>> Registry::Private::leave(const QList<qint64> &ids)
+QFuture<Result<void>> Registry::Private::leave(const QList<qint64> &ids, FailureReason failure)
 {
-    QList<Leaving::Ended> ends{holding.leave(ids)}; // each skips what it does not hold
+    QList<Leaving::Ended> ends{holding.leave(ids, failure)}; // each skips what it does not hold
     for (const auto &other : others)
-        ends.append(other->d->holding.leave(ids));
+        ends.append(other->d->holding.leave(ids, failure));
     return Leaving::together(ends, q) | then(q, [](const QList<Registration> &ended) {
                const auto failed =
                    std::ranges::find(ended, Registration::State::Failed, &Registration::state);
@@ -447,6 +447,14 @@ void RegistryAccess::learnSpares(Registry &client)
 void RegistryAccess::pollNodes(Registry &client)
 {
     client.d->nodes->ask();
+}
+
+QFuture<Result<void>> RegistryAccess::leaveFailed(Registry &client, FailureReason reason)
+{
+    QList<qint64> ids;
+    for (const QList<Registration> all = client.registrations(); const Registration &each : all)
+        ids += each.id;
+    return client.d->leave(ids, reason);
 }
 
 bool RegistryAccess::holds(Registry &client, const InstanceId &id)

@@ -28,6 +28,8 @@ struct RegistryAccess
     static void pollNodes(Registry &client);
     /// Whether the instance is a registration of this client.
     static bool holds(Registry &client, const InstanceId &id);
+    /// Registry::leaveAll(), which also tells every reader why: see FailureReport.
+    static QFuture<Result<void>> leaveFailed(Registry &client, FailureReason reason);
     /// Store::swap() in that registry. The client's own registrations keep the result.
     static QFuture<Result<Swapped>> swap(Registry &client, RegistryId registry, const Swap &swap);
     /// Registry::remove(), which returns the version that was deleted; no value: there was none.

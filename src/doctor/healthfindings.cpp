@@ -72,16 +72,20 @@ std::optional<Finding> serviceFinding(const ServiceCounts &service)
         : service.wentDown ? HealthFindingsText::tr("Went down %1. It had %2.")
                                  .arg(service.wentDown->text(dateTimeText), had)
         : service.reasons.testFlag(Reason::Stopped)
-            ? HealthFindingsText::tr("Stopped cleanly at %1. It had %2.")
+            ? HealthFindingsText::tr("Deregistered at %1. It had %2.")
                   .arg(dateTimeText(service.downSince), had)
         : service.downSince.isValid()
             ? HealthFindingsText::tr("Down since %1. It had %2.")
                   .arg(dateTimeText(service.downSince), had)
             : QString(withFullStop(shortageText(shortage)) + u' ' + lostAddressesText(service))
                   .trimmed();
+    QStringList sentences{what};
+    if (const auto failed = std::ranges::count(service.missing, Exit::Failed, &Lifetime::exit);
+        failed > 0 && !isQuestion(service))
+        sentences += withFullStop(exitsText({Exit::Failed}).arg(instancesText(int(failed))));
     return Finding{.check = isDown ? Finding::Check::Down : Finding::Check::Degraded,
                    .severity = isDown ? Finding::Severity::Error : Finding::Severity::Warning,
-                   .what = (QStringList{what} + namesakeNotes(service)).join(u' '),
+                   .what = (sentences + namesakeNotes(service)).join(u' '),
                    .where = servicePath(service.id()),
                    .advice = serviceAdvice(service),
                    .nameSpace = service.nameSpace,

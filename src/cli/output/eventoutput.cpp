@@ -3,6 +3,7 @@
 
 #include "cli/output/output.h"
 #include "etcd/leaseid.h"
+#include "layout/failuremark.h"
 #include "model/base/documentdifference.h"
 #include "model/history/historyevent.h"
 #include "model/rows/registrytitles.h"
@@ -25,6 +26,11 @@ static bool isDeletion(const QString &event)
 static bool isMoveToV2(const QString &event, const Instance &instance)
 {
     return isDeletion(event) && markOf(instance.lease).isHandedOver;
+}
+
+static QString failureOf(const QString &event, const Instance &instance)
+{
+    return isDeletion(event) ? QString::fromLatin1(failureWord(instance.failure)) : QString();
 }
 
 QString eventWord(Change::Kind kind)
@@ -65,6 +71,8 @@ Json::Fields eventFields(const QString &event, const Instance &instance, const I
         fields.append({u"action"_s, Json::quoted(ownChangeWord(ownChange))});
     if (isMoveToV2(event, instance))
         fields.append({u"movedTo"_s, Json::quoted(u"v2"_s)});
+    if (const QString failure = failureOf(event, instance); !failure.isEmpty())
+        fields.append({u"failed"_s, Json::quoted(failure)});
     return isDeletion(event) ? fields : fields + permanenceFields(instance);
 }
 
@@ -83,6 +91,8 @@ QStringList eventColumns(const QString &event, const Instance &instance, const I
         columns += u"(%1 by this app)"_s.arg(ownChangeWord(ownChange));
     if (isMoveToV2(event, instance))
         columns += u"(moved to v2)"_s;
+    if (const QString failure = failureOf(event, instance); !failure.isEmpty())
+        columns += u"(its %1 failed)"_s.arg(failure);
     return columns;
 }
 

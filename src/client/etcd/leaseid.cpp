@@ -9,14 +9,16 @@ namespace EtcdRegistry {
 
 // Other releases read this format: a signature (20 bits), the WriteMode (2), the interval (5) and a
 // serial number (37). In the IDs that etcd generates, the signature's last four bits begin a
-// timestamp, and are not zero before 2039. The mode Join means a hand-over to v2 (format 3).
+// timestamp, and are not zero before 2039. The mode Join means a hand-over to v2, or a failure if
+// a FailureReason stands in place of the interval (format 3).
 constexpr qint64 leaseSignature = 0x65720;
 constexpr int signatureShift = 44, modeShift = 42, intervalShift = 37;
 constexpr qint64 modeMask = 3, intervalMask = 31, serialMask = (1LL << intervalShift) - 1;
 // A scenario's serial numbers begin with these eight bits. Those of other leases begin with a zero.
 constexpr qint64 simulationTag = 0xb5;
 constexpr int tagShift = intervalShift - 8;
-// An unmarked lease inherits these bits from its predecessor. etcd's own IDs count in them.
+// A join's lease, and that of a failure, inherit these bits from their predecessor. etcd's own IDs
+// count in them.
 constexpr qint64 lineageMask = (1LL << 28) - 1;
 // In a join's lease, the 16 bits above those are a checksum of the others (format 3).
 constexpr int checksumShift = 28;
@@ -36,6 +38,10 @@ qint64 newLeaseId(const LeaseMark &mark)
         random >>= 1;
     if (mark.mode == WriteMode::Join && !mark.isHandedOver) {
         const qint64 lineage = (mark.predecessor == 0 ? random : mark.predecessor) & lineageMask;
+        if (mark.failure != FailureReason::None) {
+            return leaseSignature << signatureShift | qint64(mark.failure) << intervalShift
+                   | (random & serialMask & ~lineageMask) | lineage;
+        }
         const qint64 lease = withChecksum((random & ~lineageMask) | lineage);
         return lease == mark.predecessor ? newLeaseId(mark) : lease;
     }
@@ -54,8 +60,11 @@ LeaseMark markOf(qint64 lease)
     if (lease >> signatureShift != leaseSignature)
         return {};
     const auto mode = WriteMode(lease >> modeShift & modeMask);
+    const qint64 interval = lease >> intervalShift & intervalMask;
+    if (mode == WriteMode::Join && interval > 0 && interval <= qint64(FailureReason::Command))
+        return {.failure = FailureReason(interval)};
     return {.mode = mode,
-            .interval = std::chrono::seconds(lease >> intervalShift & intervalMask),
+            .interval = std::chrono::seconds(interval),
             .isSimulated =
                 mode == WriteMode::Restore && (lease & serialMask) >> tagShift == simulationTag,
             .isHandedOver = mode == WriteMode::Join};
@@ -63,13 +72,15 @@ LeaseMark markOf(qint64 lease)
 
 bool isJoinLease(qint64 lease)
 {
-    return lease != 0 && lease == withChecksum(lease);
+    return (lease != 0 && lease == withChecksum(lease))
+           || markOf(lease).failure != FailureReason::None;
 }
 
 bool isSuccessor(qint64 lease, qint64 former)
 {
-    // A marked lease belongs to a restore, a single write or a hand-over: none is a new process.
-    return lease >> signatureShift == leaseSignature
+    // A restore, a single write and a hand-over are no new process.
+    return (lease >> signatureShift == leaseSignature
+            && markOf(lease).failure == FailureReason::None)
            || (former > lineageMask && ((lease ^ former) & lineageMask) == 0);
 }
 

@@ -3,6 +3,7 @@
 // tell the leftovers of an import from a running instance. Any thread.
 #pragma once
 
+#include "base/failurereason.h"
 #include "etcd/values.h"
 
 namespace EtcdRegistry {
@@ -14,6 +15,7 @@ struct LeaseMark
     qint64 predecessor = 0;           ///< the lease whose keys move to this one; see isSuccessor()
     bool isSimulated = false;         ///< Restore: see Service::isSimulated
     bool isHandedOver = false;        ///< Join: its keys are deleted because they now are in v2
+    FailureReason failure = FailureReason::None; ///< Join: why its key is deleted
 
     bool isRenewed() const { return mode == WriteMode::Join || mode == WriteMode::Restore; }
 };

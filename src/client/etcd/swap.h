@@ -5,7 +5,7 @@
 
 namespace EtcdRegistry {
 
-/// A compare-and-swap of one key. It never changes the lease (v2: the remaining TTL) of a key.
+/// A compare-and-swap of one key. It keeps the lease (v2: the remaining TTL) of the key.
 struct Swap
 {
     /// The key as it was read. With a modRevision of 0 the key must be absent, and is created on
@@ -15,6 +15,7 @@ struct Swap
     /// v3: another key that must still have its modRevision, such as the one that this key belongs
     /// to.
     std::optional<Entry> anchor{};
+    qint64 newLease = 0; ///< v3: moves the key to this lease instead; 0: none
 };
 
 struct Swapped

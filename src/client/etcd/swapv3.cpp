@@ -48,6 +48,8 @@ static Result<Swapped> outcomeOf(const Swap &swap, const Result<HttpReply> &repl
 /// edit names it only after an attempt with ignore_lease has failed although the key is unchanged.
 QFuture<Result<Swapped>> StoreV3::swap(const Swap &swap)
 {
+    if (swap.newLease != 0)
+        return sendSwap(swap, swap.newLease);
     if (!swap.value || swap.seen.modRevision == 0)
         return sendSwap(swap, swap.seen.lease);
     return sendSwap(swap, std::nullopt) | then(this, [this, swap](const Result<Swapped> &first) {

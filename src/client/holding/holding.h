@@ -27,7 +27,10 @@ public:
     QFuture<Result<void>> change(qint64 id, const QByteArray &document);
     /// As Store::swap(). If the key is held, its registration keeps the result from then on.
     QFuture<Result<Swapped>> swap(const Swap &swap);
-    Leaving::Ended leave(const QList<qint64> &ids) { return m_leaving.leave(ids); }
+    Leaving::Ended leave(const QList<qint64> &ids, FailureReason failure)
+    {
+        return m_leaving.leave(ids, failure);
+    }
     Leaving::Ended shutDown(const QTimer &limit) { return m_leaving.shutDown(limit); }
     void beatNow() { m_keepAlive.beatAllNow(); }
     void pause(qint64 id) { m_pausing.pause(id); }

@@ -4,6 +4,9 @@
 #include "base/continuation.h"
 #include "base/ready.h"
 #include "cluster/deniedkeys.h"
+#include "holding/failurereport.h"
+#include "layout/failuremark.h"
+#include "layout/layouts.h"
 
 #include <QPointer>
 
@@ -26,6 +29,7 @@ struct Leaving::Leave
     bool hasExpired = false;
     bool isQuiet = true; ///< no request of ours can have changed the key since `kept`
     bool isGivenBack = false;
+    std::optional<FailureReport> report{};
 };
 
 Leaving::Leaving(Connection &connection, HeldTable &table, KeepAlive &keepAlive,
@@ -46,7 +50,7 @@ Leaving::Ended Leaving::together(const QList<Ended> &ends, QObject *context)
            });
 }
 
-Leaving::Ended Leaving::leave(const QList<qint64> &ids)
+Leaving::Ended Leaving::leave(const QList<qint64> &ids, FailureReason failure)
 {
     std::map<std::shared_ptr<Heartbeat>, QList<qint64>> idsOfHeartbeats;
     QList<Registration> news;
@@ -65,7 +69,7 @@ Leaving::Ended Leaving::leave(const QList<qint64> &ids)
     for (const auto &[heartbeat, those] : idsOfHeartbeats) {
         QList<Leave> leaves;
         for (const qint64 id : those)
-            leaves.append(begin(*m_table.find(id)));
+            leaves.append(begin(*m_table.find(id), failure));
         // Revoking a lease deletes all its keys, and no late write can bring them back.
         const bool isLast = heartbeat && heartbeat->isEmpty() && heartbeat->lease().id != 0;
         const bool onOneLease = std::ranges::all_of(
@@ -76,7 +80,7 @@ Leaving::Ended Leaving::leave(const QList<qint64> &ids)
 }
 
 /// Takes the registration from its heartbeat.
-Leaving::Leave Leaving::begin(HeldRegistration &held)
+Leaving::Leave Leaving::begin(HeldRegistration &held, FailureReason failure)
 {
     const QString &key = held.registration.key;
     Leave leave{.id = held.registration.id, .key = key};
@@ -96,6 +100,14 @@ Leaving::Leave Leaving::begin(HeldRegistration &held)
         leave.leases.append(*former);
     if (held.former)
         leave.leases.append(held.former->lease());
+    if (failure != FailureReason::None && !leave.leases.isEmpty()) {
+        leave.report = {key, leave.kept, leave.leases, failure};
+        if (heartbeat.store().api() == Api::V2) {
+            leave.report->markedValue =
+                withFailureMark(leave.kept.value, failure, descriptionOf(m_connection.text()));
+            leave.kept.sent = leave.report->markedValue.value_or(leave.kept.sent);
+        }
+    }
     m_keepAlive.release(held);
     return leave;
 }
@@ -109,7 +121,7 @@ QFuture<Result<FormerOwners::Outcome>> Leaving::giveBack(const Leave &leave)
 Leaving::Ended Leaving::giveBackAndDelete(const QList<Leave> &leaves, bool mayRevoke)
 {
     if (std::ranges::all_of(leaves, &FormerOwners::isEmpty, &Leave::formerOwners))
-        return mayRevoke ? revoke(leaves) : remove(leaves);
+        return reportAndDelete(leaves, mayRevoke);
     using Outcome = Result<FormerOwners::Outcome>;
     QList<QFuture<Outcome>> returns;
     for (const Leave &leave : leaves) {
@@ -136,7 +148,7 @@ Leaving::Ended Leaving::giveBackAndDelete(const QList<Leave> &leaves, bool mayRe
                }
                if (revokes && rest.isEmpty()) // it has no key left, so a failure does no harm
                    m_connection.store().revoke(leaves.first().leases.first());
-               ends += revokes && !rest.isEmpty() ? revoke(rest) : remove(rest);
+               ends += reportAndDelete(rest, revokes && !rest.isEmpty());
                return together(ends, this);
            });
 }
@@ -156,6 +168,45 @@ Leaving::Ended Leaving::confirm(const Leave &leave, const Entry &unconfirmed)
                  Leave done = leave;
                  done.isGivenBack = stays;
                  return ended({done}, {});
+             });
+}
+
+/// If etcd cannot be reached for a report, LateWrites repeats both steps, because the deletion
+/// alone would look like a planned stop. Any other error does not hold up the deletion.
+Leaving::Ended Leaving::reportAndDelete(const QList<Leave> &leaves, bool mayRevoke)
+{
+    const auto deleteKeys = [=, this] { return mayRevoke ? revoke(leaves) : remove(leaves); };
+    QList<QFuture<Result<void>>> reports;
+    for (const Leave &leave : leaves) {
+        if (leave.report && !leave.isGivenBack) {
+            reports += whenAll(leave.underWay, this) | then(this, [this, report = *leave.report] {
+                           return report.send(m_connection.store());
+                       });
+        }
+    }
+    if (reports.isEmpty())
+        return deleteKeys();
+    return whenAll(reports, this) | then(this, [=, this](const QList<Result<void>> &sent) {
+               const auto unsent = std::ranges::find_if(sent, [](const Result<void> &each) {
+                   return !each && each.error().retryable();
+               });
+               return unsent == sent.end() ? deleteKeys() : ready(ended(leaves, *unsent));
+           });
+}
+
+/// Repeats what precedes the deletion, after a leave has failed.
+QFuture<Result<FormerOwners::Outcome>> Leaving::prepareDeletion(const Leave &leave)
+{
+    using Outcome = Result<FormerOwners::Outcome>;
+    return (leave.formerOwners.isEmpty() ? ready(Outcome(FormerOwners::Outcome()))
+                                         : giveBack(leave))
+           | then(this, [this, report = leave.report](const Outcome &outcome) {
+                 if (!report || !outcome || outcome->isGivenBack)
+                     return ready(outcome);
+                 return report->send(m_connection.store())
+                        | then(this, [outcome](const Result<void> &sent) {
+                              return sent ? outcome : sent.error();
+                          });
              });
 }
 
@@ -226,8 +277,8 @@ QList<Registration> Leaving::ended(const QList<Leave> &leaves, const Result<void
         if (!leave.leases.isEmpty() && !leave.isGivenBack
             && (!result || leave.writes == Applied::MaybeAgain)) {
             LateWrites::GiveBack retry;
-            if (!result && !leave.formerOwners.isEmpty())
-                retry = [this, leave] { return giveBack(leave); };
+            if (!result && (leave.report || !leave.formerOwners.isEmpty()))
+                retry = [this, leave] { return prepareDeletion(leave); };
             m_lateWrites.expect(m_connection.store(), registration, leave.kept,
                                 leave.leases.first(), retry);
         }

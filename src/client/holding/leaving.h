@@ -20,8 +20,9 @@ public:
     /// The registrations in their final state: Left or Failed.
     using Ended = QFuture<QList<Registration>>;
 
-    /// Registrations that are not held, or are being left already, are skipped.
-    Ended leave(const QList<qint64> &ids);
+    /// Registrations that are not held, or are being left already, are skipped. With a `failure`,
+    /// a FailureReport precedes each deletion.
+    Ended leave(const QList<qint64> &ids, FailureReason failure = FailureReason::None);
     /// Leaves all registrations. Returns those that could not be left, or not before the
     /// timer fires.
     Ended shutDown(const QTimer &limit);
@@ -31,10 +32,12 @@ public:
 private:
     struct Leave;
 
-    Leave begin(HeldRegistration &held);
+    Leave begin(HeldRegistration &held, FailureReason failure);
     QFuture<Result<FormerOwners::Outcome>> giveBack(const Leave &leave);
     Ended giveBackAndDelete(const QList<Leave> &leaves, bool mayRevoke);
     Ended confirm(const Leave &leave, const Entry &unconfirmed);
+    Ended reportAndDelete(const QList<Leave> &leaves, bool mayRevoke);
+    QFuture<Result<FormerOwners::Outcome>> prepareDeletion(const Leave &leave);
     Ended revoke(const QList<Leave> &leaves);
     Ended remove(const QList<Leave> &leaves);
     Ended remove(const Leave &leave);

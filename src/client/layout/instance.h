@@ -3,6 +3,7 @@
 
 #include "base/api.h"
 #include "base/bootclock.h"
+#include "base/failurereason.h"
 #include "layout/registryid.h"
 
 #include <QAnyStringView>
@@ -76,6 +77,9 @@ struct Instance
     /// If a drain has emptied its address and the former one is known: the document with that
     /// address. Only for finding the instance; never write it to etcd. Since 2.0.0.
     QByteArray undrainedDocument;
+    /// Set in the last version of an instance that `join` deregistered because it had failed.
+    /// Since 2.0.0.
+    FailureReason failure = FailureReason::None;
 
     /// The instance's first usable address for a protocol, such as "http" or "grpc". `url` is only
     /// the first of any protocol. "http" also finds https, and "grpc" also grpcs and Dubbo's tri;

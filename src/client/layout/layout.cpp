@@ -3,6 +3,7 @@
 
 #include "base/parallel.h"
 #include "base/perthread.h"
+#include "etcd/leaseid.h"
 #include "layout/instanceorder.h"
 #include "layout/lockkeys.h"
 #include "layout/siblingkeys.h"
@@ -66,6 +67,7 @@ Instance Layout::instanceOf(const Entry &entry, Api api, Instance::Clock::time_p
     instance.createRevision = entry.createRevision;
     instance.modRevision = entry.modRevision;
     instance.lease = entry.lease;
+    instance.failure = markOf(entry.lease).failure;
     instance.hasTtl = entry.hasTtl;
     instance.observed = observed;
     instance.ttlTold = entry.granted.has_value();

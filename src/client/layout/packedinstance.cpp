@@ -92,6 +92,7 @@ PackedInstance::PackedInstance(const Instance &instance, const Spans &spans)
     , isDrained(instance.isDrained)
     , mayBePermanent(instance.mayBePermanent)
     , isStripped(instance.isStripped)
+    , failure(instance.failure)
     , heartbeatPercent(instance.heartbeatPercent)
     , registry(instance.registry)
     , nameSpace(instance.nameSpace)
@@ -134,7 +135,8 @@ PackedInstance::operator Instance() const
             .mayBePermanent = mayBePermanent,
             .siblings = siblingsView().toByteArray(),
             .isStripped = isStripped,
-            .undrainedDocument = undrainedDocumentView().toByteArray()};
+            .undrainedDocument = undrainedDocumentView().toByteArray(),
+            .failure = failure};
 }
 
 namespace {

@@ -54,6 +54,7 @@ public:
     bool isDrained;
     bool mayBePermanent;
     bool isStripped;
+    FailureReason failure;
     quint8 heartbeatPercent;
     RegistryId registry;
     QString nameSpace;

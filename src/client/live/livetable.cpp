@@ -2,6 +2,7 @@
 #include "live/livetable.h"
 
 #include "etcd/leaseid.h"
+#include "layout/failuremark.h"
 #include "layout/nativelayout.h"
 #include "live/changekinds.h"
 #include "live/firstlisting.h"
@@ -202,8 +203,11 @@ std::optional<Change> LiveTable::put(const Entry &entry, Clock::time_point now, 
                       .revision = entry.modRevision};
     }
     const PackedInstancePtr before = known->instance;
+    QByteArray value = entry.value;
+    if (m_api == Api::V2 && value != before->documentView())
+        takeFailureMark(value);
     const bool same =
-        entry.value == before->documentView() && m_siblings.of(entry.key) == before->siblingsView();
+        value == before->documentView() && m_siblings.of(entry.key) == before->siblingsView();
     // A v2 listing shows all deadlines anew, but only a write moves them.
     if (anew ? same && entry.modRevision == before->modRevision && entry.lease == before->lease
              : entry.modRevision <= before->modRevision && !cutsShort(entry, *before, now))
@@ -231,7 +235,11 @@ LiveInstance LiveTable::next(const LiveInstance &before, Entry entry, Clock::tim
         const auto left = std::chrono::duration_cast<std::chrono::milliseconds>(*each - now);
         entry.directoryLeft = std::min(entry.directoryLeft.value_or(left), left);
     }
-    return continued(before, m_siblings.attachedTo(m_layout->decode(entry, m_api, now)), now, false,
+    const FailureReason failure =
+        m_api == Api::V2 ? takeFailureMark(entry.value) : markOf(entry.lease).failure;
+    Instance instance = m_siblings.attachedTo(m_layout->decode(entry, m_api, now));
+    instance.failure = failure;
+    return continued(before, std::move(instance), now, false,
                      {.wellSince = m_wellSince, .looked = m_looked});
 }
 
@@ -302,7 +310,7 @@ void LiveTable::removeBelow(const Event &event, Clock::time_point now, QList<Cha
 Change::Kind LiveTable::howItWent(const PackedLiveInstance &gone, Clock::time_point now) const
 {
     const PackedInstance &instance = *gone.instance;
-    if (!instance.hasTtl)
+    if (!instance.hasTtl || instance.failure != FailureReason::None)
         return Change::Kind::Left;
     if (!instance.expires)
         return Change::Kind::Gone;

@@ -73,7 +73,7 @@ QString signCountsText(const QList<InstanceState> &signs)
     for (const auto &[sign, phrase] :
          {std::pair{InstanceState::Unchecked, WallText::tr("%1 unknown")},
           std::pair{InstanceState::Alive, WallText::tr("%1 healthy")},
-          std::pair{InstanceState::Drained, WallText::tr("%1 finished")}}) {
+          std::pair{InstanceState::Drained, WallText::tr("%1 deregistered")}}) {
         if (signs.contains(sign))
             parts += phrase.arg(QLocale().toString(signs.count(sign)));
     }

@@ -18,7 +18,7 @@ static constexpr int lightSteps = 20;
 /// The word for the tile's sign, unless its text has it.
 static QString spokenTileState(const WallTile::Content &content)
 {
-    if (content.state == InstanceState::Drained) // "Finished"
+    if (content.state == InstanceState::Drained) // "Deregistered"
         return {};
     const QString word =
         content.state == InstanceState::Late ? WallTile::tr("Degraded") : stateName(content.state);

@@ -52,7 +52,7 @@ SignsDialog::SignsDialog(QWidget *parent)
         InstanceState::Late);
     add(tr("Restarting"), tr("A degraded service with a process that keeps ending and starting."),
         InstanceState::Late);
-    add(tr("Finished"), tr("A service that has ended and is not expected to run."),
+    add(tr("Deregistered"), tr("A service that has left and is not expected to run."),
         signOf(ServiceState::Finished));
     add(stateName(InstanceState::Question), stateMeaning(InstanceState::Question),
         InstanceState::Question);

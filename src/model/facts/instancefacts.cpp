@@ -207,11 +207,12 @@ QString meaningOfLabel(const QString &label)
     return {};
 }
 
-QString goneText(std::optional<Change::Kind> how)
+QString goneText(std::optional<Exit> how)
 {
-    return how == Change::Kind::Left      ? InstanceFactsText::tr("Left the registry.")
-           : how == Change::Kind::Expired ? InstanceFactsText::tr("Expired.")
-                                          : InstanceFactsText::tr("Left or expired.");
+    return how == Exit::Clean     ? InstanceFactsText::tr("Left the registry.")
+           : how == Exit::Expired ? InstanceFactsText::tr("Expired.")
+           : how == Exit::Failed  ? InstanceFactsText::tr("Failed, and was deregistered.")
+                                  : InstanceFactsText::tr("Left or expired.");
 }
 
 } // namespace EtcdRegistry

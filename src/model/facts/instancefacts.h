@@ -43,6 +43,6 @@ QList<Fact> explainedWords();
 QString meaningOfLabel(const QString &label);
 
 /// That an instance has gone, and how, if that is known.
-QString goneText(std::optional<Change::Kind> how);
+QString goneText(std::optional<Exit> how);
 
 } // namespace EtcdRegistry

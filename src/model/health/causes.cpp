@@ -32,6 +32,11 @@ bool hasExpired(const Process *process)
     return process->isLate || process->exit == Exit::Expired;
 }
 
+bool isEvident(const Process *process)
+{
+    return process->isLate || provesFailure(process->exit);
+}
+
 bool isLargeEnough(const ProcessGroup &group)
 {
     return std::ranges::any_of(group, needsCause)
@@ -177,7 +182,7 @@ private:
     void add(Cause::Kind kind, const QString &where, const ProcessGroup &group, int count = 0)
     {
         Cause cause{.kind = kind, .where = where, .count = count};
-        cause.isConfirmed = kind == Cause::Kind::Etcd || std::ranges::any_of(group, hasExpired);
+        cause.isConfirmed = kind == Cause::Kind::Etcd || std::ranges::any_of(group, isEvident);
         for (const Process *each : group) {
             if (m_result.explained.contains(each->instance.get()))
                 continue;
@@ -248,7 +253,7 @@ private:
     {
         ProcessGroup timed = m_troubled;
         std::erase_if(timed, [this](const Process *each) {
-            return electionBefore(each)
+            return electionBefore(each) || each->exit == Exit::Failed
                    || (!each->isLate
                        && (!each->ended.isExact() || (each->isSuperseded && !hasExpired(each))));
         });
@@ -327,7 +332,7 @@ private:
              {Cause::Kind::Host, Cause::Kind::Subnet, Cause::Kind::Field}) {
             std::map<Trait, ProcessGroup> places;
             for (const Process *each : m_troubled) {
-                if (each->isSuperseded || (each->replacedAt != 0 && each->exit != Exit::Expired))
+                if (each->isSuperseded || (each->replacedAt != 0 && !provesFailure(each->exit)))
                     continue;
                 for (const Trait &trait : traitsOf(*each->instance, kind))
                     places[trait].push_back(each);

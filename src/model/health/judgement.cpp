@@ -25,6 +25,7 @@ struct Evidence
     {
         return each.exit == Exit::Clean && (each.ended.isExact() || trace.running > 0);
     }
+    bool hasFailed(const Process &each) const { return each.exit == Exit::Failed; }
     bool hasExpired(const Process &each) const
     {
         return each.exit == Exit::Expired || explanation.explained.value(each.instance.get());
@@ -45,6 +46,7 @@ struct Evidence
             std::pair(Rule::Ours, &Evidence::isOurs),
             std::pair(Rule::Job, &Evidence::isJob),
             std::pair(Rule::Clean, &Evidence::isClean),
+            std::pair(Rule::Failed, &Evidence::hasFailed),
             std::pair(Rule::Rollback, &Evidence::isRollback),
             std::pair(Rule::Expired, &Evidence::hasExpired),
             std::pair(Rule::Shared, &Evidence::isShared),
@@ -60,7 +62,7 @@ struct Evidence
     /// What a departure means if it leaves its service without a process.
     Outcome asLast(const Process &departure, Rule rule) const
     {
-        if (rule == Rule::Expired
+        if (rule >= Rule::Expired
             || (departure.ended.isExact()
                 && (rule > Rule::Clean || (rule == Rule::Clean && trace.isStanding))))
             return Outcome::Alarm;
@@ -92,18 +94,20 @@ Outcome judgeLosses(ServiceCounts &service, const ServiceReview &review, const E
         countDeparture(service, each, rule);
         if (rule >= Rule::Unknown)
             service.missing.append(each);
-        isAlarming |= rule == Rule::Expired
-                      && (evidence.isShared(each)
-                          || clock.isWithin(each.ended.latest, HealthRules::smallLossAlarm));
+        // A failure is known also where its time is not, so only the earliest time shows it recent.
+        const EpochMs time = rule == Rule::Failed ? each.ended.earliest : each.ended.latest;
+        isAlarming |=
+            rule >= Rule::Expired
+            && (evidence.isShared(each) || clock.isWithin(time, HealthRules::smallLossAlarm));
     }
     if (moved && service.departed == 0)
         countDeparture(service, *moved, Rule::Moved);
     const qsizetype rest =
         service.inTraffic + service.counts[InstanceState::Drained] + review.lifeless;
-    const auto unobserved = std::ranges::count_if(
-        service.missing, [](const Lifetime &each) { return !each.ended.isExact(); });
-    if (isAlarming
-        || (service.rule == Rule::Expired && service.missing.size() - unobserved >= rest))
+    const auto certain = std::ranges::count_if(service.missing, [](const Lifetime &each) {
+        return each.ended.isExact() || each.exit == Exit::Failed;
+    });
+    if (isAlarming || (service.rule >= Rule::Expired && certain >= rest))
         return Outcome::Alarm;
     return service.rule == Rule::Shared
                    || (!service.missing.isEmpty() && service.missing.size() >= rest)
@@ -148,7 +152,7 @@ Outcome judgeAbsence(ServiceCounts &service, const ServiceReview &review, const 
         if (rule == Rule::Replaced
             || !((isRecent(each) && each.ended.revision >= since)
                  || (each.isOpenLoss() && !last->isOurs
-                     && (each.isStored || each.exit == Exit::Expired))))
+                     && (each.isStored || provesFailure(each.exit)))))
             continue;
         countDeparture(service, each, rule);
         service.missing.append(each);

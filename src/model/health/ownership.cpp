@@ -110,7 +110,7 @@ Ownership ownershipOf(const Lifetime &life, const ClusterPast &cluster, SpentExi
             : !isRunning && isJournalledTest(life, key, cluster)) // a takeover leaves a note
         return {isRunning || !own || own->kind == Test, true, !isRunning};
     const bool isJoin = own && own->kind == Join;
-    if (isRunning || life.exit == Exit::Expired)
+    if (isRunning || provesFailure(life.exit))
         return {.wasRegistered = isJoin || (isScenario && isRunning)};
     if (isScenario && (life.exit == Exit::Clean || !life.ended.isExact()))
         return {.wasRegistered = true, .wasEnded = true};

@@ -21,6 +21,13 @@ bool isShortLife(const Process &process, std::chrono::minutes limit)
            && process.ended.latest - process.began.latest <= inMs(limit);
 }
 
+/// A deploy asks the old process to stop. So a failure can be part of one only if the version
+/// changes, as when a sidecar outlives its service.
+bool mayMakeWayFor(const Process &old, const Process &arrival)
+{
+    return old.exit != Exit::Failed || versionOf(*old.instance) != versionOf(*arrival.instance);
+}
+
 bool isUnordered(const Process &process)
 {
     return process.lastSeen != 0 && process.instance->api == Api::V3 && !process.ended.isExact();
@@ -221,6 +228,8 @@ private:
         for (auto each = m_alive.rbegin();
              each != m_alive.rend() && overlaps(process, m_all[each->second]); ++each) {
             const Process &arrival = m_all[each->second];
+            if (!mayMakeWayFor(process, arrival))
+                continue;
             if (arrival.predecessor < 0
                 || ((first < 0 || m_all[first].predecessor >= 0) && isDeployed(process, arrival)))
                 first = each->second;
@@ -245,9 +254,10 @@ private:
     /// Whether it was seen to start beside `old`, and nearer to its end than to its start.
     static bool overlaps(const Process &old, const Process &arrival)
     {
+        const bool mayHaveExpired = old.hasFailed() && old.exit != Exit::Failed;
         const qint64 age = arrival.began.latest - old.began.earliest;
         const qint64 overlap =
-            old.ended.latest - (old.hasFailed() ? old.ttl.count() : 0) - arrival.began.latest;
+            old.ended.latest - (mayHaveExpired ? old.ttl.count() : 0) - arrival.began.latest;
         return old.ended.isExact() && arrival.began.isExact()
                && arrival.began.revision > old.began.revision
                && age >= std::max(inMs(HealthRules::minLifetime), overlap)
@@ -278,7 +288,7 @@ private:
             return;
         if (first.predecessor >= 0) {
             const Process &repaid = m_all[first.predecessor];
-            if (!last.ended.isExact() && repaid.exit == Exit::Expired && !repaid.isSuperseded
+            if (!last.ended.isExact() && provesFailure(repaid.exit) && !repaid.isSuperseded
                 && repaid.ended.revision < first.began.revision && !isInPlace(repaid, first))
                 link(index, oldest);
             return;
@@ -296,6 +306,8 @@ private:
     /// Otherwise both may be the first processes of the service, of which one is now missing.
     bool startedApart(const Process &old, const Process &arrival) const
     {
+        if (!mayMakeWayFor(old, arrival))
+            return false;
         if (old.ended.isExact() && arrival.began.isExact())
             return arrival.began.latest - old.began.earliest >= inMs(HealthRules::minLifetime)
                    && old.ended.latest - arrival.began.latest
@@ -368,7 +380,7 @@ private:
         std::vector<Process *> extras;
         for (Process &each : m_all) {
             if (m_trace.running > 0 && each.isOpen() && each.predecessor < 0 && !each.isLooping
-                && isShortLife(each, HealthRules::maxRollback))
+                && each.exit != Exit::Failed && isShortLife(each, HealthRules::maxRollback))
                 extras.push_back(&each);
         }
         std::ranges::sort(extras, {}, [](const Process *each) { return each->began.revision; });
@@ -405,7 +417,7 @@ private:
                 && each.ended.earliest - each.began.latest > inMs(HealthRules::maxJobDuration);
             const bool mayBeJob =
                 each.isJobRun || isTransient || each.isDismissed
-                || (each.exit == Exit::Expired && isShortLife(each, HealthRules::maxJobDuration));
+                || (provesFailure(each.exit) && isShortLife(each, HealthRules::maxJobDuration));
             m_trace.isStanding |= each.isRequired;
             // A process that we ended has still shown how long its service runs.
             m_trace.isStanding |= !(each.isOurs && each.wasRegistered) && each.exit != Exit::Running
@@ -573,7 +585,7 @@ const EtcdOutage *outageBefore(const Process &process, const EtcdOutages &outage
                    && ended.latest - ended.earliest
                           >= process.instance->ttl.value_or(std::chrono::seconds(0)).count());
     };
-    if (!process.hasFailed() && !process.isLate)
+    if ((!process.hasFailed() && !process.isLate) || process.exit == Exit::Failed)
         return nullptr;
     const auto found = std::find_if(outages.rbegin(), outages.rend(), fits);
     return found == outages.rend() ? nullptr : &*found;

@@ -258,7 +258,7 @@ private:
             each.time = when.latest;
             if (each.beginning == Beginning::JoinedUnseen)
                 each.beginning = Beginning::Joined;
-            if (each.ending >= Ending::Gone) {
+            if (each.ending == Ending::Gone || each.ending == Ending::Vanished) {
                 each.ending = Ending::Gone;
                 gone.insert(each.key, &each);
             }

@@ -27,7 +27,7 @@ struct TracedEvent
 
     bool hasFailed() const
     {
-        return (exit == Exit::Expired || exit == Exit::Unknown) && !isRoutine && !isOurs;
+        return (provesFailure(exit) || exit == Exit::Unknown) && !isRoutine && !isOurs;
     }
 };
 

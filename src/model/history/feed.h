@@ -39,7 +39,18 @@ enum class GapReason {
 /// How a version began. Only a listing showed the last two, and Listed is no event.
 enum class Beginning { Listed, Joined, Changed, Renewed, JoinedUnseen, ChangedUnseen };
 /// How it ended. Unknown: its end is only an upper bound. Vanished: only a listing showed it.
-enum class Ending { Open, Unknown, Replaced, Left, Expired, Gone, Vanished };
+/// The last two: it left, with that FailureReason.
+enum class Ending {
+    Open,
+    Unknown,
+    Replaced,
+    Left,
+    Expired,
+    Gone,
+    Vanished,
+    CheckFailed,
+    CommandFailed,
+};
 
 constexpr qint64 openEnd = std::numeric_limits<qint64>::max();
 

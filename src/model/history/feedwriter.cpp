@@ -15,8 +15,10 @@ namespace EtcdRegistry {
 
 using GatewayJson::bytesOf;
 
-static Ending endingOf(Change::Kind kind)
+static Ending endingOf(Change::Kind kind, FailureReason failure)
 {
+    if (failure != FailureReason::None)
+        return failure == FailureReason::Check ? Ending::CheckFailed : Ending::CommandFailed;
     return kind == Change::Kind::Left      ? Ending::Left
            : kind == Change::Kind::Expired ? Ending::Expired
                                            : Ending::Gone;
@@ -346,7 +348,9 @@ void FeedWriter::writeChanges(const HistoryStep &step)
                             qint64(gone.ttl->count())});
         if (isGone(change.kind))
             remove(bytesOf(change.instance->key()), change.revision,
-                   step.isListing ? Ending::Vanished : endingOf(change.kind), change.time);
+                   step.isListing ? Ending::Vanished
+                                  : endingOf(change.kind, change.instance->failure),
+                   change.time);
         else
             put(*change.instance, step.isListing ? Beginning::JoinedUnseen : Beginning::Joined,
                 change.time, step.isListing ? step.to : change.revision);

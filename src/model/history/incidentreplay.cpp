@@ -227,7 +227,7 @@ private:
                        && m_events[other].event->instance->hostname
                               == event.event->instance->hostname;
             };
-            return (m_trace.isLoss(i) || event.exit == Exit::Expired)
+            return (m_trace.isLoss(i) || provesFailure(event.exit))
                    && (open > 1 || std::ranges::any_of(m_recent, isBeside));
         };
         const auto followsOutage = [this](qsizetype i) {

@@ -49,7 +49,7 @@ void transfer(auto &archive, SegmentHeader &header)
 void transfer(auto &archive, SharedEvent &event)
 {
     archive.choice(event.beginning, Beginning::ChangedUnseen);
-    archive.choice(event.ending, Ending::Vanished);
+    archive.choice(event.ending, Ending::CommandFailed);
     archive(event.revision, event.time, event.created, AnyBits{event.lease}, event.ttl, event.key,
             event.value);
     if (archive.format >= 2) {
@@ -67,7 +67,7 @@ void transfer(auto &archive, Stamp &stamp)
 void transfer(auto &archive, MissedInstance &missed)
 {
     archive(missed.version, missed.began, missed.ended);
-    archive.choice(missed.exit, Exit::Unknown);
+    archive.choice(missed.exit, Exit::Failed);
 }
 
 void transfer(auto &archive, CoveredSpan &span)

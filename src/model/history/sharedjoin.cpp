@@ -14,6 +14,17 @@ using namespace std::chrono_literals;
 
 namespace {
 
+/// Says how a departure happened, as the recorder has seen it.
+void takeEnding(HistoryEvent &own, const HistoryEvent &shared)
+{
+    own.kind = shared.kind;
+    if (shared.instance->failure == FailureReason::None)
+        return;
+    Instance failed = *own.instance;
+    failed.failure = shared.instance->failure;
+    own.instance = std::make_shared<const Instance>(std::move(failed));
+}
+
 /// Whether the own history would have an event of this revision, or will have it in a moment.
 bool isOwnRevision(const Feed &shared, qint64 revision)
 {
@@ -63,7 +74,7 @@ void findTrueEvent(HistoryEvent &event, const Feed &feed)
                    {hash, key, after, until});
                row.next()) {
         const HistoryEvent found = storedEnding(feed, row);
-        event.kind = found.kind;
+        takeEnding(event, found);
         event.revision = found.revision;
         event.isRevisionExact = found.isRevisionExact;
         event.when = found.when;
@@ -224,7 +235,7 @@ void joinEvents(QList<HistoryEvent> &own, const QList<HistoryEvent> &shared, con
             continue;
         own[place].when = event.when;
         if (isGone(event.kind))
-            own[place].kind = event.kind;
+            takeEnding(own[place], event);
     }
 }
 

@@ -216,10 +216,15 @@ QList<HistoryEvent> inHistoryOrder(QList<HistoryEvent> events)
 HistoryEvent storedEnding(const Feed &feed, const Database::Cursor &row)
 {
     const auto ending = Ending(row.integer(5));
-    return {.kind = ending == Ending::Left      ? Change::Kind::Left
+    Instance last = decodedEntry(feed, storedEntry(row)); // in v3, its lease has the failure too
+    if (ending >= Ending::CheckFailed)
+        last.failure =
+            ending == Ending::CheckFailed ? FailureReason::Check : FailureReason::Command;
+    const bool hasLeft = ending == Ending::Left || last.failure != FailureReason::None;
+    return {.kind = hasLeft                     ? Change::Kind::Left
                     : ending == Ending::Expired ? Change::Kind::Expired
                                                 : Change::Kind::Gone,
-            .instance = storedInstance(feed, storedEntry(row)),
+            .instance = std::make_shared<const Instance>(std::move(last)),
             .era = feed.era,
             .revision = row.integer(7),
             .isRevisionExact = ending != Ending::Vanished,

@@ -27,13 +27,20 @@ static QString lengthBetween(const Stamp &first, const Stamp &last)
         std::max(1s, std::chrono::ceil<std::chrono::seconds>(1ms * (last.latest - first.latest))));
 }
 
-static QString departedText(const QString &subject, const QSet<Change::Kind> &kinds)
+/// Running: the instance stayed registered.
+static Exit observedExit(const TracedEvent &event)
 {
-    const Change::Kind kind = kinds.size() == 1 ? *kinds.cbegin() : Change::Kind::Gone;
-    return (kind == Change::Kind::Expired ? SummaryTexts::tr("%1 expired")
-            : !isGone(kind)               ? SummaryTexts::tr("%1 went out of traffic")
-            : kind == Change::Kind::Left  ? SummaryTexts::tr("%1 left")
-                                          : SummaryTexts::tr("%1 left or expired"))
+    return !isGone(event.kind)                              ? Exit::Running
+           : event.instance->failure != FailureReason::None ? Exit::Failed
+           : event.kind == Change::Kind::Expired            ? Exit::Expired
+           : event.kind == Change::Kind::Left               ? Exit::Clean
+                                                            : Exit::Unknown;
+}
+
+static QString departedText(const QString &subject, const QSet<Exit> &exits)
+{
+    return (exits == QSet{Exit::Running} ? SummaryTexts::tr("%1 went out of traffic")
+                                         : exitsText(exits))
         .arg(subject);
 }
 
@@ -126,10 +133,10 @@ QString SummaryTexts::ownAction(const EventIndexes &events) const
 
 QString SummaryTexts::departures(const EventIndexes &events) const
 {
-    QSet<Change::Kind> kinds;
+    QSet<Exit> exits;
     for (const qsizetype i : events)
-        kinds.insert(m_trace.events[i].kind);
-    return within(departedText(instancesOf(events), kinds), events);
+        exits.insert(observedExit(m_trace.events[i]));
+    return within(departedText(instancesOf(events), exits), events);
 }
 
 QString SummaryTexts::lossesOf(const PastIncident &incident) const
@@ -137,21 +144,22 @@ QString SummaryTexts::lossesOf(const PastIncident &incident) const
     const Cause &cause = incident.cause;
     if (cause.members.isEmpty())
         return tr("%1 has no instance in traffic").arg(nameOf(incident.services.first().service));
-    QSet<Change::Kind> kinds;
+    QSet<Exit> exits;
+    bool hasLate = false;
     QList<ServiceId> services;
     for (qsizetype i = 0; i < cause.members.size(); ++i) { // those with an event come first
         const Exit exit = cause.members[i].exit;
         services += ServiceId::of(*cause.members[i].instance);
-        kinds.insert(i < incident.events.size() ? m_trace.events[incident.events[i]].kind
-                     : exit == Exit::Running    ? Change::Kind::Renewed
-                     : exit == Exit::Expired    ? Change::Kind::Expired
-                                                : Change::Kind::Gone);
+        const bool hasEvent = i < incident.events.size();
+        hasLate |= !hasEvent && exit == Exit::Running;
+        exits.insert(hasEvent              ? observedExit(m_trace.events[incident.events[i]])
+                     : exit == Exit::Clean ? Exit::Unknown
+                                           : exit);
     }
     if (cause.kind == Cause::Kind::Service)
-        return departedText(instancesOf(services), kinds);
-    return kinds.contains(Change::Kind::Renewed)
-               ? tr("%1 missed heartbeats or expired").arg(cause.subject())
-               : departedText(cause.subject(), kinds);
+        return departedText(instancesOf(services), exits);
+    return hasLate ? tr("%1 missed heartbeats or expired").arg(cause.subject())
+                   : departedText(cause.subject(), exits);
 }
 
 /// Whether its version was new to the service when the loop began.

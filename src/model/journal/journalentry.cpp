@@ -210,6 +210,11 @@ QString instanceText(const JournalEntry &entry)
         return JournalEntryText::tr("%1 was re-registered by its owner after %2")
             .arg(entry.instance, durationText(*entry.duration));
     }
+    if (entry.what == What::CheckFailed)
+        return JournalEntryText::tr("%1 failed its health check").arg(entry.instance);
+    if (entry.what == What::CommandFailed)
+        return JournalEntryText::tr("%1 failed: its command ended with an error")
+            .arg(entry.instance);
     switch (entry.kind) {
     case Kind::Joined:
         if (!entry.version.isEmpty())
@@ -268,6 +273,9 @@ JournalEntry JournalEntry::ofChange(Change::Kind change, const Instance &subject
     JournalEntry entry = about(lostAddress ? withAddressOf(subject, *before) : subject,
                                wasRemoved ? Kind::Left : entryKindOf(change), {});
     entry.ownChange = own;
+    if (isGone(change) && subject.failure != FailureReason::None)
+        entry.what =
+            subject.failure == FailureReason::Check ? What::CheckFailed : What::CommandFailed;
     if (change == Change::Kind::Changed && before)
         entry.difference = instanceDifference(*before, subject);
     return entry;
@@ -325,6 +333,8 @@ bool JournalEntry::isTrouble() const
     case Kind::Late:
     case Kind::Flapping:
         return true;
+    case Kind::Left:
+        return what == What::CheckFailed || what == What::CommandFailed;
     case Kind::Ours:
         return what != What::BeatPaused && what != What::BeatResumed && what != What::BeatsAgain
                && what != What::Rejoined && what < What::Dismissed;

@@ -73,6 +73,9 @@ struct JournalEntry
         MinimumSet, ///< to `count`
         AnswerUndone,
         PermanentAccepted,
+        // Kind::Left: see FailureReason
+        CheckFailed,
+        CommandFailed,
     };
 
     QDateTime time; ///< UTC, milliseconds

@@ -64,7 +64,9 @@ constexpr std::array whatWords{"",
                                "made optional",
                                "minimum set",
                                "answer undone",
-                               "permanent accepted"};
+                               "permanent accepted",
+                               "check failed",
+                               "command failed"};
 constexpr std::array errorWords{
     "invalid argument", "not found",     "conflict",          "taken",
     "login required",   "login refused", "permission denied", "unreachable",
@@ -72,7 +74,7 @@ constexpr std::array errorWords{
     "out of space",     "too large",     "not served",        "other cluster",
     "unidentified",     "protocol",      "read-only"};
 static_assert(kindWords.size() == JournalEntry::kindCount);
-static_assert(whatWords.size() == size_t(What::PermanentAccepted) + 1);
+static_assert(whatWords.size() == size_t(What::CommandFailed) + 1);
 static_assert(errorWords.size() == size_t(Error::Code::ReadOnly) + 1);
 
 template <typename Enum, size_t size>

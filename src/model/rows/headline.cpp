@@ -33,16 +33,8 @@ QString departureSentence(const ServiceCounts &service)
     else if (areAll)
         who = HeadlineText::tr("All %L1 of its instances").arg(count);
 
-    const auto allWere = [&service](Exit exit) {
-        return !service.missing.isEmpty()
-               && std::ranges::count(service.missing, exit, &Lifetime::exit)
-                      == service.missing.size();
-    };
-    QString what = HeadlineText::tr("%1 left or expired");
-    if (allWere(Exit::Expired))
-        what = HeadlineText::tr("%1 expired");
-    else if (allWere(Exit::Clean) || service.rule == Rule::Clean)
-        what = HeadlineText::tr("%1 left");
+    const QString what =
+        exitsText(service.rule == Rule::Clean ? QSet{Exit::Clean} : exitsOf(service.missing));
 
     TimeBounds when = service.lastDeparture.bounds();
     if (service.wentDown)
@@ -108,7 +100,8 @@ Headline headlineAbout(const Subject &subject, const RegistryTitles &titles)
                                                   titles.placeAndName(subject.service->id()));
     if (subject.level == Level::Note && subject.service && !subject.service->answeredOn.isEmpty())
         text = HeadlineText::tr("%1 %2.").arg(text, answerText(*subject.service));
-    else if (subject.level == Level::Note)
+    else if (subject.level == Level::Note
+             && !(subject.service && subject.service->rule == Rule::Failed))
         text = HeadlineText::tr("%1 Nothing points to a failure.").arg(text);
     else if (subject.level == Level::Question)
         text = HeadlineText::tr("%1 Was this intended?").arg(text);

@@ -27,6 +27,8 @@ Exit exitOf(Change::Kind kind, const PackedInstance &instance)
 {
     if (isExpectedToEnd(instance))
         return Exit::Clean;
+    if (instance.failure != FailureReason::None)
+        return Exit::Failed;
     if (kind == Change::Kind::Expired)
         return Exit::Expired;
     const bool canExpire = instance.hasTtl || instance.api == Api::V2; // its TTL is not stored
@@ -140,12 +142,15 @@ void ServicePast::merge(const ServicePast &other)
             known.instance = added.instance;
         if (!known.began.isExact() && added.began.latest != 0)
             known.began = added.began;
+        const bool hasFailed = known.exit == Exit::Failed || added.exit == Exit::Failed;
+        if (hasFailed) // a listing or a replay may have missed the report
+            known.exit = Exit::Failed;
         if (added.isShared && known.wasObservedHere())
             continue;
         if (known.ended.isExact() ? known.isShared && added.wasObservedHere()
                                   : added.ended.isExact()) {
             known.ended = added.ended;
-            known.exit = added.exit;
+            known.exit = hasFailed ? Exit::Failed : added.exit;
             known.isShared = added.isShared;
         }
         if (added.lastSeen == 0) {

@@ -30,7 +30,13 @@ struct Stamp
     bool operator==(const Stamp &) const = default;
 };
 
-enum class Exit : quint8 { Running, Clean, Expired, Unknown };
+/// The values are stored. Failed: `join` has reported a FailureReason.
+enum class Exit : quint8 { Running, Clean, Expired, Unknown, Failed };
+/// Whether the exit itself is evidence that the process did not stop as planned.
+inline bool provesFailure(Exit exit)
+{
+    return exit == Exit::Expired || exit == Exit::Failed;
+}
 /// The departure of a permanent key, or of one that isExpectedToEnd(), is always clean.
 Exit exitOf(Change::Kind kind, const PackedInstance &instance);
 
@@ -54,7 +60,7 @@ struct Lifetime
     static Lifetime endedBy(Change::Kind kind, const PackedInstancePtr &last, Stamp began,
                             const Stamp &ended);
 
-    bool hasFailed() const { return exit == Exit::Expired || exit == Exit::Unknown; }
+    bool hasFailed() const { return provesFailure(exit) || exit == Exit::Unknown; }
     bool wasObservedHere() const { return ended.isExact() && !isShared; } ///< its end
     /// Identifies it in every program. Unlike a revision, a rebuilt cluster does not reuse it.
     QString fingerprint() const;

@@ -148,13 +148,15 @@ QStringList noteTexts(const ServiceCounts &service, const QDateTime &now)
 {
     QStringList notes;
     if (service.isFinished || (service.rule == Rule::Job && service.inTraffic == 0))
-        notes += ServiceStateText::tr("Finished");
+        notes += ServiceStateText::tr("Deregistered");
     else if (service.rule == Rule::Moved)
         notes += ServiceStateText::tr("Moved to another host");
     else if (const int departed = std::max(service.lost, service.departed);
              departed > 0 && shortageTexts(service, now).isEmpty()
              && (service.inTraffic > 0 || !service.reasons || service.reasons == Reason::Absent))
         notes += lossText(service, departed);
+    if (const auto failed = std::ranges::count(service.missing, Exit::Failed, &Lifetime::exit))
+        notes += ServiceStateText::tr("%L1 failed").arg(failed);
     if (!service.answeredOn.isEmpty())
         notes += answerText(service);
     if (service.unobservedRestarts > 0)
@@ -212,7 +214,7 @@ QStringList shortageTexts(const ServiceCounts &service, const QDateTime &now)
                     ServiceStateText::tr("Down, was %1").arg(lost), down};
         const QString time = wholeDurationText(std::chrono::seconds(service.downSince.secsTo(now)));
         return {(service.reasons.testFlag(Reason::Stopped)
-                     ? ServiceStateText::tr("Stopped %1 ago, was %2")
+                     ? ServiceStateText::tr("Deregistered %1 ago, was %2")
                      : ServiceStateText::tr("Down for %1, was %2"))
                     .arg(time, lost),
                 ServiceStateText::tr("Down %1").arg(time), down};
@@ -304,7 +306,7 @@ QString evidenceText(const ServiceCounts &service)
         QT_TRANSLATE_NOOP("EtcdRegistry::ServiceState", "Optional: it may be absent."),
         QT_TRANSLATE_NOOP("EtcdRegistry::ServiceState", "Ours: it was ended from this machine."),
         QT_TRANSLATE_NOOP("EtcdRegistry::ServiceState",
-                          "Job: it ran for a short time and left cleanly."),
+                          "Job: it ran for a short time and deregistered."),
         QT_TRANSLATE_NOOP("EtcdRegistry::ServiceState",
                           "Clean: it deregistered, or was drained or shut down."),
         QT_TRANSLATE_NOOP(
@@ -323,6 +325,8 @@ QString evidenceText(const ServiceCounts &service)
             "Shared: no healthy instance is left with the same host, subnet or field."),
         QT_TRANSLATE_NOOP("EtcdRegistry::ServiceState", "Expired: heartbeats stopped."),
         QT_TRANSLATE_NOOP("EtcdRegistry::ServiceState",
+                          "Failed: its health check or its command failed, as join has reported."),
+        QT_TRANSLATE_NOOP("EtcdRegistry::ServiceState",
                           "Stored: it has not run for 10 minutes since it went."),
     };
     static_assert(texts.size() == size_t(Rule::Stored) + 1);
@@ -334,7 +338,7 @@ QString evidenceText(const ServiceCounts &service)
     if (!service.answeredOn.isEmpty())
         parts += ServiceStateText::tr("%1, which records for the team.").arg(answerText(service));
     if (service.counts.questions > 0 && !service.isDevelopment && !service.lastDeparture.isExact()
-        && !service.hasRecorder)
+        && !service.hasRecorder && service.rule != Rule::Failed)
         parts += ServiceStateText::tr("Nobody was watching. To know next time, keep etcd-registry "
                                       "watch --record --share running on a server.");
     if (service.restarts > 0)

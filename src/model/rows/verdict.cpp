@@ -48,6 +48,26 @@ static std::pair<Stamp, bool> departureRange(const QList<Lifetime> &members)
     return {range.value_or(Stamp()), range && isExact};
 }
 
+QString exitsText(const QSet<Exit> &exits)
+{
+    using enum Exit;
+    if (!exits.contains(Failed))
+        return exits == QSet{Expired} ? CauseText::tr("%1 expired")
+               : exits == QSet{Clean} ? CauseText::tr("%1 left")
+                                      : CauseText::tr("%1 left or expired");
+    return exits == QSet{Failed}            ? CauseText::tr("%1 failed")
+           : exits == QSet{Failed, Expired} ? CauseText::tr("%1 failed or expired")
+                                            : CauseText::tr("%1 failed, left or expired");
+}
+
+QSet<Exit> exitsOf(const QList<Lifetime> &departures)
+{
+    QSet<Exit> exits;
+    for (const Lifetime &each : departures)
+        exits.insert(each.exit);
+    return exits;
+}
+
 TimeBounds Cause::when() const
 {
     const auto [range, isExact] = departureRange(members);
@@ -97,19 +117,13 @@ QString Cause::evidence() const
     }
     if (isLoop())
         return CauseText::tr("%1 dropped out %2 times").arg(place, QString::number(count));
-    const auto countOf = [this](Exit exit) {
-        return std::ranges::count(members, exit, &Lifetime::exit);
-    };
-    if (const auto late = countOf(Exit::Running); late > 0)
+    if (const auto late = std::ranges::count(members, Exit::Running, &Lifetime::exit); late > 0)
         return (late == members.size() ? CauseText::tr("%1 are late")
                                        : CauseText::tr("%1 are late or gone"))
             .arg(subject());
     if (!isConfirmed)
         return CauseText::tr("%1 are gone").arg(subject());
-    const QString gone =
-        (countOf(Exit::Expired) == members.size() ? CauseText::tr("%1 expired")
-                                                  : CauseText::tr("%1 left or expired"))
-            .arg(subject());
+    const QString gone = exitsText(exitsOf(members)).arg(subject());
     return isExact && members.size() > 1 ? CauseText::tr("%1 within %2").arg(gone, length) : gone;
 }
 

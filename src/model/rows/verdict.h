@@ -44,6 +44,7 @@ enum class Rule : quint8 {
     Unknown,
     Shared,
     Expired,
+    Failed,
     Stored, ///< an earlier absence, from which it has not recovered
 };
 
@@ -60,6 +61,10 @@ struct Symptoms
 
     bool operator==(const Symptoms &) const = default;
 };
+
+QSet<Exit> exitsOf(const QList<Lifetime> &departures);
+/// "%1 expired", or what else is true of all these exits, in the user's language.
+QString exitsText(const QSet<Exit> &exits);
 
 /// An incident: losses, and what they have in common. A value; any thread.
 struct Cause

@@ -51,16 +51,13 @@ std::optional<Row> RegistryModel::row(const Instance &instance) const
                                                                           : std::optional(*found);
 }
 
-std::optional<Change::Kind> RegistryModel::howItWent(const Instance &instance) const
+std::optional<Exit> RegistryModel::howItWent(const Instance &instance) const
 {
-    using enum Change::Kind;
     const QList<Lifetime> departures = update()->pasts.value(ServiceId::of(instance)).departures;
     const auto last =
         std::find_if(departures.rbegin(), departures.rend(),
                      [&](const Lifetime &each) { return each.instance->key() == instance.key; });
-    if (last == departures.rend())
-        return std::nullopt;
-    return last->exit == Exit::Clean ? Left : last->exit == Exit::Expired ? Expired : Gone;
+    return last == departures.rend() ? std::nullopt : std::optional(last->exit);
 }
 
 ConnectionString RegistryModel::connectionOf(RegistryId registry) const

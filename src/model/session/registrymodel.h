@@ -52,7 +52,7 @@ public:
     /// The current row of a registered instance; no value: it has gone.
     std::optional<Row> row(const Instance &instance) const;
     /// How the instance went last; no value: it has not gone, or too long ago.
-    std::optional<Change::Kind> howItWent(const Instance &instance) const;
+    std::optional<Exit> howItWent(const Instance &instance) const;
 
     // The tree
 

@@ -79,7 +79,7 @@ QByteArray storedServicesJson(const StoredServices &stored)
     return clusterFileJson(ServiceFile::formatVersion, stored.addresses, "services"_L1, services);
 }
 
-constexpr std::array exitWords{"running"_L1, "left"_L1, "expired"_L1, "gone"_L1};
+constexpr std::array exitWords{"running"_L1, "left"_L1, "expired"_L1, "gone"_L1, "failed"_L1};
 
 /// Undefined removes a field.
 QJsonValue valueIf(bool isSet, const QJsonValue &value)
@@ -161,10 +161,11 @@ Shortage shortageFromJson(const ServiceId &id, const QJsonObject &json)
         instance.service = id.name;
         if (const qint64 ttl = storedNumber(fields["ttl"_L1]); ttl > 0)
             instance.ttl = 1ms * ttl;
-        const auto *const exit =
-            std::find(&exitWords[1], &exitWords.back(), fields["exit"_L1].toString());
+        const auto *const word =
+            std::find(&exitWords[1], exitWords.end(), fields["exit"_L1].toString());
+        const Exit exit = word == exitWords.end() ? Exit::Unknown : Exit(word - exitWords.data());
         shortage.departures.append({PackedInstancePtr(instance), stampOf(fields["began"_L1]),
-                                    stampOf(fields["ended"_L1]), Exit(exit - exitWords.data()), 0,
+                                    stampOf(fields["ended"_L1]), exit, 0,
                                     storedNumber(fields["missingAt"_L1])});
     }
     if (json.contains("since"_L1))
