@@ -72,7 +72,8 @@ foreach(completion bash-completion/completions/etcd-registry zsh/vendor-completi
     install_with_command(${built}/${shell}/${name} ${data}/${folder})
 endforeach()
 foreach(file scenario.schema.json layouts/layout.schema.json demo/scenario.json expectations.schema.json
-        monitoring/etcd-registry.rules.yml monitoring/etcd-registry-watch.service)
+        monitoring/etcd-registry.rules.yml monitoring/etcd-registry-watch.service
+        systemd/orders.service systemd/orders-sidecar.service)
     install_with_command(${PROJECT_SOURCE_DIR}/resources/${file} ${data}/${PROJECT_NAME})
 endforeach()
 

@@ -60,6 +60,11 @@ set(long_tst_tour MOVED isWalked KEPT isWalked:keyboard)
 
 # Large classes, of which the first tier runs the main cases
 set(long_tst_carriers FIRST qtCarriesEveryRequest appliesARepeatedWriteOnce)
+set(long_tst_checks FIRST sidecarFollowsItsServer:v3 "failureShowsEverywhere:api=v2, check"
+    "failureShowsEverywhere:api=v3, command" plannedStopIsClean:v3 smallLossAlarmsOnlyWithATime
+    reportSparesAnotherOwner npmReadsOnlyUsableDocuments checksWithACommand portIsTakenOnlyAtItsAddress
+    refusesWrongOptions probesTheWholeCluster)
+set(long_tst_servingguide FIRST feedsNginx:v3 readmeWrapsAServer)
 set(long_tst_clistatus FIRST reportsAHealthyCluster includesStoredOutages)
 set(long_tst_comparewindow FIRST comparesNameSpacesAndFiles comparesAMomentWithNow)
 set(long_tst_deadservices FIRST recordsUntilItReturns answersPatterns historyJudgesAsStatusDoes
@@ -180,4 +185,5 @@ set(test_seconds
     tst_incidents_long=90 tst_team=90 tst_teamfaults=260 tst_sharedstories_long=90
     tst_allowedfields=40 tst_passwords=30 tst_passwords_long=90 tst_otherskeys_long=120
     tst_sharedhistory_long=70 tst_manyresolvers_long=90 tst_upgrade_long=150
-    tst_recovery=80 tst_recovery_long=1100 tst_newaddresses=40 tst_maintenance=50 tst_maintenance_long=200)
+    tst_recovery=80 tst_recovery_long=1100 tst_newaddresses=40 tst_checks=80 tst_checks_long=150
+    tst_servingguide=60 tst_servingguide_long=60 tst_maintenance=50 tst_maintenance_long=200)

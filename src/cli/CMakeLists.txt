@@ -4,6 +4,7 @@ etcd_registry_library(cli
     LIBRARIES EtcdRegistry::Model EtcdRegistry::Doctor EtcdRegistry::Scenario EtcdRegistry::Process
     SOURCES
         commands/applycommand.cpp commands/applycommand.h
+        commands/checkedregistration.cpp commands/checkedregistration.h
         commands/command.cpp commands/command.h
         commands/deletedkeys.cpp commands/deletedkeys.h
         commands/diffcommand.cpp commands/diffcommand.h
@@ -12,6 +13,7 @@ etcd_registry_library(cli
         commands/expectcommand.cpp commands/expectcommand.h
         commands/exportatcommand.cpp commands/exportatcommand.h
         commands/filteredwritecommand.cpp commands/filteredwritecommand.h
+        commands/healthcheck.cpp commands/healthcheck.h
         commands/historycommands.cpp commands/historycommands.h
         commands/importplancommand.cpp commands/importplancommand.h
         commands/importservices.cpp commands/importservices.h
@@ -21,7 +23,6 @@ etcd_registry_library(cli
         commands/layoutcommands.cpp commands/layoutcommands.h
         commands/memberscommand.cpp commands/memberscommand.h
         commands/namesearch.cpp commands/namesearch.h
-        commands/portwatch.cpp commands/portwatch.h
         commands/probecommand.cpp commands/probecommand.h
         commands/profilelist.cpp commands/profilelist.h
         commands/prometheusfiles.cpp commands/prometheusfiles.h
@@ -30,6 +31,7 @@ etcd_registry_library(cli
         commands/runcommand.cpp commands/runcommand.h
         commands/scope.cpp commands/scope.h
         commands/selectingcommand.cpp commands/selectingcommand.h
+        commands/sidecarcommand.cpp commands/sidecarcommand.h
         commands/statuscommand.cpp commands/statuscommand.h
         commands/storeddrains.cpp commands/storeddrains.h
         commands/survey.cpp commands/survey.h

@@ -57,8 +57,8 @@ etcd_registry_library(model
         edit/edittexts.cpp edit/edittexts.h
         edit/edittraffic.cpp edit/edittraffic.h
         edit/editwatch.cpp edit/editwatch.h
+        edit/endpointcheck.cpp edit/endpointcheck.h
         edit/ownchanges.cpp edit/ownchanges.h
-        edit/grpchealth.cpp edit/grpchealth.h
         edit/moveplan.cpp edit/moveplan.h
         edit/probe.cpp edit/probe.h
         edit/rebase.cpp edit/rebase.h

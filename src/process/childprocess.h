@@ -3,6 +3,8 @@
 
 #include <QProcess>
 
+#include <memory>
+
 namespace EtcdRegistry::Cli {
 
 /// Runs a command on the standard input and output of this program, and ends it with this program.
@@ -17,6 +19,9 @@ class ChildProcess : public QProcess
     Q_OBJECT
 public:
     explicit ChildProcess(const QStringList &command, QObject *parent = nullptr);
+
+    /// Runs `text` in the system's shell.
+    static std::unique_ptr<ChildProcess> shell(const QString &text);
 
     void requestStop(); ///< sends SIGTERM to the command; on Windows Ctrl+Break and WM_CLOSE
     void killGroup();   ///< kills the command and what it started

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "process/childprocess.h"
 
+#include <QCoreApplication>
 #include <QFileInfo>
+#include <QPointer>
+#include <QSet>
 #include <QStandardPaths>
 #include <QTimer>
 
@@ -27,6 +30,46 @@ void giveTerminalTo(pid_t group)
     std::signal(SIGTTOU, before);
 }
 
+/// Process 1, as in a container, inherits all orphans. They stay zombies until it waits for them.
+class OrphanReaper : public QObject
+{
+public:
+    /// Leaves this process to Qt, which waits for it. Starts the reaper if it is needed.
+    static void spare(QProcess &process)
+    {
+        static QPointer<OrphanReaper> reaper;
+        if (getpid() != 1)
+            return;
+        if (!reaper)
+            reaper = new OrphanReaper;
+        const auto id = pid_t(process.processId());
+        reaper->m_spared.insert(id);
+        connect(&process, &QProcess::finished, reaper, [id] { reaper->m_spared.remove(id); });
+    }
+
+private:
+    OrphanReaper()
+        : QObject(QCoreApplication::instance())
+    {
+        connect(&m_timer, &QTimer::timeout, this, &OrphanReaper::reap);
+        m_timer.start(500ms);
+    }
+
+    void reap() const
+    {
+#ifdef Q_OS_LINUX
+        // Qt also waits for ssh, which is the child of another thread.
+        siginfo_t child{};
+        while (waitid(P_ALL, 0, &child, WEXITED | WNOHANG | WNOWAIT | __WNOTHREAD) == 0
+               && child.si_pid != 0 && !m_spared.contains(child.si_pid))
+            waitpid(std::exchange(child.si_pid, 0), nullptr, 0);
+#endif
+    }
+
+    QSet<pid_t> m_spared;
+    QTimer m_timer;
+};
+
 } // namespace
 
 /// The command's process group.
@@ -40,12 +83,10 @@ public:
             m_id = pid_t(process->processId());
             if (isatty(STDIN_FILENO))
                 m_terminalTimer.start(100ms);
-            if (getpid() == 1) // as in a container
-                m_orphanTimer.start(500ms);
+            OrphanReaper::spare(*process);
         });
         connect(process, &QProcess::finished, this, &Group::ended);
         connect(&m_terminalTimer, &QTimer::timeout, this, &Group::shareTerminal);
-        connect(&m_orphanTimer, &QTimer::timeout, this, &Group::reapOrphans);
     }
 
     void send(int signal) const
@@ -56,12 +97,10 @@ public:
 
 private:
     void shareTerminal() const;
-    void reapOrphans() const;
     void ended();
 
     pid_t m_id = 0; ///< the command's first processId()
     QTimer m_terminalTimer;
-    QTimer m_orphanTimer;
 };
 
 ChildProcess::ChildProcess(const QStringList &command, QObject *parent)
@@ -80,6 +119,12 @@ ChildProcess::ChildProcess(const QStringList &command, QObject *parent)
         if (getppid() != us) // our program has ended already: no signal will come
             _exit(EXIT_FAILURE);
     });
+}
+
+std::unique_ptr<ChildProcess> ChildProcess::shell(const QString &text)
+{
+    return std::make_unique<ChildProcess>(
+        QStringList{QStringLiteral("/bin/sh"), QStringLiteral("-c"), text});
 }
 
 void ChildProcess::requestStop()
@@ -121,18 +166,6 @@ void ChildProcess::Group::shareTerminal() const
         giveTerminalTo(m_id);
         send(SIGCONT);
     }
-}
-
-/// Process 1 inherits all orphans, which stay zombies until it waits for them.
-void ChildProcess::Group::reapOrphans() const
-{
-#ifdef Q_OS_LINUX
-    // Qt waits for the command, and for ssh, which is the child of another thread.
-    siginfo_t child{};
-    while (waitid(P_ALL, 0, &child, WEXITED | WNOHANG | WNOWAIT | __WNOTHREAD) == 0
-           && child.si_pid != 0 && child.si_pid != m_id)
-        waitpid(std::exchange(child.si_pid, 0), nullptr, 0);
-#endif
 }
 
 void ChildProcess::Group::ended()

@@ -35,6 +35,14 @@ ChildProcess::ChildProcess(const QStringList &command, QObject *parent)
     connect(this, &QProcess::finished, m_group, [group = m_group] { group->terminate(killed); });
 }
 
+std::unique_ptr<ChildProcess> ChildProcess::shell(const QString &text)
+{
+    auto process = std::make_unique<ChildProcess>(QStringList{QStringLiteral("cmd")});
+    process->setNativeArguments(
+        QStringLiteral("/d /s /c \"%1\"").arg(text)); // cmd has its own quoting
+    return process;
+}
+
 void ChildProcess::requestStop()
 {
     if (state() != Running) // 0 would mean every process on the console

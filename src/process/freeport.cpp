@@ -20,8 +20,13 @@ quint16 freePort()
 
 bool isPortTaken(quint16 port)
 {
+    return isPortTakenAt(QHostAddress::Any, port);
+}
+
+bool isPortTakenAt(const QHostAddress &address, quint16 port)
+{
     QTcpServer server;
-    return !server.listen(QHostAddress::Any, port)
+    return !server.listen(address, port)
            && server.serverError() == QAbstractSocket::AddressInUseError;
 }
 

@@ -3,6 +3,8 @@
 
 #include <QtGlobal>
 
+class QHostAddress;
+
 namespace EtcdRegistry {
 
 /// A port on which nothing on this machine listens now; 0: none was found. It is below the ports
@@ -13,5 +15,7 @@ quint16 freePort();
 
 /// Whether something on this machine listens on the port already.
 bool isPortTaken(quint16 port);
+/// Whether something listens on the port at this address, or at all addresses.
+bool isPortTakenAt(const QHostAddress &address, quint16 port);
 
 } // namespace EtcdRegistry

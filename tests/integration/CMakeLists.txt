@@ -90,6 +90,8 @@ etcd_registry_tests(integration
         drains
         drainwhere
         maintenance
+        checks
+        servingguide
         elections
         valuerules
         clilanguage

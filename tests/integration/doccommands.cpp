@@ -78,6 +78,12 @@ QMap<QString, QString> DocCommands::exemptions()
             {u"cmake --preset "_s, u"configures a build"_s},
             {u"ctest --preset "_s, u"runs this test"_s},
             {u"etcd-registry -e 10.0.0.1:2379 wait \"$SERVICE\""_s, u"tst_gate runs it"_s},
+            {u"etcd-registry -e 10.0.0.1:2379 join orders --port 8080 --check-path "_s,
+             u"tst_servingguide runs it"_s},
+            {u"etcd-registry -e 10.0.0.1:2379 join orders --port 8081 --check-path "_s,
+             u"tst_servingguide runs it"_s},
+            {u"etcd-registry -e 10.0.0.1:2379 watch orders --targets "_s,
+             u"tst_servingguide runs it"_s},
             {u"rsvg-convert "_s, u"overwrites a file in the checkout"_s},
             {u"sudo apt install "_s, u"installs system-wide"_s},
             {u"sudo cmake --install "_s, u"installs system-wide"_s}};

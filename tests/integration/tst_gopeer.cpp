@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "await.h"
+#include "checkedserver.h"
 #include "cli.h"
 #include "conditions.h"
 #include "etcdcluster.h"
@@ -33,6 +34,7 @@ private Q_SLOTS:
     void seesOurs();
     void isSeen();
     void followsADrain();
+    void followsAFailedCheck();
     void deploysAndCrashes();
 
 private:
@@ -111,6 +113,29 @@ void TestGoPeer::isSeen()
     peer.kill();
     QVERIFY(peer.waitForFinished());
     QTRY_VERIFY(seen().isEmpty());
+}
+
+void TestGoPeer::followsAFailedCheck()
+{
+    const QString etcd = m_etcd.endpoints().constFirst().toString();
+    CheckedServer server;
+    server.start();
+    Held sidecar({u"-e"_s, etcd, u"--layout"_s, u"etcd-naming"_s, u"join"_s, u"checked"_s, u"-h"_s,
+                  u"127.0.0.1:%1"_s.arg(server.port), u"--check-path=/"_s,
+                  u"--check-failures=1"_s});
+    QVERIFY(sidecar.joined);
+    Cli resolver({etcd, u"resolve"_s, u"checked"_s});
+    resolver.setProgram(m_program);
+    QVERIFY(resolver.startAndRead(1));
+    const QByteArray serving = "[127.0.0.1:" + QByteArray::number(server.port) + "]\n";
+    const auto resolved = [&] { return resolver.output += resolver.readAllStandardOutput(); };
+    QVERIFY(server.setMode("500"));
+    QTRY_VERIFY(resolved().endsWith("[]\n"));
+    QVERIFY(server.setMode("200"));
+    QTRY_VERIFY(resolved().endsWith("[]\n" + serving));
+    QCOMPARE(resolved().replace(serving, ""), "[]\n");
+    QCOMPARE(resolver.errorSoFar(), QByteArray());
+    QCOMPARE(sidecar.end(SIGINT), 0);
 }
 
 void TestGoPeer::followsADrain()

@@ -104,6 +104,7 @@ private Q_SLOTS:
     void life();
     void listensOnOneAddress_data();
     void listensOnOneAddress();
+    void registersAnOuterAddress();
     void interrupt();
     void secondSignal();
     void ignoresTermination();
@@ -284,14 +285,27 @@ void TestRun::listensOnOneAddress()
     Cli cli(join(u"v3"_s, options, command));
     cli.start();
     qunsetenv("ADDRESS");
-    const bool isUnreachable =
-        QHostAddress(address).isLoopback() && !QHostAddress(localAddress()).isLoopback();
-    QTRY_VERIFY(cli.errorSoFar().contains(" is registered.\n"));
-    QTRY_COMPARE(cli.errorSoFar().contains("unreachable from other hosts"), isUnreachable);
+    const bool isUnreachable = QHostAddress(address).isLoopback() && address != localAddress();
+    if (isUnreachable) {
+        QTRY_VERIFY(loggedAt("listens") != 0);
+        QTRY_VERIFY(cli.errorSoFar().contains(" is not registered yet: nothing accepts"));
+    } else {
+        QTRY_VERIFY(cli.errorSoFar().contains(" is registered.\n"));
+    }
     ::kill(pid_t(cli.processId()), SIGINT);
     QCOMPARE(cli.end().status(), 7);
-    const bool wasSlow = withoutSlowStart(cli.error) != cli.error;
-    QVERIFY2(cli.error.count('\n') == 1 + int(wasSlow) + int(isUnreachable), cli.error);
+    QCOMPARE(cli.error.contains(" is registered.\n"), !isUnreachable);
+}
+
+/// As in a container, which registers the address of its host.
+void TestRun::registersAnOuterAddress()
+{
+    REQUIRE_SERVER(command, u"python"_s);
+    Cli cli(join(u"v3"_s, {u"--verbose"_s, u"-h"_s, u"203.0.113.7"_s}, command));
+    cli.start();
+    QTRY_VERIFY(cli.errorSoFar().contains(" is registered.\n"));
+    ::kill(pid_t(cli.processId()), SIGINT);
+    QCOMPARE(cli.end().status(), 7);
 }
 
 void TestRun::interrupt()
@@ -406,7 +420,7 @@ void TestRun::check()
 {
     QFETCH(QString, store);
     REQUIRE_SERVER(command, u"python"_s);
-    Cli cli(join(store, {u"--check"_s}, command));
+    Cli cli(join(store, {u"--check-failures"_s, u"1"_s}, command));
     cli.start();
     QTRY_VERIFY(isRegistered(store));
     ::kill(serverPid(), SIGUSR1);
@@ -425,7 +439,7 @@ void TestRun::check()
 void TestRun::diesWhileLeaving()
 {
     REQUIRE_SERVER(command, u"python"_s);
-    Cli cli(join(u"v3"_s, {u"--check"_s}, command));
+    Cli cli(join(u"v3"_s, {u"--check-failures"_s, u"1"_s}, command));
     cli.start();
     QTRY_VERIFY(isRegistered(u"v3"_s));
     m_etcd.suspend(0);
@@ -436,7 +450,7 @@ void TestRun::diesWhileLeaving()
     m_etcd.resume(0);
     QVERIFY(told && !ended);
     QCOMPARE(cli.end().status(), 128 + SIGKILL);
-    QVERIFY2(withoutSlowStart(cli.error).count('\n') == 1, cli.error); // that it is left
+    QVERIFY2(cli.error.endsWith("its check failed (Connection refused).\n"), cli.error);
     QVERIFY(!isRegistered(u"v3"_s));
 }
 
@@ -448,7 +462,7 @@ void TestRun::withoutCheck()
     QTRY_VERIFY(isRegistered(u"v3"_s));
     ::kill(serverPid(), SIGUSR1);
     QTRY_VERIFY(loggedAt("closed") != 0);
-    QTest::qWait(2500); // longer than --check takes to see it
+    QTest::qWait(7000); // longer than --check takes to see it
     QVERIFY(isRegistered(u"v3"_s));
     ::kill(pid_t(cli.processId()), SIGINT);
     QCOMPARE(cli.end().status(), 7);

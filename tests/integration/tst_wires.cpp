@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "await.h"
 #include "certificates.h"
+#include "cli.h"
 #include "cluster/connection.h"
 #include "cluster/members.h"
 #include "conditions.h"
@@ -41,6 +42,7 @@ private Q_SLOTS:
     void behindNginxThatPassesGrpc();
     void behindNginxWithTls_data();
     void behindNginxWithTls();
+    void healthChecksAcceptAnyCertificate();
     void behindEtcdsGrpcProxy();
     void grpcProxyReturns_data();
     void grpcProxyReturns();
@@ -162,6 +164,32 @@ void TestWires::behindNginxWithTls()
     if (!nginx.start())
         QSKIP("nginx is not installed");
     worksBy(u"https://"_s + nginx.host(), wire);
+}
+
+/// etcd itself has the health service. nginx adds TLS, with a certificate that nobody trusts.
+void TestWires::healthChecksAcceptAnyCertificate()
+{
+    QVERIFY2(m_certificates.create(), qPrintable(m_certificates.error()));
+    const QString tls = u"; ssl_certificate %1; ssl_certificate_key %2"_s.arg(
+        m_certificates.path(u"stranger.pem"_s), m_certificates.path(u"stranger.key"_s));
+    const QUrl etcd = m_etcd.endpoints().constFirst();
+    Nginx grpc(etcd, u"ssl http2"_s + tls, u"grpc_pass grpc://%1;"_s), https(etcd, u"ssl"_s + tls);
+    if (!grpc.start() || !https.start())
+        QSKIP("nginx is not installed");
+    const QList<std::array<QString, 3>> cases{
+        {u"native"_s, u"https://"_s + https.host(), u"path=/health"_s},
+        {u"go-zero"_s, etcd.authority(), u"grpc"_s},
+        {u"go-zero"_s, grpc.host(), u"grpc"_s}}; // its address does not show that it needs TLS
+    for (const auto &[layout, address, method] : cases) {
+        const QStringList connection{u"-e"_s, m_etcd.connectionString(u"?layout="_s + layout)};
+        Held sidecar(
+            connection
+            + QStringList{u"join"_s, u"checked"_s, u"-h"_s, address, u"--check-"_s + method});
+        QVERIFY(sidecar.joined);
+        Cli probe(connection + QStringList{u"probe"_s, u"checked"_s, u"--"_s + method});
+        QVERIFY2(probe.run().status() == 0, probe.output + probe.error);
+        QCOMPARE(sidecar.end(SIGINT), 0);
+    }
 }
 
 /// It cancels streams whose client has said that it sends no more.

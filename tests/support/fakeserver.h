@@ -70,6 +70,7 @@ public:
     void stop();
 
     const QList<Request> &requests() const { return m_requests; }
+    void clearRequests() { m_requests.clear(); }
     /// Runs the event loop until `count` more requests below the path arrive; false after
     /// hangLimit.
     [[nodiscard]] bool waitForRequests(int count, const QByteArray &path = "/") const;

@@ -5,6 +5,9 @@ endif()
 if(NOT WIN32)
     set(shells hostileshells) # runs bash, zsh and fish on a pseudo-terminal
 endif()
+if(LINUX)
+    set(linux healthcheck) # looks for leaks in /proc
+endif()
 etcd_registry_tests(unit
     PRECOMPILED tests
     LIBRARIES EtcdRegistry::CommandLine
@@ -26,6 +29,7 @@ etcd_registry_tests(unit
         hostile
         hostilemodels
         ${shells}
+        ${linux}
         hostiletexts
         import
         instancemodel

@@ -38,7 +38,7 @@ private Q_SLOTS:
         row("not serving", {.body = Grpc::framed("\x08\x02")}, "Not serving");
         row("unknown", {.body = Grpc::framed({})}, "Not serving");
         row("unimplemented", {.grpcStatus = "12"}, "No health service");
-        row("not found", {.grpcStatus = "5"}, "No health service");
+        row("not found", {.grpcStatus = "5"}, "Not checked");
         row("unauthenticated", {.grpcStatus = "16"}, "Not checked");
         row("no message", {}, "No answer");
         row("broken", {.body = Grpc::framed("\x08\x01\x08")}, "No answer");

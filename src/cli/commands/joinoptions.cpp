@@ -8,6 +8,7 @@
 #include "cli/commands/importservices.h"
 #include "cli/commands/joincommand.h"
 #include "cli/commands/runcommand.h"
+#include "cli/commands/sidecarcommand.h"
 #include "cli/commands/transfercommands.h"
 #include "cli/options/nodescript.h"
 #include "layout/documentfields.h"
@@ -121,6 +122,32 @@ QStringList programToRun(CommandLine &line)
     return {u"node"_s, script};
 }
 
+/// No value: no check was asked for.
+std::optional<CheckOptions> readCheck(CommandLine &line)
+{
+    const auto isSet = [&line](const QString &option) { return line.isSet(option); };
+    const QStringList methods{u"check-path"_s, u"check-grpc"_s, u"check-command"_s};
+    if (std::ranges::none_of(
+            methods + QStringList{u"check"_s, u"check-interval"_s, u"check-failures"_s}, isSet))
+        return std::nullopt;
+    const CheckOptions check{.method = {line.value(u"check-path"_s), isSet(u"check-grpc"_s)},
+                             .command = line.value(u"check-command"_s),
+                             .interval = line.duration(u"check-interval"_s, 1s, 1h),
+                             .maxFailures = line.number(u"check-failures"_s, 1, 1000)};
+    if (std::ranges::count_if(methods, isSet) > 1)
+        line.fail(
+            CommandLine::tr("Use only one of --check-path, --check-grpc and --check-command."));
+    if (isSet(u"check-path"_s) && !CheckMethod::isValidPath(check.method.httpPath))
+        line.fail(CommandLine::tr("--check-path must be a URL path that begins with /."));
+    if (isSet(u"check-command"_s) && check.command.trimmed().isEmpty())
+        line.fail(CommandLine::tr("--check-command is empty. Give it a command for the shell."));
+    if (check.interval < 50ms)
+        line.fail(CommandLine::tr("--check-interval must be at least 50ms."));
+    if (writesOnly(line))
+        line.fail(CommandLine::tr("--write-only and --no-ttl can't be used with a check."));
+    return check;
+}
+
 /// The first of the instances; the others have the next ports.
 std::optional<Service> readService(CommandLine &line, int port)
 {
@@ -171,7 +198,6 @@ QList<Service> instancesOf(CommandLine &line, const Service &first, int count)
 CommandFactory parseJoin(CommandLine &line)
 {
     const RunCommand::Request run{.program = programToRun(line),
-                                  .checksPort = line.isSet(u"check"_s),
                                   .wait = line.duration(u"wait"_s, 1ms),
                                   .slack = line.duration(u"slack"_s, 1ms)};
     const int count = line.number(u"count"_s, 1, maxPort);
@@ -179,6 +205,10 @@ CommandFactory parseJoin(CommandLine &line)
     if (count > 1 && !run.program.isEmpty())
         line.fail(
             CommandLine::tr("--count can't be used with a command, which gets a single port."));
+    const std::optional<CheckOptions> check = readCheck(line);
+    if (count > 1 && check)
+        line.fail(
+            CommandLine::tr("--count can't be used with a check. Run one join for each port."));
     if (line.options.output != Options::Output::Default && !run.program.isEmpty())
         line.fail(
             CommandLine::tr("--output and --json can't be used with a command, which writes to "
@@ -187,9 +217,11 @@ CommandFactory parseJoin(CommandLine &line)
         line.readConnection() ? readService(line, port) : std::nullopt;
     if (!service)
         return {};
-    const Registrations registrations{instancesOf(line, *service, count), true};
-    return run.program.isEmpty() ? factoryFor(writesOnly(line), registrations)
-                                 : factoryOf<RunCommand>(*service, run);
+    const CheckedRegistration::Request checked{*service, check, line.options.verbose};
+    if (!run.program.isEmpty())
+        return factoryOf<RunCommand>(checked, run);
+    return check ? factoryOf<SidecarCommand>(checked, run.wait)
+                 : factoryFor(writesOnly(line), {instancesOf(line, *service, count), true});
 }
 
 CommandFactory parseImport(CommandLine &line)

@@ -19,7 +19,7 @@ CommandFactory ProbeCommand::parse(CommandLine &line)
     const QString path = line.value(u"path"_s);
     if (line.isSet(u"grpc"_s) && !path.isEmpty())
         line.fail(CommandLine::tr("Use either --path or --grpc, not both."));
-    if (!path.isEmpty() && !Probe::isValidPath(path))
+    if (!path.isEmpty() && !CheckMethod::isValidPath(path))
         line.fail(CommandLine::tr("--path must be a URL path that begins with /."));
     return factoryOf<ProbeCommand>(path, line.isSet(u"grpc"_s));
 }
@@ -49,6 +49,15 @@ void ProbeCommand::surveyed()
     }
     if (instances.isEmpty())
         return finishWithoutMatch(!rows.isEmpty());
+    if (m_options.name().isEmpty() && m_options.url.isEmpty()) {
+        const EndpointKind kind = CheckMethod{m_httpPath, m_usesGrpc}.endpointKind();
+        const qsizetype skipped = instances.removeIf([kind](const InstancePtr &each) {
+            return each->isDrained || !Probe::targetOf(*each, kind).isValid();
+        });
+        if (skipped > 0)
+            complain(tr("Skipped, because they are drained or have no TCP address: %1.")
+                         .arg(instancesText(int(skipped))));
+    }
     m_results.resize(instances.size());
     auto *probe = new Probe(m_options.connection, instances, m_httpPath, this);
     probe->setGrpc(m_usesGrpc);
@@ -95,7 +104,8 @@ void ProbeCommand::report()
     if (!print(table.text()))
         return finish(Failed);
     const bool areAllReachable =
-        std::ranges::count(m_results, Reach::Reachable, &ProbeResult::reach) == m_results.size();
+        !m_results.isEmpty()
+        && std::ranges::count(m_results, Reach::Reachable, &ProbeResult::reach) == m_results.size();
     reportGaps(); // a damaged stored file is reported, but does not void the checks
     const bool isListed = m_session.registries().errors().isEmpty() && !m_session.status().error;
     finish(!isListed ? Failed : areAllReachable ? Done : SomethingFound);

@@ -6,7 +6,7 @@
 
 namespace EtcdRegistry::Cli {
 
-/// The command `probe NAME`: checks whether the instances accept connections.
+/// The command `probe [NAME]`: checks whether the instances accept connections.
 class ProbeCommand : public SurveyCommand
 {
     Q_OBJECT

@@ -125,9 +125,11 @@ QList<CommandInfo> CommandTable::commands()
              "three seconds. While its key is a permanent entry, it waits.\n"
              "With COMMAND, runs it with PORT, HOST and SERVICE_NAME in its environment. The "
              "instance is registered when COMMAND accepts connections on the port, and "
-             "deregistered "
-             "when COMMAND exits. The exit status is that of COMMAND. Registration problems are "
-             "reported on stderr.\n"
+             "deregistered when COMMAND exits. The exit status is that of COMMAND. Registration "
+             "problems are reported on stderr.\n"
+             "With a check, the instance is registered after each success, and deregistered after "
+             "--check-failures. Without COMMAND, join is then a sidecar for the server on --port. "
+             "A failed check and a crash of COMMAND count as a loss on every machine.\n"
              "On SIGTERM, the instance is deregistered first. COMMAND receives SIGTERM after "
              "--wait, so that clients have time to stop using it, and SIGKILL after a further "
              "--slack. SIGINT skips --wait, and another signal cuts any wait short.\n"
@@ -137,8 +139,10 @@ QList<CommandInfo> CommandTable::commands()
          .least = 1,
          .most = 2,
          .options = service
-                    + QStringList{u"wait"_s, u"slack"_s, u"check"_s, u"write-only"_s, u"no-ttl"_s}
-                    + output + QStringList{u"verbose"_s},
+                    + QStringList{u"check"_s, u"check-path"_s, u"check-grpc"_s, u"check-command"_s,
+                                  u"check-interval"_s, u"check-failures"_s}
+                    + QStringList{u"wait"_s, u"slack"_s, u"write-only"_s, u"no-ttl"_s} + output
+                    + QStringList{u"verbose"_s},
          .handler = parseJoin,
          .scope = Scopes::registration,
          .traits = CommandInfo::RunsProgram,
@@ -246,15 +250,17 @@ QList<CommandInfo> CommandTable::commands()
          .scope = Scopes::change,
          .traits = CommandInfo::FilterReplacesName},
         {.name = u"probe"_s,
-         .arguments = u"NAME"_s,
-         .summary = tr("check whether a service's instances are reachable"),
+         .arguments = u"[NAME]"_s,
+         .summary = tr("check whether instances are reachable"),
          .text = tr(
              "Opens a TCP connection to each instance, or requests --path, through the "
              "connection's proxy or tunnel. Checks 20 at a time, for up to 3 s each, without "
-             "following redirects or sending credentials. The exit status is 0 if all are "
-             "reachable, else 1.\n"
+             "following redirects, sending credentials or verifying certificates. The exit status "
+             "is 0 if all are reachable, else 1.\n"
+             "Without NAME or --url, covers every service, and skips the instances that are "
+             "drained "
+             "or have no TCP address.\n"
              "JSON fields: layout, namespace, name, url, key, reachable, status, ms and message."),
-         .least = 1,
          .most = 1,
          .options = QStringList{u"url"_s, u"path"_s, u"grpc"_s} + output,
          .handler = ProbeCommand::parse,

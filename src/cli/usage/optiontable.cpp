@@ -78,9 +78,8 @@ QList<OptionInfo> CommandTable::options()
         {.name = u"wait"_s,
          .letter = u"w"_s,
          .value = u"MS"_s,
-         .text = tr("Delay between deregistering and sending SIGTERM to COMMAND, in milliseconds "
-                    "or with a "
-                    "unit (default: 2000)."),
+         .text = tr("Delay between deregistering and sending SIGTERM to COMMAND, or the exit of a "
+                    "sidecar, in milliseconds or with a unit (default: 2000)."),
          .preset = u"2000"_s},
         {.name = u"slack"_s,
          .letter = u"s"_s,
@@ -89,8 +88,25 @@ QList<OptionInfo> CommandTable::options()
              "Delay between SIGTERM and SIGKILL, in milliseconds or with a unit (default: 5000)."),
          .preset = u"5000"_s},
         {.name = u"check"_s,
-         .text =
-             tr("Deregister while COMMAND refuses connections, and re-register when it recovers.")},
+         .text = tr("Stay registered only while the server accepts TCP connections. The other "
+                    "--check options imply it.")},
+        {.name = u"check-path"_s,
+         .value = u"PATH"_s,
+         .text = tr("Check with an HTTP GET for PATH, which must get a status below 400.")},
+        {.name = u"check-grpc"_s,
+         .text = tr("Check with the gRPC health service, which must report SERVING.")},
+        {.name = u"check-command"_s,
+         .value = u"TEXT"_s,
+         .text = tr("Check with a shell command, which gets HOST and PORT and must exit with 0.")},
+        {.name = u"check-interval"_s,
+         .value = u"TIME"_s,
+         .text = tr("Time between checks, and the limit for each, in seconds or with a unit "
+                    "(default: 2)."),
+         .preset = u"2"_s},
+        {.name = u"check-failures"_s,
+         .value = u"N"_s,
+         .text = tr("Deregister after N failed checks in a row (default: 3)."),
+         .preset = u"3"_s},
         {.name = u"write-only"_s,
          .text = tr("Write the keys once and exit. They expire after their TTL.")},
         {.name = u"no-ttl"_s,

@@ -145,6 +145,8 @@ QTcpSocket *Route::newSocket(const QUrl &endpoint, QObject *parent,
     auto *socket = new DialedSocket<QSslSocket>(parent);
     QSslConfiguration tls = m_tls && *m_tls ? **m_tls : socket->sslConfiguration();
     tls.setAllowedNextProtocols(protocols);
+    if (m_acceptsAnyCertificate)
+        tls.setPeerVerifyMode(QSslSocket::VerifyNone);
     socket->setSslConfiguration(tls);
     QObject::connect(socket, &QSslSocket::sslErrors, socket,
                      [this, socket](const QList<QSslError> &errors) {

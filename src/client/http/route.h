@@ -68,6 +68,8 @@ public:
     std::shared_ptr<Addresses> addressesOf(const QUrl &endpoint);
     /// The port of 127.0.0.1 that leads to the endpoint; no value without a port-forward.
     std::optional<QFuture<Result<quint16>>> forwardTo(const QUrl &endpoint) const;
+    /// For newSocket(), and only where no credentials are sent.
+    void acceptAnyCertificate() { m_acceptsAnyCertificate = true; }
     /// Whether the options pin or ca accept a server certificate despite these errors.
     bool isTrusted(const QSslCertificate &certificate, const QList<QSslError> &errors) const;
 
@@ -96,6 +98,7 @@ private:
     std::optional<Result<QSslConfiguration>> m_tls; ///< set if m_isSecure
     QList<QDateTime> m_written;                     ///< when the files of m_tls were
     bool m_hasAnchor = false;                       ///< `ca` has a certificate that is not a root
+    bool m_acceptsAnyCertificate = false;
 
     QDeadlineTimer m_nextLook{0}; ///< at the files
     QString m_passphrase;

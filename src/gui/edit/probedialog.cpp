@@ -80,7 +80,7 @@ void ProbeDialog::start()
 {
     const bool isGrpc = m_grpc->isChecked();
     const QString path = isGrpc ? QString() : m_path->text().trimmed();
-    if (!path.isEmpty() && !Probe::isValidPath(path))
+    if (!path.isEmpty() && !CheckMethod::isValidPath(path))
         return m_pathMessage->say(FieldMessage::Kind::Error,
                                   tr("Enter a path that begins with /."));
     m_pathMessage->clear();

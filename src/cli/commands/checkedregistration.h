@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "cli/commands/healthcheck.h"
+#include "cli/output/registrationreporter.h"
+
+namespace EtcdRegistry::Cli {
+
+/// Keeps an instance registered while its server is healthy, and logs each change on stderr. It
+/// retries until etcd takes the registration, because a server must not die with the registry.
+/// Lives in the thread of `registry`, which must outlive it and hold nothing else.
+class CheckedRegistration : public QObject
+{
+    Q_OBJECT
+public:
+    struct Request
+    {
+        Service service; ///< its layout must accept it
+        /// No value: it is registered for good once it accepts a connection.
+        std::optional<CheckOptions> check{};
+        bool isVerbose = false; ///< logs a first registration also without a check
+    };
+
+    /// `addresses`: see checkAddressesOf().
+    CheckedRegistration(Registry &registry, Request request, const QList<QHostAddress> &addresses);
+
+    void start();
+    /// Stops the checks and deregisters, with a `failure` if the server was not asked to stop. Call
+    /// it once. See RegistrationReporter::shutDown() for the result.
+    QFuture<bool> shutDown(FailureReason failure = FailureReason::None);
+    RegistrationReporter &reporter() { return m_reporter; }
+
+Q_SIGNALS:
+    void registered();
+
+private:
+    void logChange();
+    void logSlowStart();
+    void update();
+    void join();
+
+    Registry &m_registry;
+    const Request m_request;
+    const Instance m_instance;
+    const QString m_name; ///< the name and URL, for messages
+    RegistrationReporter m_reporter{m_registry};
+    HealthCheck m_check;
+    std::unique_ptr<QObject> m_joining; ///< the context of a join and of its retries
+    bool m_isLeaving = false;
+    bool m_isShuttingDown = false;
+    bool m_logsRegistration;
+    QString m_lastError; ///< of joining, which was logged
+    std::chrono::milliseconds m_retryDelay{0};
+    QTimer m_slowStartTimer;
+};
+
+} // namespace EtcdRegistry::Cli

@@ -1,0 +1,479 @@
+// SPDX-License-Identifier: MIT
+#include "apitest.h"
+#include "checkedserver.h"
+#include "churn.h"
+#include "closedport.h"
+#include "fakeserver.h"
+#include "peer.h"
+#include "plainhttp.h"
+#include "teamfixture.h"
+#include "testmain.h"
+
+#include <QTcpServer>
+
+using namespace EtcdRegistry;
+using namespace Qt::StringLiterals;
+
+namespace ChecksTests {
+
+#define COMPARE_STATUS(machine, line, status)                                                      \
+    QVERIFY2((machine).run(line) == (status), (machine).printed.constData())
+
+/// `join` with a check and `probe`, on real servers, and what other machines make of a failure.
+class TestChecks : public ApiTest
+{
+    Q_OBJECT
+private Q_SLOTS:
+    void init();
+    void sidecarFollowsItsServer_data() { registries(); }
+    void sidecarFollowsItsServer();
+    void failureShowsEverywhere_data();
+    void failureShowsEverywhere();
+    void plannedStopIsClean_data();
+    void plannedStopIsClean();
+    void smallLossAlarmsOnlyWithATime();
+    void everyLayoutShowsAFailure_data();
+    void everyLayoutShowsAFailure();
+    void reportSparesAnotherOwner_data() { stores(); }
+    void reportSparesAnotherOwner();
+    void npmReadsOnlyUsableDocuments_data() { onlyV2(); }
+    void npmReadsOnlyUsableDocuments();
+    void latestResultDecidesAfterAnOutage_data() { stores(); }
+    void latestResultDecidesAfterAnOutage();
+    void checksWithACommand();
+    void portIsTakenOnlyAtItsAddress();
+    void refusesWrongOptions_data();
+    void refusesWrongOptions();
+    void probesTheWholeCluster();
+
+private:
+    static void registries();
+    TeamMachine machine(const QString &suffix) const
+    {
+        return TeamMachine(m_etcd->connectionString(suffix));
+    }
+    static QString suffixOf(Api api) { return api == Api::V2 ? u"?api=v2"_s : u"?api=v3"_s; }
+    /// Starts join with quick checks, as a wrapper unless the server is running.
+    static std::unique_ptr<Cli> join(const TeamMachine &host, const CheckedServer &server);
+    static int countOf(TeamMachine &observer);
+
+    std::optional<EtcdCluster> m_etcd;
+};
+
+void TestChecks::init()
+{
+    ApiTest::init();
+    QVERIFY2(m_etcd.emplace().start(), qPrintable(m_etcd->error()));
+}
+
+void TestChecks::registries()
+{
+    QTest::addColumn<QString>("suffix");
+    QTest::newRow("v2") << u"?api=v2"_s;
+    QTest::newRow("v3") << u"?api=v3"_s;
+    QTest::newRow("kratos") << u"?layout=kratos"_s;
+}
+
+std::unique_ptr<Cli> TestChecks::join(const TeamMachine &host, const CheckedServer &server)
+{
+    std::unique_ptr<Cli> cli =
+        host.command(u"join orders -h 127.0.0.1 -p %1 --wait 0 --check-path /healthz "
+                     "--check-interval 300ms --check-failures 5"_s.arg(server.port));
+    if (server.process.state() == QProcess::NotRunning)
+        cli->setArguments(cli->arguments() << u"--"_s << CheckedServer::program());
+    cli->setWorkingDirectory(server.folder.path());
+    cli->start();
+    return cli;
+}
+
+int TestChecks::countOf(TeamMachine &observer)
+{
+    observer.run(u"list orders --json"_s);
+    return int(QJsonDocument::fromJson(observer.output).array().size());
+}
+
+#define AWAIT_LOG(cli, text, times)                                                                \
+    QTRY_VERIFY2((cli)->errorSoFar().count(text) >= (times), (cli)->errorSoFar())
+
+void TestChecks::sidecarFollowsItsServer()
+{
+    QFETCH(QString, suffix);
+    TeamMachine host = machine(suffix);
+    CheckedServer server;
+    QVERIFY(server.setMode("503"));
+    server.start();
+    const auto sidecar = join(host, server);
+    AWAIT_LOG(sidecar, "is not registered yet: its check has not passed (HTTP 503).", 1);
+    QCOMPARE(countOf(host), 0);
+    int round = 0;
+    for (const QByteArray &fault : {"500"_ba, "hang"_ba}) {
+        QVERIFY(server.setMode("200"));
+        AWAIT_LOG(sidecar, " is registered.", ++round);
+        QCOMPARE(countOf(host), 1);
+        QVERIFY(server.setMode(fault));
+        QTRY_COMPARE(countOf(host), 0);
+    }
+    QVERIFY(server.setMode("200"));
+    AWAIT_LOG(sidecar, " is registered.", 3);
+    sidecar->terminate();
+    QCOMPARE(sidecar->end().status(), 0);
+    QCOMPARE(countOf(host), 0);
+    QCOMPARE(sidecar->output.count('\n'), 1);
+    QCOMPARE(sidecar->error.count("its check failed (HTTP 500)."), 1);
+    QCOMPARE(sidecar->error.count("its check failed (no response within 0.3 s)."), 1);
+    QCOMPARE(sidecar->error.count("passed its check (HTTP 200)."), 3);
+    QCOMPARE(RawKeys::leaseCount(*m_etcd), 0);
+}
+
+void TestChecks::failureShowsEverywhere_data()
+{
+    QTest::addColumn<QString>("suffix");
+    QTest::addColumn<QByteArray>("reason");
+    for (const char *registry : {"api=v2", "api=v3", "layout=kratos"}) {
+        for (const char *reason : {"check", "command"})
+            QTest::addRow("%s, %s", registry, reason)
+                << u"?"_s + QLatin1StringView(registry) << QByteArray(reason);
+    }
+}
+
+/// The older of two processes fails, which in etcd's order looks like a deploy.
+void TestChecks::failureShowsEverywhere()
+{
+    QFETCH(QString, suffix);
+    QFETCH(QByteArray, reason);
+    const bool isV2 = suffix.contains(u"v2"_s);
+    const Churn churn(isV2 ? Api::V3 : Api::V2, m_etcd->endpoints(), 1);
+    TeamMachine host = machine(suffix), recording = machine(suffix);
+    recording.startRecorder();
+    QVERIFY(recording.awaitLog(sharingLog));
+    const auto script = host.command(u"watch orders --json"_s);
+    script->start();
+    CheckedServer failing, healthy;
+    auto first = join(host, failing);
+    AWAIT_LOG(first, " is registered.", 1);
+    QTRY_COMPARE(recording.metric("service_instances", {"\"orders\""}), 1);
+    const auto second = join(host, healthy);
+    AWAIT_LOG(second, " is registered.", 1);
+    QTRY_VERIFY((script->output += script->readAllStandardOutput()).count('\n') >= 2);
+    QTRY_COMPARE(recording.metric("service_instances", {"\"orders\""}), 2);
+
+    QVERIFY(reason == "check" ? failing.setMode("500") : failing.send(SIGKILL));
+    QTRY_COMPARE(recording.metric("service_state", {"\"orders\"", "degraded"}), 1);
+    const auto saysFailed = [](TeamMachine &observer) {
+        return observer.run(u"status orders"_s) == 1 && observer.output.contains("1 failed");
+    };
+    QTRY_VERIFY2(saysFailed(recording), recording.printed);
+    recording.run(u"history orders"_s);
+    QVERIFY2(recording.printed.contains("of orders failed")
+                 && recording.printed.contains("(its " + reason + " failed)"),
+             recording.printed);
+    QTRY_VERIFY((script->output += script->readAllStandardOutput()).count('\n') >= 3);
+    const QJsonDocument event = QJsonDocument::fromJson(script->output.split('\n').at(2));
+    QCOMPARE(event[u"event"].toString(), u"left"_s);
+    QCOMPARE(event[u"failed"].toString().toLatin1(), reason);
+    QVERIFY(!script->output.contains("etcdRegistryFailure"));
+
+    // A colleague has only the shared history, because etcd has forgotten the past.
+    QCOMPARE(recording.stopRecorder(), 0);
+    if (!isV2) {
+        const QList<Entry> shared = sharedKeysIn(*m_etcd);
+        for (const Entry &each : shared)
+            QVERIFY(m_etcd->remove(Api::V3, each.key));
+        TeamMachine visitor = machine(suffix);
+        QVERIFY2(saysFailed(visitor), visitor.printed);
+        for (const Entry &each : shared)
+            QVERIFY(RawKeys::put(*m_etcd, each.key.toUtf8(), each.value));
+    }
+    QVERIFY(RawKeys::compact(*m_etcd));
+    TeamMachine colleague = machine(suffix);
+    QVERIFY2(saysFailed(colleague), colleague.printed);
+    QVERIFY2(saysFailed(recording), recording.printed);
+
+    if (reason == "check")
+        QVERIFY(failing.setMode("200"));
+    else
+        first = join(host, failing);
+    QTRY_COMPARE(countOf(host), 2);
+    COMPARE_STATUS(colleague, u"status orders"_s, 0);
+    COMPARE_STATUS(recording, u"status orders"_s, 0);
+}
+
+void TestChecks::plannedStopIsClean_data()
+{
+    QTest::addColumn<QString>("suffix");
+    QTest::newRow("v2") << u"?api=v2"_s;
+    QTest::newRow("v3") << u"?api=v3"_s;
+}
+
+void TestChecks::plannedStopIsClean()
+{
+    QFETCH(QString, suffix);
+    TeamMachine host = machine(suffix);
+    const auto script = host.command(u"watch orders --json"_s);
+    CheckedServer stays;
+    const auto staying = join(host, stays);
+    AWAIT_LOG(staying, " is registered.", 1);
+    QVERIFY(script->startAndRead(1));
+    using Stop = std::function<bool(const Cli &, const CheckedServer &)>;
+    const auto signalJoin = [](int signal) -> Stop {
+        return [=](const Cli &cli, const auto &) { return ::kill(cli.processId(), signal) == 0; };
+    };
+    const auto signalServer = [](int signal) -> Stop {
+        return [=](const Cli &, const CheckedServer &server) { return server.send(signal); };
+    };
+    const auto exit = [](int status) -> Stop {
+        return [=](const Cli &, const CheckedServer &server) { return server.exitWith(status); };
+    };
+    const QList<std::pair<Stop, bool>> stops{{signalJoin(SIGTERM), false},
+                                             {signalJoin(SIGINT), false},
+                                             {signalServer(SIGTERM), false},
+                                             {signalServer(SIGINT), false},
+                                             {exit(0), false},
+                                             {exit(128 + SIGTERM), false},
+                                             {exit(1), true},
+                                             {signalServer(SIGABRT), true}};
+    qsizetype lines = 1;
+    for (const auto &[stop, isFailure] : stops) {
+        const CheckedServer server;
+        const auto wrapper = join(host, server);
+        AWAIT_LOG(wrapper, " is registered.", 1);
+        QVERIFY(stop(*wrapper, server));
+        wrapper->end();
+        lines += 2;
+        QTRY_COMPARE((script->output += script->readAllStandardOutput()).count('\n'), lines);
+        QCOMPARE(script->output.split('\n').at(lines - 1).contains(R"("failed":"command")"),
+                 isFailure);
+    }
+}
+
+void TestChecks::smallLossAlarmsOnlyWithATime()
+{
+    const QString suffix = suffixOf(Api::V3);
+    TeamMachine host = machine(suffix), recording = machine(suffix);
+    const auto recorder = recording.command(u"watch --record"_s);
+    std::array<CheckedServer, 3> servers;
+    std::vector<std::unique_ptr<Cli>> joins;
+    for (const CheckedServer &server : servers) {
+        joins.push_back(join(host, server));
+        AWAIT_LOG(joins.back(), " is registered.", 1);
+    }
+    QVERIFY(recorder->startAndRead(3));
+    QVERIFY(servers[2].send(SIGKILL));
+    QTRY_VERIFY2(recording.run(u"status orders -v"_s) == 1 && recording.output.contains("1 failed"),
+                 recording.printed);
+    QVERIFY2(recording.printed.contains("Failed: its health check or"), recording.printed);
+
+    TeamMachine visitor = machine(suffix);
+    COMPARE_STATUS(visitor, u"status orders"_s, 0);
+    QVERIFY2(visitor.output.contains("2 up, was 3, 1 failed"), visitor.printed);
+    QVERIFY(servers[0].send(SIGKILL));
+    QTRY_COMPARE(countOf(host), 1);
+    COMPARE_STATUS(visitor, u"status orders"_s, 1);
+    QVERIFY2(visitor.output.contains("2 failed"), visitor.printed);
+    QVERIFY(servers[1].send(SIGKILL));
+    QTRY_COMPARE(countOf(host), 0);
+    COMPARE_STATUS(visitor, u"status --record"_s, 1);
+    QVERIFY(RawKeys::compact(*m_etcd));
+    COMPARE_STATUS(visitor, u"status"_s, 1);
+    QVERIFY2(visitor.output.contains("3 failed"), visitor.printed);
+}
+
+void TestChecks::everyLayoutShowsAFailure_data()
+{
+    QTest::addColumn<QString>("suffix");
+    for (const char *layout : {"dubbo-app", "etcd-naming", "go-kit", "go-micro", "go-zero",
+                               "goframe", "hertz", "kitex", "rpcx", "skydns", "vulcand"})
+        QTest::newRow(layout) << u"?api=v3&layout=%1"_s.arg(QLatin1StringView(layout));
+    for (const char *layout : {"skydns", "vulcand"})
+        QTest::addRow("%s, v2", layout) << u"?api=v2&layout=%1"_s.arg(QLatin1StringView(layout));
+}
+
+void TestChecks::everyLayoutShowsAFailure()
+{
+    QFETCH(QString, suffix);
+    TeamMachine host = machine(suffix), visitor = machine(suffix);
+    CheckedServer failing, healthy;
+    const auto first = join(host, failing), second = join(host, healthy);
+    QTRY_VERIFY2(countOf(host) == 2, first->errorSoFar());
+    const auto script = host.command(u"watch orders --json"_s);
+    QVERIFY(script->startAndRead(2));
+    QVERIFY(failing.setMode("500"));
+    QTRY_VERIFY((script->output += script->readAllStandardOutput()).count('\n') >= 3);
+    QVERIFY2(script->output.split('\n').at(2).contains(R"("failed":"check")"), script->output);
+    if (suffix.contains(u"v2"_s))
+        return;
+    COMPARE_STATUS(visitor, u"status orders"_s, 1);
+    QVERIFY2(visitor.output.contains("1 failed"), visitor.printed);
+}
+
+/// The next process has taken the key before the former one fails.
+void TestChecks::reportSparesAnotherOwner()
+{
+    QFETCH(Api, api);
+    TeamMachine host = machine(suffixOf(api) + u"&ttl=600&heartbeat=300"_s);
+    const CheckedServer server;
+    const auto wrapper = join(host, server);
+    AWAIT_LOG(wrapper, " is registered.", 1);
+    const Layout::Record next = *nativeLayout().encode({.name = u"orders"_s,
+                                                        .document = R"({"version":"2"})",
+                                                        .hostname = u"127.0.0.1"_s,
+                                                        .port = server.port});
+    QVERIFY(m_etcd->put(api, next.key, next.value, 600));
+    QVERIFY(server.send(SIGKILL));
+    QCOMPARE(wrapper->end().status(), 128 + SIGKILL);
+    QCOMPARE(m_etcd->get(api, next.key), next.value);
+}
+
+/// The last write lasts only for milliseconds, so it is read from etcd's events and put back.
+void TestChecks::npmReadsOnlyUsableDocuments()
+{
+    if (!NpmPeer::whyNot().isEmpty())
+        QSKIP(qPrintable(NpmPeer::whyNot()));
+    TeamMachine host = machine(u"?api=v2&ttl=600&heartbeat=300"_s);
+    const CheckedServer server;
+    const auto wrapper = join(host, server);
+    AWAIT_LOG(wrapper, " is registered.", 1);
+    NpmPeer npm(m_etcd->endpoints().constFirst().authority());
+    const QJsonObject before = npm.ask({u"lookup"_s, u"orders"_s}).toObject();
+    QCOMPARE(before[u"port"].toInt(), int(server.port));
+    PlainHttp http(m_etcd->endpoints().constFirst());
+    const auto nodeAt = [&http](const QByteArray &path) {
+        return QJsonDocument::fromJson(http.ask({"GET", "/v2/keys" + path, {}}).body)[u"node"];
+    };
+    const QJsonValue first = nodeAt("/services/orders")[u"nodes"][0];
+    QVERIFY(server.send(SIGKILL));
+    wrapper->end();
+    QVERIFY(npm.ask({u"lookup"_s, u"orders"_s}).isNull());
+
+    const QString key = first[u"key"].toString();
+    const QJsonValue last = nodeAt(key.toUtf8() + "?wait=true&waitIndex="
+                                   + QByteArray::number(first[u"modifiedIndex"].toInteger() + 1));
+    QVERIFY(last[u"ttl"].toInt() > 500);
+    QVERIFY(m_etcd->put(Api::V2, key.sliced(1), last[u"value"].toString().toUtf8(), 600));
+    QJsonObject marked = npm.ask({u"lookup"_s, u"orders"_s}).toObject();
+    QCOMPARE(marked.take(u"etcdRegistryFailure").toString(), u"command"_s);
+    QCOMPARE(marked, before);
+}
+
+void TestChecks::latestResultDecidesAfterAnOutage()
+{
+    QFETCH(Api, api);
+    const QString suffix = suffixOf(api) + u"&ttl=600&timeout=500&deadline=1000"_s;
+    TeamMachine host = machine(suffix), observer = machine(suffixOf(api));
+    CheckedServer failing, recovering;
+    QVERIFY(recovering.setMode("503"));
+    const auto first = join(host, failing), second = join(host, recovering);
+    AWAIT_LOG(first, " is registered.", 1);
+    const auto script = observer.command(u"watch orders --json"_s);
+    QVERIFY(script->startAndRead(1));
+
+    m_etcd->suspend(0);
+    const auto resume = qScopeGuard([this] { m_etcd->resume(0); });
+    QVERIFY(failing.setMode("500") && recovering.setMode("200"));
+    AWAIT_LOG(first, "could not be deregistered", 1);
+    AWAIT_LOG(second, "could not be registered", 1);
+    m_etcd->resume(0);
+    AWAIT_LOG(second, " is registered.", 1);
+    QTRY_COMPARE(countOf(observer), 1);
+    QVERIFY(observer.output.contains(QByteArray::number(recovering.port)));
+    // A v2 watch that has reconnected only lists the keys.
+    if (api == Api::V3)
+        QTRY_VERIFY2((script->output += script->readAll()).contains(R"("failed":"check")"),
+                     script->output);
+}
+
+void TestChecks::checksWithACommand()
+{
+    TeamMachine host = machine(suffixOf(Api::V3));
+    const auto sidecar = host.command(
+        u"join orders -h 127.0.0.1 -p 6379 --check-interval 1 --check-failures 1 --check-command"_s);
+    sidecar->setArguments(sidecar->arguments()
+                          << u"echo $HOST:$PORT >where; test -e hang && sleep 600; test -e up && "
+                             "exit; echo loading; printf 'not \\033[2Jready' >&2; exit 4"_s);
+    sidecar->start();
+    const auto touch = [&host](const QString &name) {
+        return saveFile(host.home.filePath(name), {}).isEmpty();
+    };
+    QTRY_COMPARE(bytesInFile(host.home.filePath(u"where"_s)), "127.0.0.1:6379\n");
+    QCOMPARE(countOf(host), 0);
+    QVERIFY(touch(u"up"_s));
+    AWAIT_LOG(sidecar, " is registered.", 1);
+    QVERIFY(QFile::remove(host.home.filePath(u"up"_s)));
+    AWAIT_LOG(sidecar, "its check failed (exit status 4: not ", 1);
+    QVERIFY(touch(u"up"_s));
+    AWAIT_LOG(sidecar, " is registered.", 2);
+    QVERIFY(touch(u"hang"_s));
+    AWAIT_LOG(sidecar, "its check failed (no response within 1 s)", 1);
+    QTRY_COMPARE(countOf(host), 0);
+    sidecar->terminate();
+    QCOMPARE(sidecar->end().status(), 0);
+    QVERIFY(!sidecar->error.contains('\033') && !sidecar->output.contains("loading"));
+}
+
+void TestChecks::portIsTakenOnlyAtItsAddress()
+{
+    QTcpServer other;
+    QVERIFY(other.listen(QHostAddress(u"127.0.0.2"_s), freePort()));
+    TeamMachine host = machine(suffixOf(Api::V3));
+    const QString line = u"join orders -h %2 -p %1 -- true"_s.arg(other.serverPort());
+    COMPARE_STATUS(host, line.arg(u"127.0.0.3"_s), 0);
+    COMPARE_STATUS(host, line.arg(u"127.0.0.2"_s), 2);
+}
+
+void TestChecks::refusesWrongOptions_data()
+{
+    QTest::addColumn<QString>("options");
+    QTest::addColumn<QByteArray>("words");
+    const auto row = [](const char *options, const char *words) {
+        QTest::newRow(options) << options << QByteArray(words);
+    };
+    row("--check", "--port");
+    row("-p 1 --check-path healthz", "begins with /");
+    row("-p 1 --check-path / --check-grpc", "only one");
+    row("-p 1 --check-command=", "empty");
+    row("-p 1 --check-interval 0", "--check-interval");
+    row("-p 1 --check-failures 0", "--check-failures");
+    row("-p 1 --check --count 2", "--count");
+    row("-p 1 --check --no-ttl", "--no-ttl");
+}
+
+void TestChecks::refusesWrongOptions()
+{
+    QFETCH(QString, options);
+    QFETCH(QByteArray, words);
+    TeamMachine host = machine({});
+    COMPARE_STATUS(host, u"join orders -h 127.0.0.1 "_s + options, 2);
+    QVERIFY2(host.printed.contains(words), host.printed);
+}
+
+void TestChecks::probesTheWholeCluster()
+{
+    const FakeServer alive;
+    const auto putNative = [this](const QString &name, int port) {
+        const Layout::Record record = *nativeLayout().encode({.name = name,
+                                                              .nameSpace = u"shop"_s,
+                                                              .hostname = u"127.0.0.1"_s,
+                                                              .port = port,
+                                                              .protocol = u"tcp"_s});
+        return m_etcd->put(m_etcd->api(), record.key, record.value, 600);
+    };
+    const auto putKratos = [this](const QString &id, const QString &endpoints) {
+        const QString value = uR"({"id":"%1","name":"cart","endpoints":[%2]})"_s.arg(id, endpoints);
+        return m_etcd->put(Api::V3, u"/microservices/cart/"_s + id, value.toUtf8(), 600);
+    };
+    QVERIFY(putNative(u"web"_s, alive.url().port()) && putNative(u"worker"_s, 0));
+    QVERIFY(putKratos(u"1"_s, u"\"%1\""_s.arg(alive.url().toString())) && putKratos(u"2"_s, {}));
+    TeamMachine cron = machine({});
+    COMPARE_STATUS(cron, u"probe --json"_s, 0);
+    QCOMPARE(QJsonDocument::fromJson(cron.output).array().size(), 2);
+    QVERIFY2(cron.printed.contains("no TCP address: 2 instances"), cron.printed);
+    QVERIFY(putKratos(u"3"_s, u"\"grpc://127.0.0.1:%1\""_s.arg(closedPort())));
+    COMPARE_STATUS(cron, u"probe"_s, 1);
+    QCOMPARE(cron.output.count("not reachable"), 1);
+}
+
+QTEST_GUILESS_MAIN(TestChecks)
+
+} // namespace ChecksTests
+
+#include "tst_checks.moc"
