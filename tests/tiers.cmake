@@ -55,6 +55,7 @@ set(long_tst_live MOVED followsManyBeatsByListings survivesItsNodes tellsThatThe
 set(long_tst_passwords MOVED commandsAtEveryServer)
 set(long_tst_problems MOVED incidentOnTheReferenceCluster)
 set(long_tst_referencecli MOVED instancesStopAndRestart)
+set(long_tst_reload MOVED keepsTargetsThroughAnOutage killsAHangingRun)
 set(long_tst_secure MOVED takesEd25519Keys certificatesThatDoNotFit livesOverTls livesWithALogin)
 set(long_tst_tour MOVED isWalked KEPT isWalked:keyboard)
 
@@ -183,6 +184,7 @@ set(test_seconds
     tst_undo_long=40 tst_valuerules=40 tst_verdict=390 tst_wait=40 tst_windowguards=50 tst_wires=40
     tst_wrongnodes=90 tst_legibility=150 tst_crowdedpast=100 tst_elections=110 tst_historynoise_long=200
     tst_incidents_long=90 tst_team=90 tst_teamfaults=260 tst_sharedstories_long=90
+    tst_reload=40 tst_reload_long=100
     tst_allowedfields=40 tst_passwords=30 tst_passwords_long=90 tst_otherskeys_long=120
     tst_sharedhistory_long=70 tst_manyresolvers_long=90 tst_upgrade_long=150
     tst_recovery=80 tst_recovery_long=1100 tst_newaddresses=40 tst_checks=80 tst_checks_long=150

@@ -27,6 +27,7 @@ etcd_registry_library(cli
         commands/profilelist.cpp commands/profilelist.h
         commands/prometheusfiles.cpp commands/prometheusfiles.h
         commands/registrysearch.cpp commands/registrysearch.h
+        commands/reloader.cpp commands/reloader.h
         commands/renewalcheck.cpp commands/renewalcheck.h
         commands/runcommand.cpp commands/runcommand.h
         commands/scope.cpp commands/scope.h

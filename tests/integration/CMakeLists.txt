@@ -81,6 +81,7 @@ etcd_registry_tests(integration
         prometheus
         wait
         gate
+        reload
         names
         namesakes
         coverage

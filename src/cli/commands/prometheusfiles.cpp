@@ -7,7 +7,7 @@
 #include "cli/output/output.h"
 #include "layout/layouts.h"
 #include "model/base/savefile.h"
-#include "model/health/rules.h"
+#include "model/health/review.h"
 
 #include <QElapsedTimer>
 #include <QFileInfo>
@@ -22,12 +22,13 @@ constexpr auto metricsRefresh = 5s;
 /// The pause after writing a file. It limits the bytes per second as far as `longest` allows, and
 /// the share of time spent writing in any case.
 static std::chrono::milliseconds pauseAfter(const QElapsedTimer &work, qsizetype bytes,
+                                            std::chrono::milliseconds shortest,
                                             std::chrono::milliseconds longest)
 {
     constexpr qsizetype bytesPerMs = 500;
     const std::chrono::milliseconds bySize(bytes / bytesPerMs), byWork(4 * work.elapsed());
-    return std::clamp<std::chrono::milliseconds>(std::max(std::min(bySize, longest), byWork), 500ms,
-                                                 30s);
+    return std::clamp<std::chrono::milliseconds>(std::max(std::min(bySize, longest), byWork),
+                                                 shortest, 30s);
 }
 
 PrometheusFiles::PrometheusFiles(Session &session, const Options &options, Paths paths,
@@ -52,6 +53,8 @@ PrometheusFiles::PrometheusFiles(Session &session, const Options &options, Paths
         m_hasNews = true;
         m_hasOtherRows |= !update->added.empty() || !update->changed.empty()
                           || std::ssize(update->newIndexes) != update->rows.size();
+        if (m_feedsProxy && m_targetsPause.hasExpired())
+            writeTargets();
     });
     connect(&session, &Session::freshnessChanged, this,
             [this, before = std::tuple<Session::Freshness, bool, bool, bool>()]() mutable {
@@ -69,6 +72,8 @@ void PrometheusFiles::writeIfDue()
     if (isUp)
         m_silenceLimit.setRemainingTime(metricsRefresh);
     const bool isCertain = isUp || m_session.status().error || m_silenceLimit.hasExpired();
+    if (!isUp && (m_session.status().error || !m_targets.text().isEmpty()))
+        m_recovery.setRemainingTime(HealthRules::assumedTtl);
     // A registry that is being listed, as after a change of its layout, would seem to be empty.
     // A listing that takes too long must not leave old states in the file.
     if (isUp && m_hasVerdict && !m_session.registries().isComplete()
@@ -117,7 +122,7 @@ void PrometheusFiles::writeMetrics()
         metrics += sharingMetrics(*m_sharer, m_options);
     save(m_paths.metrics, metrics);
     m_hasNews = false;
-    m_metricsPause.setRemainingTime(pauseAfter(work, metrics.size(), metricsRefresh));
+    m_metricsPause.setRemainingTime(pauseAfter(work, metrics.size(), 500ms, metricsRefresh));
     m_refresh.setRemainingTime(metricsRefresh);
 }
 
@@ -169,11 +174,13 @@ void PrometheusFiles::writeTargets()
         rows.removeIf([this](const Row &row) {
             return isAdvisory(ServiceId::of(*row.instance), m_session, m_options);
         });
+    if (hasOtherRows && m_feedsProxy && !keepEmptiedServices(rows))
+        return;
     const bool hasChanged = hasOtherRows && m_targets.update(rows, m_options);
     QElapsedTimer work;
     work.start();
-    if (hasChanged || !QFile::exists(m_paths.targets))
-        save(m_paths.targets, m_targets.text());
+    if ((hasChanged || !QFile::exists(m_paths.targets)) && save(m_paths.targets, m_targets.text()))
+        Q_EMIT targetsWritten();
     if (!m_targets.isEmpty() && !std::exchange(m_hasCheckedLabels, true)) {
         for (const QStringList unused = m_targets.unusedFields(); const QString &field : unused) {
             complain(tr("--label %1 labels no target yet. Name a single value by its dotted path, "
@@ -181,14 +188,37 @@ void PrometheusFiles::writeTargets()
                          .arg(plainLine(field)));
         }
     }
-    m_targetsPause.setRemainingTime(
-        pauseAfter(work, hasOtherRows ? m_targets.text().size() : 0, 2300ms));
+    m_targetsPause.setRemainingTime(pauseAfter(work, hasOtherRows ? m_targets.text().size() : 0,
+                                               m_feedsProxy ? 0ms : 500ms, 2300ms));
 }
 
-void PrometheusFiles::save(const QString &path, const QByteArray &content)
+/// Returns false if the previous run's file is to stay.
+bool PrometheusFiles::keepEmptiedServices(Rows &rows)
 {
-    if (const QString error = savePublicFile(path, content); !error.isEmpty())
+    const auto isWanted = [this](const Row &row) { return isSelected(*row.instance, m_options); };
+    if (!m_recovery.hasExpired()) {
+        m_hasOtherRows = true; // so that the end of the recovery is noticed
+        if (m_targets.text().isEmpty() && QFile::exists(m_paths.targets)
+            && std::ranges::none_of(std::as_const(rows), isWanted))
+            return false;
+        m_fed.removeIf([&rows](const Row &row) {
+            return !rowsOfService(rows, ServiceId::of(*row.instance)).empty();
+        });
+        rows += m_fed;
+        std::ranges::inplace_merge(rows, rows.end() - m_fed.size(), [](const Row &a, const Row &b) {
+            return clusterLess(*a.instance, *b.instance);
+        });
+    }
+    m_fed = rows;
+    return true;
+}
+
+bool PrometheusFiles::save(const QString &path, const QByteArray &content)
+{
+    const QString error = savePublicFile(path, content);
+    if (!error.isEmpty())
         Q_EMIT failed(error);
+    return error.isEmpty();
 }
 
 } // namespace EtcdRegistry::Cli

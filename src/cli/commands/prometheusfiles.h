@@ -27,6 +27,9 @@ public:
     PrometheusFiles(Session &session, const Options &options, Paths paths,
                     const QStringList &labels, const HistorySharer *sharer);
 
+    /// Writes changed targets without delay. Keeps the last targets of a service that is empty soon
+    /// after an outage, as etcd may expire the keys of running instances when it returns.
+    void feedProxy() { m_feedsProxy = true; }
     void write(); ///< now; it also happens by itself
     /// Whether each file has been written. That waits until the cluster and its past have been
     /// read.
@@ -34,13 +37,15 @@ public:
 
 Q_SIGNALS:
     void failed(const QString &error); ///< a file can't be written
+    void targetsWritten();
 
 private:
     void writeIfDue();
     void writeMetrics();
     void writeTargets();
     std::vector<ServiceStatus> services();
-    void save(const QString &path, const QByteArray &content);
+    bool keepEmptiedServices(Rows &rows);
+    bool save(const QString &path, const QByteArray &content);
 
     Session &m_session;
     const Options &m_options;
@@ -51,6 +56,8 @@ private:
     PrometheusTargets m_targets;
     QList<RegistryId> m_advisory; ///< as of m_targets
     bool m_hasOtherRows = true;   ///< than m_targets
+    Rows m_fed;                   ///< the rows of m_targets, if it feeds a proxy
+    bool m_feedsProxy = false;
     bool m_hasNews = true;
     bool m_hasVerdict = false;
     bool m_hasCheckedLabels = false;
@@ -59,6 +66,7 @@ private:
     QDeadlineTimer m_metricsPause;
     QDeadlineTimer m_targetsPause;
     QDeadlineTimer m_refresh;
+    QDeadlineTimer m_recovery; ///< until clients have had time to register again
 };
 
 } // namespace EtcdRegistry::Cli

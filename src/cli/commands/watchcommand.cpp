@@ -57,7 +57,14 @@ CommandFactory WatchCommand::parse(CommandLine &line)
         .records = line.isSet(u"record"_s),
         .shares = line.isSet(u"share"_s),
         .files = {expandedPath(line.value(u"metrics"_s)), expandedPath(line.value(u"targets"_s))},
-        .labels = line.parser.values(u"label"_s)};
+        .labels = line.parser.values(u"label"_s),
+        .command = line.program};
+    if (line.options.arguments.size() > 1)
+        line.fail(CommandLine::tr("Unexpected argument %1. Quote a name that contains spaces, and "
+                                  "put a command after --.")
+                      .arg(line.options.arguments.at(1)));
+    if (!request.command.isEmpty() && request.files.targets.isEmpty())
+        line.fail(CommandLine::tr("%1 needs %2.").arg(u"-- COMMAND"_s, u"--targets"_s));
     if (!request.labels.isEmpty() && request.files.targets.isEmpty())
         line.fail(CommandLine::tr("%1 needs %2.").arg(u"--label"_s, u"--targets"_s));
     if (request.files.metrics == u'-' || request.files.targets == u'-')
@@ -73,8 +80,9 @@ CommandFactory WatchCommand::parse(CommandLine &line)
     }
     if (files.removeDuplicates() > 0)
         line.fail(CommandLine::tr("--expect, --metrics and --targets need different files."));
-    line.options.includesNamesakes =
-        request.until.isEmpty() && line.options.output != Options::Output::Names;
+    // A proxy must not send traffic to a namesake in another environment.
+    line.options.includesNamesakes = request.until.isEmpty() && request.command.isEmpty()
+                                     && line.options.output != Options::Output::Names;
     line.options.scope.isMonitor = request.records || !request.files.isEmpty();
     return factoryOf<WatchCommand>(request);
 }
@@ -166,6 +174,15 @@ void WatchCommand::start()
             finish(Failed);
         });
     }
+    if (!m_request.command.isEmpty()) {
+        m_files->feedProxy();
+        m_reloader = std::make_unique<Reloader>(m_request.command);
+        connect(m_files.get(), &PrometheusFiles::targetsWritten, m_reloader.get(),
+                &Reloader::request);
+        connect(m_reloader.get(), &Reloader::finished, this, [this](ExitStatus status) {
+            finishStored(status == Done ? m_reloadedResult.value_or(Done) : status);
+        });
+    }
     connect(m_session.get(), &Session::freshnessChanged, this, &WatchCommand::reportGaps);
     if (!m_options.expectations.path.isEmpty())
         connect(m_session.get(), &Session::ticked, this, &WatchCommand::reportStates);
@@ -201,6 +218,19 @@ void WatchCommand::checkRecorder()
         | then(this, [this, &history] { finish(history.hasStoreFailed() ? Failed : *m_result); });
 }
 
+/// The file no longer changes meanwhile, so the last run of the command sees its final content.
+void WatchCommand::finishReloaded(ExitStatus status)
+{
+    if (!m_reloader)
+        return finishStored(status);
+    if (std::exchange(m_reloadedResult, m_reloadedResult.value_or(status)))
+        return;
+    m_session->flush() | then(this, [this] {
+        std::exchange(m_files, {})->write();
+        m_reloader->finish();
+    });
+}
+
 void WatchCommand::finishStored(ExitStatus status)
 {
     if (!m_session || std::exchange(m_result, status))
@@ -230,7 +260,7 @@ void WatchCommand::end(QDeadlineTimer filesLimit)
         return finishStored(Failed);
     }
     if (m_begun)
-        return finishStored(m_request.until.isEmpty() ? Done : NothingFound);
+        return finishReloaded(m_request.until.isEmpty() ? Done : NothingFound);
     if (m_outage.isEmpty())
         complain(tr("%1 has not responded yet.").arg(m_options.connection.toString()));
     finish(Failed);
@@ -486,7 +516,7 @@ bool WatchCommand::ends(const QString &event) const
 
 void WatchCommand::tell(const QString &event, const Instance &instance, const Change *change)
 {
-    if (isEnding() || m_result)
+    if (isEnding() || m_result || m_reloadedResult)
         return;
     using Output = Options::Output;
     const QString time = QDateTime::currentDateTime().toString(Qt::ISODateWithMs);
@@ -517,7 +547,7 @@ void WatchCommand::tell(const QString &event, const Instance &instance, const Ch
 
 void WatchCommand::reportStates()
 {
-    if (isEnding() || m_result || !m_session->knowsPast())
+    if (isEnding() || m_result || m_reloadedResult || !m_session->knowsPast())
         return;
     m_states.removeIf([this](QHash<ServiceId, ServiceState>::iterator each) {
         return !findService(m_session->services(), each.key());
@@ -555,7 +585,7 @@ void WatchCommand::printEvent(const QString &event, const QByteArray &line)
                                                           : line + '\n'))
         finish(Failed);
     else if (!hasReader() || ends(event))
-        finishStored(Done);
+        finishReloaded(Done);
 }
 
 } // namespace EtcdRegistry::Cli

@@ -3,6 +3,7 @@
 
 #include "cli/commands/command.h"
 #include "cli/commands/prometheusfiles.h"
+#include "cli/commands/reloader.h"
 #include "cli/output/servicestatus.h"
 #include "live/livecluster.h"
 #include "model/edit/ownchanges.h"
@@ -28,7 +29,8 @@ public:
         bool records = false;
         bool shares = false;
         PrometheusFiles::Paths files;
-        QStringList labels; ///< of the targets
+        QStringList labels;  ///< of the targets
+        QStringList command; ///< runs after each change of the targets; may be empty
     };
 
     static CommandFactory parse(CommandLine &line);
@@ -54,6 +56,7 @@ private:
     void end(QDeadlineTimer filesLimit);
     void share();
     void checkRecorder();
+    void finishReloaded(ExitStatus status);
     void finishStored(ExitStatus status);
     void tell(const QString &event, const Instance &instance, const Change *change = nullptr);
     bool ends(const QString &event) const;
@@ -69,6 +72,7 @@ private:
     RegistryList &m_registries;
     std::unique_ptr<HistorySharer> m_sharer;
     std::unique_ptr<PrometheusFiles> m_files;
+    std::unique_ptr<Reloader> m_reloader;
     QHash<ServiceId, ServiceState> m_states; ///< as last reported
     OwnChanges m_ownChanges;
     QTimer m_lateTimer;
@@ -84,7 +88,8 @@ private:
     bool m_hasReportedStaleness = false;
     QDeadlineTimer m_uncheckedNotice; ///< until leases that stay unchecked are reported
     LiveStatus::Freshness m_freshness = LiveStatus::Freshness::Connecting;
-    std::optional<ExitStatus> m_result; ///< while the last changes are being stored
+    std::optional<ExitStatus> m_result;         ///< while the last changes are being stored
+    std::optional<ExitStatus> m_reloadedResult; ///< while the last run of the command ends
     bool m_begun = false;
     bool m_hasListedAll = false;
     QString m_outage; ///< what the user was told about why nobody answers

@@ -362,7 +362,7 @@ QList<CommandInfo> CommandTable::commands()
          .scope = Scopes::lookup,
          .traits = CommandInfo::PrintsUrl},
         {.name = u"watch"_s,
-         .arguments = u"[NAME]"_s,
+         .arguments = u"[NAME] [-- COMMAND [ARGUMENT...]]"_s,
          .summary = tr("print registry events as they happen"),
          .text =
              tr("Covers all detected registries, unless a layout or a namespace is given. Prints "
@@ -377,13 +377,18 @@ QList<CommandInfo> CommandTable::commands()
                 "made from this machine adds action: edited, drained, restored or deregistered.")
              + u'\n'
              + tr("With --expect, a change in a service's state is an event too: down, degraded or "
-                  "healthy. Its JSON has time, event and the fields of status."),
+                  "healthy. Its JSON has time, event and the fields of status.")
+             + u'\n'
+             + tr("With --targets, COMMAND runs after the first list and after each change of the "
+                  "file, one run at a time. A run that fails or takes over a minute is repeated. "
+                  "--for and --until wait for the last run, and the exit status is 3 if it fails."),
          .most = 1,
          .options = QStringList{u"for"_s, u"until"_s, u"full"_s, u"record"_s, u"share"_s,
                                 u"expect"_s, u"metrics"_s, u"targets"_s, u"label"_s, u"verbose"_s}
                     + output,
          .handler = WatchCommand::parse,
-         .scope = Scopes::events},
+         .scope = Scopes::events,
+         .traits = CommandInfo::RunsProgram},
         {.name = u"history"_s,
          .arguments = u"[NAME]"_s,
          .summary = tr("print past registry events"),
