@@ -46,7 +46,7 @@ for option in "$@"; do
     case $option in
     --tests | --peers)
         for_tests=true
-        packages+=(curl dbus-daemon etcd-client fish jq libnss-wrapper openssh-client python3 zsh)
+        packages+=(curl dbus-daemon etcd-client fish iproute2 jq libnss-wrapper openssh-client python3 zsh)
         servers+=([gnome-keyring-daemon]=gnome-keyring [nginx]=nginx [sshd]=openssh-server)
         servers+=([prometheus]=prometheus [promtool]=prometheus)
         [ "$option" = --peers ] || continue

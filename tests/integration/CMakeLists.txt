@@ -82,6 +82,7 @@ etcd_registry_tests(integration
         wait
         gate
         reload
+        localaddress
         names
         namesakes
         coverage

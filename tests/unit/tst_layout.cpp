@@ -270,7 +270,7 @@ void TestLayout::encodeRefuses()
 void TestLayout::defaultHostname()
 {
     const QHostAddress address(localAddress());
-    QCOMPARE(address.protocol(), QAbstractSocket::IPv4Protocol);
+    QVERIFY(!address.isNull());
     Service service;
     service.name = u"web"_s;
     const auto record = nativeLayout().encode(service);
