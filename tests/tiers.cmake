@@ -83,6 +83,7 @@ set(long_tst_homemade FIRST aDeathJustBeforeSavingIsReported aTestJoinEndsNoMoni
 set(long_tst_inference FIRST isReadOnlyUntilSaved namesWhatItDoesNotRecognise
     doesNotAffectAKnownRegistry)
 set(long_tst_leasechecks FIRST reportsCrashesAndExits:leader)
+set(long_tst_loopgate FIRST judgesRestarts:npm)
 set(long_tst_mainwindow FIRST saysThatNobodyAnswers livesALife:v3 filtersAndCounts showsWhatIsOurs
     copiesAs exportsTheTable goesStaleAndRecovers:gone asksBeforeClosing remembersWithoutPasswords
     namesEveryControl findsAnything)
@@ -188,4 +189,5 @@ set(test_seconds
     tst_allowedfields=40 tst_passwords=30 tst_passwords_long=90 tst_otherskeys_long=120
     tst_sharedhistory_long=70 tst_manyresolvers_long=90 tst_upgrade_long=150
     tst_recovery=80 tst_recovery_long=1100 tst_newaddresses=40 tst_checks=80 tst_checks_long=150
-    tst_servingguide=60 tst_servingguide_long=60 tst_maintenance=50 tst_maintenance_long=200)
+    tst_servingguide=60 tst_servingguide_long=60 tst_maintenance=50 tst_maintenance_long=200
+    tst_loopgate=70 tst_loopgate_long=200)

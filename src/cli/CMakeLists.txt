@@ -29,6 +29,7 @@ etcd_registry_library(cli
         commands/registrysearch.cpp commands/registrysearch.h
         commands/reloader.cpp commands/reloader.h
         commands/renewalcheck.cpp commands/renewalcheck.h
+        commands/restartcheck.cpp commands/restartcheck.h
         commands/runcommand.cpp commands/runcommand.h
         commands/scope.cpp commands/scope.h
         commands/selectingcommand.cpp commands/selectingcommand.h

@@ -81,6 +81,7 @@ etcd_registry_tests(integration
         prometheus
         wait
         gate
+        loopgate
         reload
         localaddress
         names

@@ -3,6 +3,8 @@
 
 #include "base/continuation.h"
 #include "base/plaintext.h"
+#include "cli/commands/historycommands.h"
+#include "cli/commands/restartcheck.h"
 #include "cli/commands/storeddrains.h"
 #include "cli/options/waitresult.h"
 #include "cli/output/editoutput.h"
@@ -46,12 +48,17 @@ WaitCommand::WaitCommand(const Options &options, const Condition &condition)
         m_session.storeServicesIn(ServiceFile::defaultFolder(), ServiceFile::Access::OnlyDrains);
     if (condition.isGone && !options.filter.isEmpty())
         m_deletedKeys.emplace(m_session).readPastFor(options);
+    if (condition.needsRenewal) {
+        replayPast(m_session);
+        m_session.history().keepTo([](RegistryId) { return false; }); // until count() knows which
+    }
     connect(&m_session.edits(), &SessionEdits::settled, this, &WaitCommand::update);
     connect(&m_session.model(), &RegistryModel::updated, this, &WaitCommand::update);
     connect(&m_session, &Session::freshnessChanged, this, &WaitCommand::update);
     connect(&m_renewals, &RenewalCheck::renewed, this, &WaitCommand::update);
     connect(&m_session, &Session::ticked, this, [this] {
-        if ((m_hasUnchecked && isMet()) || needsDeletedKeys())
+        if (((m_hasUnchecked || m_hasVersion) && isMet()) || !m_restarting.isEmpty()
+            || needsDeletedKeys())
             update();
         const auto &error = m_session.status().error;
         if (!isEnding())
@@ -149,7 +156,8 @@ void WaitCommand::select()
 void WaitCommand::explainAbsence()
 {
     m_isSearching = true;
-    m_session.history().keepTo({}); // goneDoubt() looks for the name in any registry's past
+    if (m_condition.isGone) // goneDoubt() looks for the name in any registry's past
+        m_session.history().keepTo({});
     nearMisses(&m_session) | then(this, [this](const NearMisses &misses) {
         m_misses = misses;
         m_isSearching = false;
@@ -213,9 +221,12 @@ void WaitCommand::count()
     const Api counted = inV2.size() > inV3.size() ? Api::V2 : Api::V3;
     m_isInBothStores =
         candidates.removeIf([counted](const Row &row) { return row.instance->api != counted; }) > 0;
-    if (condition.needsRenewal) // a heartbeat from early in a long rollout says little
+    if (condition.needsRenewal) {
+        holdBackRestarts(candidates);
+        // A heartbeat from early in a long rollout says little.
         m_renewals.update(condition.isExclusive && !m_others.isEmpty() ? Rows() : candidates,
                           condition.minimum);
+    }
     QSet<size_t> serving;
     for (const Row &row : std::as_const(candidates)) {
         if (row.isUnchecked || (condition.needsRenewal && !m_renewals.hasRenewed(*row.instance)))
@@ -228,6 +239,30 @@ void WaitCommand::count()
     m_hasMatched |= deleted > 0;
     m_matching = condition.isGone ? m_rows.size() - m_others.size() + deleted : serving.size();
     m_session.setOnScreen(undecided.mid(0, maxUrgent));
+}
+
+/// Such a process counts only with a heartbeat after it has outlived a short life.
+void WaitCommand::holdBackRestarts(Rows &candidates)
+{
+    m_restarting.clear();
+    for (const ServiceId &id : std::as_const(m_services))
+        m_restarting += restartingAddresses(*m_session.update(), id, m_options.filter, m_start);
+    // Only then can the past show a loop, so it is not read otherwise.
+    m_hasVersion =
+        m_hasVersion || std::ranges::any_of(std::as_const(candidates), [](const Row &row) {
+            return row.instance->api == Api::V3 && !versionOf(*row.instance).isEmpty();
+        });
+    if (m_hasVersion)
+        m_session.history().keepTo([services = m_services](RegistryId registry) {
+            return std::ranges::count(services, registry, &ServiceId::registry) > 0;
+        });
+    candidates.removeIf(
+        [this](const Row &row) { return m_restarting.contains(addressHash(*row.instance)); });
+}
+
+bool WaitCommand::awaitsPast() const
+{
+    return m_hasVersion && !m_session.knowsPast() && !m_isLastLook && !m_elapsed.hasExpired(30'000);
 }
 
 /// Whether a drain on another machine may have deleted matching keys, whose owners still run.
@@ -349,7 +384,8 @@ bool WaitCommand::hasResult()
 {
     // Once the condition holds, further leases only complete the count, which is worth a moment.
     const bool awaitsLeases = m_hasUnchecked && (!isMet() || !m_elapsed.hasExpired(5000));
-    return isCurrent() && checkDecidable() && (isMet() || m_isLastLook) && !awaitsLeases;
+    return isCurrent() && checkDecidable() && (isMet() || m_isLastLook) && !awaitsLeases
+           && !awaitsPast();
 }
 
 void WaitCommand::decide()
@@ -384,9 +420,13 @@ QString WaitCommand::summary() const
     if (m_condition.isGone)
         return tr("%1: %2 matching, %3 not matching.")
             .arg(name, matching, QString::number(m_others.size()));
-    const QString counts = tr("%1: %2 matching in traffic (%3 needed), %4 not matching.")
-                               .arg(name, matching, QString::number(m_condition.minimum),
-                                    QString::number(m_others.size()));
+    QString counts = tr("%1: %2 matching in traffic (%3 needed), %4 not matching.")
+                         .arg(name, matching, QString::number(m_condition.minimum),
+                              QString::number(m_others.size()));
+    if (!m_restarting.isEmpty())
+        counts = tr("%1 Not counted because of restarts, until they have run for %2 minutes: %3.")
+                     .arg(counts, QString::number(HealthRules::shortLife.count()),
+                          QString::number(m_restarting.size()));
     return m_unproven == 0 ? counts
                            : tr("%1 Not counted without a heartbeat: %2.")
                                  .arg(counts, QString::number(m_unproven));
@@ -421,6 +461,8 @@ void WaitCommand::report(ExitStatus status)
         notes += tr("No instance of %1 was seen. Check the name if you expected one.")
                      .arg(m_options.name());
     }
+    if (isMet && m_hasVersion)
+        notes += m_session.health().pastWarning();
     if (isMet && m_deleted && !m_hasMatched)
         notes += m_deletedKeys->limitText(m_services);
     if (!m_wasSeen && m_misses && namesakeText(m_misses->services, m_options).isEmpty())

@@ -6,6 +6,7 @@
 #include "cli/commands/renewalcheck.h"
 #include "model/session/session.h"
 
+#include <QDateTime>
 #include <QElapsedTimer>
 
 namespace EtcdRegistry::Cli {
@@ -34,9 +35,11 @@ private:
     void select();
     void explainAbsence();
     void count();
+    void holdBackRestarts(Rows &candidates);
     bool needsDeletedKeys() const;
     QStringList unreadPast() const; ///< see DeletedKeys; empty if that is not needed
     void findDeletedKeys();
+    bool awaitsPast() const; ///< which may show a restart loop
     bool isCurrent() const;
     bool isMet() const;
     bool checkDecidable();     ///< ends the command if not
@@ -66,6 +69,8 @@ private:
     bool m_isFindingDeleted = false;
     qsizetype m_matching = 0;    ///< processes in traffic; with --gone, instances
     qsizetype m_unproven = 0;    ///< matching instances in traffic that are not known to be alive
+    QSet<size_t> m_restarting;   ///< see restartingAddresses()
+    bool m_hasVersion = false;   ///< a matching instance in v3 had one
     bool m_hasUnchecked = false; ///< the result may depend on a lease that is not checked yet
     bool m_wasSeen = false;
     bool m_isSearching = false; ///< for m_misses
@@ -73,6 +78,7 @@ private:
     bool m_hasMatched = false;
     bool m_isLastLook = false; ///< the time is up, and the next complete view decides
     QElapsedTimer m_elapsed;
+    const EpochMs m_start = QDateTime::currentMSecsSinceEpoch();
 };
 
 } // namespace EtcdRegistry::Cli

@@ -167,7 +167,8 @@ QList<OptionInfo> CommandTable::options()
                     "may be repeated.")},
         {.name = u"renewed"_s,
          .text = tr("Count an instance only once it has renewed its TTL. A key without a TTL never "
-                    "counts.")},
+                    "counts. After a restart with the wanted version, or three in a row before the "
+                    "wait, it must first run for two minutes.")},
         {.name = u"only"_s,
          .text = tr("Also wait until no other instance is registered, even a drained one.")},
         {.name = u"gone"_s,
