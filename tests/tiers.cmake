@@ -83,7 +83,7 @@ set(long_tst_homemade FIRST aDeathJustBeforeSavingIsReported aTestJoinEndsNoMoni
 set(long_tst_inference FIRST isReadOnlyUntilSaved namesWhatItDoesNotRecognise
     doesNotAffectAKnownRegistry)
 set(long_tst_leasechecks FIRST reportsCrashesAndExits:leader)
-set(long_tst_loopgate FIRST judgesRestarts:npm)
+set(long_tst_loopgate FIRST judgesRestarts:npm abandonedLeasesAreALoop)
 set(long_tst_mainwindow FIRST saysThatNobodyAnswers livesALife:v3 filtersAndCounts showsWhatIsOurs
     copiesAs exportsTheTable goesStaleAndRecovers:gone asksBeforeClosing remembersWithoutPasswords
     namesEveryControl findsAnything)

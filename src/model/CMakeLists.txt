@@ -187,6 +187,7 @@ etcd_registry_library(model
         rows/textsearch.cpp rows/textsearch.h
         rows/verdict.cpp rows/verdict.h
         rows/weburls.cpp rows/weburls.h
+        session/abandonedleases.cpp session/abandonedleases.h
         session/alerts.cpp session/alerts.h
         session/batch.cpp session/batch.h
         session/clusterguard.cpp session/clusterguard.h

@@ -23,6 +23,7 @@ private Q_SLOTS:
     void judgesRestarts_data();
     void judgesRestarts();
     void passesAfterAShortLife();
+    void abandonedLeasesAreALoop();
 };
 
 /// Services of one process each, at one address.
@@ -182,6 +183,31 @@ void TestLoopGate::passesAfterAShortLife()
     QVERIFY(site.awaitHeartbeat() && site.awaitHeartbeat() && !gate->waitForFinished(0));
     QVERIFY(gate->waitForFinished(120'000 + hangLimit));
     QVERIFY2(gate->end().status() == 0, gate->output + gate->error);
+}
+
+void TestLoopGate::abandonedLeasesAreALoop()
+{
+    CommandFixture f;
+    QVERIFY2(f.etcd.start(), qPrintable(f.etcd.error()));
+    LeaseKeeper keeper(f.etcd.endpoints(), {}, {}, {});
+    // Each version takes over the key. Only the last keeps its lease, unless they are workers.
+    const auto start = [&](const QByteArray &name, const QByteArray &versions) {
+        for (qsizetype i = 0; i < versions.size(); ++i) {
+            const qint64 lease = RawKeys::grant(f.etcd, 30);
+            if (i == versions.size() - 1 || name == "workers")
+                keeper.keep(lease, 30s);
+            QByteArray document = "{'id':'a','name':'" + name + "','version':'" + versions[i]
+                                  + "','metadata':{},'endpoints':['grpc://" + name + ".test:80']}";
+            if (!f.put("/microservices/" + name + "/a", document.replace('\'', '"'), lease))
+                return false;
+        }
+        return true;
+    };
+    QVERIFY(start("workers", "1111") && start("twice", "1222") && start("fixed", "11112")
+            && start("looping", "1111"));
+    QTRY_VERIFY2(f.run("status") == 1, f.printed);
+    QVERIFY2(f.printed.count("healthy") == 3 && f.printed.count("Restarting") == 1, f.printed);
+    QVERIFY2(f.run("status looping") == 1, f.printed);
 }
 
 QTEST_GUILESS_MAIN(TestLoopGate)

@@ -12,6 +12,7 @@
 #include "model/journal/journal.h"
 #include "model/rows/namefit.h"
 #include "model/rows/permanentkeys.h"
+#include "model/session/abandonedleases.h"
 #include "model/session/session.h"
 #include "model/session/sessionedits.h"
 #include "registryaccess.h"
@@ -349,15 +350,15 @@ void SessionHealth::loadPast()
         ++m_pastReads;
     } else if (!m_requested.testFlag(Past)) {
         m_requested |= Past;
-        history.recentPast()
-            | then(this, [this, read = m_pastReads](const Result<RecentPast> &past) {
-                  if (!past)
-                      m_pastError = past.error().message();
-                  if (read == m_pastReads)
-                      receive(Past, [past](HealthMonitor &health) {
-                          health.merge(past ? *past : RecentPast(), {});
-                      });
-              });
+        history.recentPast() | then(this, [this](const Result<RecentPast> &past) {
+            if (!past)
+                m_pastError = past.error().message();
+            return withAbandonedLeases(past ? *past : RecentPast(), m_session.rows(),
+                                       m_session.registry(), this);
+        }) | then(this, [this, read = m_pastReads](const RecentPast &past) {
+            if (read == m_pastReads)
+                receive(Past, [past](HealthMonitor &health) { health.merge(past, {}); });
+        });
     }
 }
 
