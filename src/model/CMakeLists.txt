@@ -198,6 +198,7 @@ etcd_registry_library(model
         session/membersurvey.cpp session/membersurvey.h
         session/ownrecords.cpp session/ownrecords.h
         session/previousregistrations.cpp session/previousregistrations.h
+        session/reachability.cpp session/reachability.h
         session/registrylist.cpp session/registrylist.h
         session/registrymodel.cpp session/registrymodel.h
         session/registrymodelregistrations.cpp

@@ -11,6 +11,7 @@
 #include "gui/connections/testdialog.h"
 #include "gui/demo/demopanel.h"
 #include "gui/edit/editcommands.h"
+#include "gui/edit/probedialog.h"
 #include "gui/overview/summaryview.h"
 #include "gui/page/recordings.h"
 #include "gui/problems/answers.h"
@@ -165,9 +166,13 @@ void PageActions::setUpEditActions()
     on("undo"_L1, [this] { m_page->commands()->edits()->undoLast(); });
     on("probe"_L1, [this] {
         // The demo's addresses are made up, and may be somebody's real machines.
-        m_page->commands()->edits()->probe(instancesOf(m_page->selection().registered()),
-                                           m_page->isDemo() ? ProbeDialog::Scope::Loopback
-                                                            : ProbeDialog::Scope::All);
+        auto *dialog = new ProbeDialog(
+            *m_page->session(), instancesOf(m_page->selection().registered()),
+            m_page->isDemo() ? ProbeDialog::Scope::Loopback : ProbeDialog::Scope::All,
+            m_page->browser());
+        connect(dialog, &ProbeDialog::selectRequested, m_page->browser(), &Browser::showInstances);
+        connect(dialog, &ProbeDialog::selectRequested, m_page->browser(), &Browser::focusPage);
+        dialog->open();
     });
 }
 

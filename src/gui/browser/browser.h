@@ -88,6 +88,7 @@ public:
     /// Gives the keyboard to the next pane, or with -1 to the one before.
     void changePane(int step);
     void setFilter(const InstanceFilter &filter);
+    void showInstances(const QList<InstanceId> &ids); ///< and highlights exactly these
     void showJournal();
     void showAsServices(); ///< for the selected keys, or else the registry in view
     void showNodes();
@@ -118,7 +119,6 @@ private:
     void setUpTabs();
     void setUpRail();
     void showProblems(const QList<ServiceId> &services);
-    void showInstances(const QList<InstanceId> &ids);
     void highlight(const Rows &rows);
     void placeTools();
     void showRefusals();

@@ -262,7 +262,11 @@ void Browser::showInstances(const QList<InstanceId> &ids)
     const bool wasOnServices = page() == Page::Services;
     Q_EMIT clearFilterRequested();
     setFilter({}); // the field applies its text only later
-    setScope(services.size() == 1 ? Scope::of(*services.cbegin()) : Scope());
+    const Scope open = m_tree->scope();
+    const auto isOpen = [&open](const ServiceId &id) { return open.contains(id); };
+    setScope(services.size() == 1                    ? Scope::of(*services.cbegin())
+             : std::ranges::all_of(services, isOpen) ? open
+                                                     : Scope());
     if (!m_instances->showsInstances())
         m_instances->setMode(InstancePanel::Mode::Instances);
     m_instances->table()->clearSelection();

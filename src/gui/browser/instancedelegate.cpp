@@ -5,7 +5,6 @@
 #include "gui/style/fonts.h"
 #include "gui/style/measures.h"
 #include "gui/style/painting.h"
-#include "model/edit/probe.h"
 #include "model/items/instancemodel.h"
 #include "model/items/tablemodel.h"
 
@@ -34,11 +33,9 @@ int pixelsOf(const QFont &font, const QString &text)
     return qCeil(Theme::textWidth(font, text));
 }
 
-/// What follows an address: that it is not reachable, or the number of further ones.
+/// What follows an address: the number of further ones.
 QString addressSuffix(const QModelIndex &index)
 {
-    if (index.data(InstanceModel::UnreachableRole).toBool())
-        return u" ✕"_s;
     const int further = index.data(InstanceModel::EndpointsRole).toInt() - 1;
     return further > 0 ? u" +%1"_s.arg(further) : QString();
 }
@@ -63,6 +60,9 @@ int InstanceDelegate::contentWidth(const QStyleOptionViewItem &option,
     case InstanceModel::LivesOn:
         if (isExpiredAt(index))
             return text + Measures::wideGap() + pixelsOf(option.font, tr("Resume"));
+        if (const InstanceState state = stateAt(index); state == InstanceState::Unreachable)
+            return std::max(text, pixelsOf(option.font, u"00.0 s"_s)) + Measures::cellPadding()
+                   + pixelsOf(option.font, stateName(state));
         // A countdown may begin at any moment, unless the cluster is silent.
         return text == 0 && RowDelegate::isPale(index) ? 0 : std::max(text, Measures::units(100));
     case InstanceModel::LastBeat: // like the next one, its text changes without a signal
@@ -146,10 +146,8 @@ void InstanceDelegate::paintAddress(QPainter &painter, const QRect &rect,
     const bool isAbsent = isExpiredAt(index) || stateAt(index) == InstanceState::Down;
     const int used = paintName(painter, rect.adjusted(0, 0, -suffixWidth - badge, 0), option, index,
                                isAbsent ? Dim : Text);
-    if (!isSelected(option)) {
-        const bool isUnreachable = index.data(InstanceModel::UnreachableRole).toBool();
-        painter.setPen(Theme::color(isUnreachable ? Error : Dim, option.palette));
-    }
+    if (!isSelected(option))
+        painter.setPen(Theme::color(Dim, option.palette));
     painter.drawText(rect.adjusted(used, 0, 0, 0), Qt::AlignVCenter, suffix);
     paintBadge(painter, rect.left() + used + suffixWidth, option, badgeAt(index));
 }
@@ -177,20 +175,15 @@ void InstanceDelegate::paintLife(QPainter &painter, const QRect &rect,
         painter.setPen(Theme::color(state, option.palette));
     Theme::drawFigures(painter, number, Qt::AlignRight, text);
 
-    if (index.data(InstanceModel::UnreachableRole).toBool()) {
-        const QString sentence = reachText(Reach::Unreachable);
-        const QRect rest = rect.adjusted(number.width() + Measures::cellPadding(), 0, 0, 0);
+    QRect bar = rect.adjusted(number.width() + Measures::cellPadding(), 0, 0, 0);
+    if (state == InstanceState::Unreachable) {
         if (!isSelected(option))
-            painter.setPen(Theme::color(Theme::Role::Error, option.palette));
-        painter.drawText(rest, Qt::AlignVCenter,
-                         metrics.horizontalAdvance(sentence) <= rest.width()
-                             ? sentence
-                             : metrics.elidedText(InstanceModel::tr("not reachable"),
-                                                  Qt::ElideRight, rest.width()));
+            painter.setPen(Theme::color(state, option.palette));
+        painter.drawText(bar, Qt::AlignVCenter,
+                         Theme::elided(painter, stateName(state), bar.width()));
         return;
     }
     const QVariant life = index.data(InstanceModel::LifeRole);
-    QRect bar = rect.adjusted(number.width() + Measures::cellPadding(), 0, 0, 0);
     bar.setWidth(std::min(bar.width(), Measures::units(100)));
     if (life.isValid() && bar.width() >= Measures::dialogMargin())
         paintBar(painter, bar, option, life.toDouble(), state);

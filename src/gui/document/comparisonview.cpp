@@ -95,6 +95,9 @@ ComparisonView::Outcome ComparisonView::outcomeOf(Rows rows, const Rows &registe
             row.state = InstanceState::Down; // only a paused registration can be resumed
         }
         outcome.counts.add(row.state);
+        // Whatever the failure means for the service.
+        outcome.counts.unreachable +=
+            row.state != InstanceState::Down && row.reach == Reach::Unreachable ? 1 : 0;
     }
     outcome.rows = rows;
     // A lost instance whose document was not recorded, or is stripped, would seem to lack fields.

@@ -361,7 +361,8 @@ void DetailsPanel::showSign(std::optional<InstanceState> sign)
 void DetailsPanel::showState()
 {
     const std::optional<QDateTime> silentSince = m_session.silentSince();
-    showSign((m_here || m_canResume) && !silentSince ? std::optional(m_row->state) : std::nullopt);
+    showSign((m_here || m_canResume) && !silentSince ? std::optional(shownStateOf(*m_row))
+                                                     : std::nullopt);
     QString sentence = m_here ? stateSentence(*m_row, m_session.now(), silentSince)
                               : goneText(m_session.model().howItWent(*m_row->instance));
     if (m_canResume)

@@ -125,11 +125,6 @@ void EditCommands::explain(const UserActionPtr &action, const QString &reason)
                    [this, action] { m_session.edits().undoStack().skip(action); });
 }
 
-void EditCommands::probe(const QList<Instance> &instances, ProbeDialog::Scope scope)
-{
-    (new ProbeDialog(m_session, instances, scope, m_window))->open();
-}
-
 PlanDialog *EditCommands::confirm(const EditRequest &request, const QString &question)
 {
     auto *dialog = new PlanDialog(m_session, request, question, m_window);

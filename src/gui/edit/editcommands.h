@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "gui/edit/probedialog.h"
 #include "model/session/undostack.h"
 
 #include <QObject>
@@ -14,7 +13,7 @@ class PlanDialog;
 class Session;
 struct Service;
 
-/// Opens the dialogs that inspect, edit, weight, drain, restore and probe instances of a session,
+/// Opens the dialogs that inspect, edit, weight, drain and restore instances of a session,
 /// and reports what becomes of the changes.
 class EditCommands : public QObject
 {
@@ -35,7 +34,6 @@ public:
     static QString undoText(const Session *session);
     void undoLast();
     PlanDialog *undo(const Edit &edit);
-    void probe(const QList<Instance> &instances, ProbeDialog::Scope scope);
 
 Q_SIGNALS:
     void done(const QString &message);

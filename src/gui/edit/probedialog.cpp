@@ -30,7 +30,13 @@ ProbeDialog::ProbeDialog(Session &session, const QList<Instance> &instances, Sco
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Check reachability"));
+    // Drained instances alone are checked, as before an undrain. They never count as failed.
+    const bool skipsDrained = !std::ranges::all_of(instances, &Instance::isDrained);
     for (qsizetype row = 0; row < instances.size(); ++row) {
+        if (skipsDrained && instances[row].isDrained) {
+            m_list->setRemark(row, tr("Not checked: it gets no traffic"), InstanceState::Drained);
+            continue;
+        }
         const auto isLocal = [&](EndpointKind kind) {
             return QHostAddress(Probe::targetOf(instances[row], kind).host()).isLoopback();
         };
@@ -60,6 +66,9 @@ ProbeDialog::ProbeDialog(Session &session, const QList<Instance> &instances, Sco
     m_check->setObjectName(u"checkButton"_s);
     m_check->setDefault(true);
     m_check->setEnabled(!m_instances.isEmpty());
+    m_select = buttons->addButton(tr("&Select the failed"), QDialogButtonBox::ActionRole);
+    m_select->setObjectName(u"selectFailedButton"_s);
+    m_select->hide();
     buttons->addButton(tr("&Close"), QDialogButtonBox::RejectRole);
     auto *layout = new QVBoxLayout(this);
     Measures::fitDialog(*layout);
@@ -71,6 +80,10 @@ ProbeDialog::ProbeDialog(Session &session, const QList<Instance> &instances, Sco
     layout->addWidget(buttons);
     m_path->setFocus();
     connect(m_check, &QPushButton::clicked, this, &ProbeDialog::start);
+    connect(m_select, &QPushButton::clicked, this, [this] {
+        accept();
+        Q_EMIT selectRequested(m_failed);
+    });
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     Measures::resizeOnScreen(
         *this, QSize(Measures::units(800), sizeHint().height() + Measures::units(40)));
@@ -84,30 +97,43 @@ void ProbeDialog::start()
         return m_pathMessage->say(FieldMessage::Kind::Error,
                                   tr("Enter a path that begins with /."));
     m_pathMessage->clear();
+    m_lastCheck = {path, isGrpc};
+    m_results.clear();
+    m_failed.clear();
+    m_select->hide();
     m_check->setEnabled(false);
     for (const qsizetype row : std::as_const(m_rows))
         m_list->setRemark(row, tr("Checking..."));
     m_probe = new Probe(m_session.connection(), m_instances, path, this);
     m_probe->setGrpc(isGrpc);
-    connect(
-        m_probe, &Probe::checked, this, [this, isGrpc](qsizetype index, const ProbeResult &result) {
-            m_results += result;
-            m_list->setRemark(m_rows.at(index), tr("%1: %2").arg(result.verdict(), result.detail),
-                              result.reach == Reach::Reachable     ? InstanceState::Alive
-                              : result.reach == Reach::Unreachable ? InstanceState::Broken
-                                                                   : InstanceState::Unchecked);
-            const auto count = [this](Reach reach) {
-                return QString::number(std::ranges::count(m_results, reach, &ProbeResult::reach));
-            };
-            m_summary->say(FieldMessage::Kind::Help,
-                           (isGrpc ? tr("%1 serving, %2 failed, %3 unknown.")
-                                   : tr("%1 reachable, %2 not reachable, %3 not checked."))
-                               .arg(count(Reach::Reachable), count(Reach::Unreachable),
-                                    QString::number(m_list->topLevelItemCount() - m_results.size()
-                                                    + std::ranges::count(m_results, Reach::Unknown,
-                                                                         &ProbeResult::reach))));
-        });
+    connect(m_probe, &Probe::checked, this, &ProbeDialog::showResult);
     connect(m_probe, &Probe::finished, this, &ProbeDialog::stop);
+}
+
+void ProbeDialog::showResult(qsizetype index, const ProbeResult &result)
+{
+    m_results += result;
+    m_list->setRemark(m_rows.at(index), tr("%1: %2").arg(result.verdict(), result.detail),
+                      result.reach == Reach::Reachable     ? InstanceState::Alive
+                      : result.reach == Reach::Unreachable ? InstanceState::Unreachable
+                                                           : InstanceState::Unchecked);
+    if (result.reach == Reach::Unreachable && !result.instance->isDrained) {
+        if (m_failed.isEmpty())
+            m_list->scrollToItem(m_list->topLevelItem(int(m_rows.at(index))));
+        m_failed += result.instance->id();
+    }
+    m_summary->say(FieldMessage::Kind::Help, summary());
+}
+
+QString ProbeDialog::summary() const
+{
+    const auto passed = std::ranges::count(m_results, Reach::Reachable, &ProbeResult::reach);
+    const auto failed = std::ranges::count(m_results, Reach::Unreachable, &ProbeResult::reach);
+    return (m_lastCheck.isGrpc ? tr("%1 serving, %2 failed, %3 unknown.")
+                               : tr("%1 reachable, %2 not reachable, %3 not checked."))
+        .arg(passed)
+        .arg(failed)
+        .arg(m_list->topLevelItemCount() - passed - failed);
 }
 
 void ProbeDialog::stop()
@@ -116,7 +142,11 @@ void ProbeDialog::stop()
         return;
     m_probe->disconnect(this);
     std::exchange(m_probe, nullptr)->deleteLater();
-    m_session.edits().showProbes(std::exchange(m_results, {}));
+    Reachability &reachability = m_session.edits().reachability();
+    reachability.add(m_lastCheck, m_results);
+    if (!m_failed.isEmpty() && !reachability.hasResponse())
+        m_summary->say(FieldMessage::Kind::Help, summary() + u' ' + Reachability::noResponseText());
+    m_select->setVisible(!m_failed.isEmpty());
     m_check->setEnabled(true);
 }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "model/edit/probe.h"
+#include "model/session/reachability.h"
 
 #include <QDialog>
 
@@ -28,14 +28,21 @@ public:
 
     void done(int result) override;
 
+Q_SIGNALS:
+    void selectRequested(const QList<EtcdRegistry::InstanceId> &failed); ///< after it has closed
+
 private:
     void start();
+    void showResult(qsizetype index, const ProbeResult &result);
+    QString summary() const;
     void stop();
 
     Session &m_session;
     QList<InstancePtr> m_instances; ///< that may be contacted
     QList<qsizetype> m_rows;        ///< of each of them in the list
+    Reachability::Check m_lastCheck;
     QList<ProbeResult> m_results;
+    QList<InstanceId> m_failed;
     Probe *m_probe = nullptr;
     QLineEdit *m_path;
     QCheckBox *m_grpc;
@@ -43,6 +50,7 @@ private:
     InstanceList *m_list;
     FieldMessage *m_summary;
     QPushButton *m_check = nullptr;
+    QPushButton *m_select = nullptr;
 };
 
 } // namespace EtcdRegistry

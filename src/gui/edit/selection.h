@@ -11,12 +11,13 @@ namespace EtcdRegistry {
 /// current table, or the row of the tree whose context menu is open. A value.
 struct Selection
 {
-    Rows rows{};                    ///< instances, including the lost ones that are shown
-    QList<ServiceId> services{};    ///< that an answer applies to
-    QList<Lifetime> losses{};       ///< the departures that it applies to; empty: all of theirs
-    QList<InstanceId> withoutTtl{}; ///< keys that an answer accepts as permanent
-    Scope place{};                  ///< where a new instance would join
-    QString groupName{};            ///< of a whole namespace or registry, which the user must type
+    Rows rows{};                     ///< instances, including the lost ones that are shown
+    QList<ServiceId> services{};     ///< that an answer applies to
+    QList<Lifetime> losses{};        ///< the departures that it applies to; empty: all of theirs
+    QList<InstanceId> withoutTtl{};  ///< keys that an answer accepts as permanent
+    QList<InstanceId> unreachable{}; ///< whose failed checks an answer dismisses
+    Scope place{};                   ///< where a new instance would join
+    QString groupName{};             ///< of a whole namespace or registry, which the user must type
     /// Registered instances of the highlighted services or hosts that the open place or the filter
     /// hides. They are not among `rows`.
     int hiddenInstances = 0;

@@ -6,6 +6,7 @@
 #include "model/rows/headline.h"
 #include "model/rows/servicestate.h"
 #include "model/session/session.h"
+#include "model/session/sessionedits.h"
 
 #include <algorithm>
 
@@ -31,7 +32,8 @@ QList<const ServiceCounts *> Answers::verdictsOf(const Selection &selection) con
 QString Answers::refusal(Kind kind, const Selection &selection) const
 {
     const QList<const ServiceCounts *> verdicts = verdictsOf(selection);
-    if (kind == Kind::Accept && !selection.withoutTtl.isEmpty())
+    if (kind == Kind::Accept
+        && !(selection.withoutTtl.isEmpty() && selection.unreachable.isEmpty()))
         return {};
     if (verdicts.isEmpty())
         return tr("Select a service first.");
@@ -87,8 +89,18 @@ void Answers::accept(const Selection &selection)
         effect.warnings += tr("%1 without a TTL will count as healthy, even after a crash. Further "
                               "keys without a TTL are still reported.")
                                .arg(keys);
-    const QString names = changed.isEmpty() ? keys : namesOf(changed);
+    const QString failed = instancesText(int(selection.unreachable.size()));
+    if (!selection.unreachable.isEmpty())
+        effect.warnings +=
+            tr("%1 will stay marked as unreachable, but no longer count as a problem "
+               "until you check again. Nothing is repaired.")
+                .arg(failed);
+    const bool isStored = !changed.isEmpty() || !selection.withoutTtl.isEmpty();
+    const QString names = !isStored ? failed : changed.isEmpty() ? keys : namesOf(changed);
     const auto store = [=, this] {
+        m_session.edits().reachability().dismiss(selection.unreachable);
+        if (!isStored)
+            return Q_EMIT done(tr("Accepted as normal: %1.").arg(names));
         m_session.health().acceptPermanent(selection.withoutTtl);
         m_session.health().answer(changed, std::nullopt, selection.losses, true);
         Q_EMIT done(tr("Accepted as normal: %1. Edit > Undo takes this back.").arg(names));

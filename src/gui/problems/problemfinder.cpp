@@ -9,7 +9,9 @@
 #include "model/rows/headline.h"
 #include "model/rows/permanentkeys.h"
 #include "model/rows/registrytitles.h"
+#include "model/rows/rowoverlay.h"
 #include "model/rows/servicestate.h"
+#include "model/session/reachability.h"
 
 #include <algorithm>
 #include <array>
@@ -120,6 +122,7 @@ std::vector<Problem> ProblemFinder::find(const Input &input)
         m_inRows.clear();
         checkInstances(*input.rows, input.connection);
         checkServices(*input.rows);
+        addProbes(*input.rows);
         addChanges(*input.rows);
         explainByRebuilds(input);
     }
@@ -216,7 +219,8 @@ void ProblemFinder::checkServices(const RowsUpdate &update)
             problem.service = service.id();
             problem.answered = {service.id()};
             problem.evidence = evidenceText(service);
-        } else if (stateOf(service) == ServiceState::Degraded) { // as the counter has it
+        } else if (stateOf(service) == ServiceState::Degraded // as the counter has it
+                   && service.counts.unreachable == 0) {      // else addProbes() lists it
             const Finding symptom{.check = Finding::Check::Degraded,
                                   .severity = Finding::Severity::Warning,
                                   .what = withFullStop(serviceSummary(service)),
@@ -248,6 +252,48 @@ void ProblemFinder::checkServices(const RowsUpdate &update)
             problem.identity.prepend(u'\t'); // it sorts before its services
         }
     }
+}
+
+void ProblemFinder::addProbes(const RowsUpdate &update)
+{
+    std::map<ServiceId, PackedInstances> failed;
+    PackedInstances unanswered;
+    for (const Row &row : update.registered) {
+        if (row.concern == Concern::Service)
+            failed[ServiceId::of(*row.instance)] += row.instance;
+        else if (row.concern == Concern::Note)
+            unanswered += row.instance;
+    }
+    const auto failure = [](const PackedInstances &instances) {
+        return tr("%1 failed the reachability check.")
+            .arg(instances.size() == 1 ? addressText(*instances.constFirst())
+                                       : instancesText(int(instances.size())));
+    };
+    const RegistryTitles titles(update.services);
+    for (const auto &[id, instances] : failed) {
+        const Finding finding{
+            .check = Finding::Check::Degraded,
+            .severity = Finding::Severity::Warning,
+            .what = failure(instances),
+            .advice = tr("Restart the process, or show the instance and use Drain or Leave. The "
+                         "check repeats every minute."),
+            .instances = instances,
+            .nameSpace = id.nameSpace,
+            .service = id.name};
+        Problem &problem = m_inRows.emplace_back(problemOf(finding, id.registry, titles));
+        problem.answered = {id};
+        problem.isProbed = true;
+    }
+    if (unanswered.isEmpty())
+        return;
+    Problem &note = m_inRows.emplace_back(
+        problemOf({.check = Finding::Check::Degraded,
+                   .severity = Finding::Severity::Unknown,
+                   .what = failure(unanswered) + u' ' + Reachability::noResponseText(),
+                   .advice = tr("Check from a machine in that network, or through a tunnel."),
+                   .instances = unanswered}));
+    note.section = Problem::Section::Notes;
+    note.isProbed = true;
 }
 
 void ProblemFinder::addChanges(const RowsUpdate &update)

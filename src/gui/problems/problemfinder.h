@@ -31,6 +31,7 @@ struct Problem
     QString evidence{};          ///< the rule that judged the service
     bool isCounted = true;       ///< false: another finding has the reason
     bool followsRebuild = false; ///< a question about what a rebuilt cluster lacks
+    bool isProbed = false;       ///< it is about the failed checks of its instances
     std::array<int, size_t(Finding::Severity::Error) + 1> counts{}; ///< of a heading, by severity
 
     bool isHeading() const { return groupSize > 0; }
@@ -62,6 +63,7 @@ public:
 private:
     void checkInstances(const RowsUpdate &update, const ConnectionString &connection);
     void checkServices(const RowsUpdate &update);
+    void addProbes(const RowsUpdate &update);
     void addChanges(const RowsUpdate &update);
     void explainByRebuilds(const Input &input);
 

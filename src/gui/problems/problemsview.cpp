@@ -269,6 +269,10 @@ Selection ProblemsView::selection() const
     for (const QModelIndexList rows = m_table->selectionModel()->selectedRows();
          const QModelIndex &index : rows) {
         const Problem &problem = m_model->problem(index.row());
+        if (problem.isProbed) { // its service's losses are another finding
+            selection.unreachable += problem.instanceIds();
+            continue;
+        }
         services.unite({problem.answered.cbegin(), problem.answered.cend()});
         selection.losses += problem.losses;
         if (isAboutMissingTtl(problem.finding))

@@ -89,6 +89,7 @@ constexpr Shade shadeOf(InstanceState state)
         return {0xffbc4c00, 0xffe0823d};
     case InstanceState::Broken:
     case InstanceState::Failed:
+    case InstanceState::Unreachable:
     case InstanceState::Down:
         return {0xffcf222e, 0xfff9544c};
     }

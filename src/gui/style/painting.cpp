@@ -56,6 +56,12 @@ void paintState(QPainter &painter, const QRectF &rect, InstanceState state, cons
     case InstanceState::Failed:
         painter.drawPolygon(QPolygonF{QPointF(0, 5), QPointF(5.5, -4.5), QPointF(-5.5, -4.5)});
         break;
+    case InstanceState::Unreachable:
+        painter.setPen(QPen(ink, 1.8));
+        painter.setBrush(Qt::NoBrush);
+        painter.drawEllipse(QPointF(), 4.6, 4.6);
+        painter.drawLine(QPointF(-3, 3), QPointF(3, -3));
+        break;
     case InstanceState::Down:
         painter.drawPolygon(QPolygonF{QPointF(-2.3, -5.5), QPointF(2.3, -5.5), QPointF(5.5, -2.3),
                                       QPointF(5.5, 2.3), QPointF(2.3, 5.5), QPointF(-2.3, 5.5),

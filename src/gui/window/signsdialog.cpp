@@ -46,9 +46,11 @@ SignsDialog::SignsDialog(QWidget *parent)
     };
     for (const InstanceState state : statesBySeverity)
         add(stateName(state), stateMeaning(state), state);
+    add(stateName(InstanceState::Unreachable), stateMeaning(InstanceState::Unreachable),
+        InstanceState::Unreachable);
     add(tr("Degraded"),
-        tr("A service with late, broken or recently expired instances, or with fewer than its "
-           "minimum."),
+        tr("A service with late, broken, unreachable or recently expired instances, or with fewer "
+           "than its minimum."),
         InstanceState::Late);
     add(tr("Restarting"), tr("A degraded service with a process that keeps ending and starting."),
         InstanceState::Late);

@@ -27,14 +27,13 @@ public:
     using enum InstanceColumn::Column;
     enum Role {
         KeyRole = Qt::UserRole + 1,
-        StateRole,       ///< int of InstanceState
-        LifeRole,        ///< double: the part of its TTL that is left, 0 to 1; invalid: not known
-        UnreachableRole, ///< bool: see Reach
-        OursRole,        ///< bool: held by this client
-        GoneRole,        ///< bool: see setSteady()
-        ExpiredRole,     ///< bool: see isExpired()
-        EndpointsRole,   ///< int: how many URLs the instance has
-        FreshnessRole,   ///< double: 1 right after a change, falling to 0 within half a second
+        StateRole,     ///< int of shownStateOf()
+        LifeRole,      ///< double: the part of its TTL that is left, 0 to 1; invalid: not known
+        OursRole,      ///< bool: held by this client
+        GoneRole,      ///< bool: see setSteady()
+        ExpiredRole,   ///< bool: see isExpired()
+        EndpointsRole, ///< int: how many URLs the instance has
+        FreshnessRole, ///< double: 1 right after a change, falling to 0 within half a second
     };
     using Clock = Instance::Clock;
 

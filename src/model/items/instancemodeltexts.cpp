@@ -74,9 +74,7 @@ QVariant InstanceModel::data(const QModelIndex &index, int role) const
     case KeyRole:
         return row.instance->key();
     case StateRole:
-        return int(row.state);
-    case UnreachableRole:
-        return row.reach == Reach::Unreachable;
+        return int(shownStateOf(row));
     case OursRole:
         return row.ours;
     case GoneRole:

@@ -128,9 +128,9 @@ Json::Fields secondsCell(const QString &name, const Span &span)
 /// Settings refer to a column by its index, so add a new one at the end.
 constexpr auto specs = std::to_array<Spec>({
     {.format = {5},
-     .text = [](const Row &row, const Now &) { return stateName(row.state); },
+     .text = [](const Row &row, const Now &) { return stateName(shownStateOf(row)); },
      .compare = [](const Row &a, const Row &b) {
-         return compareValues(severityOf(a.state), severityOf(b.state));
+         return compareValues(severityOf(shownStateOf(a)), severityOf(shownStateOf(b)));
      },
      .exported = [](const Row &row, const Now &) {
          return textCell(u"state"_s, stateWord(row.state));

@@ -123,6 +123,8 @@ QString stateName(InstanceState state)
         return InstanceStateText::tr("Failed");
     case InstanceState::Question:
         return InstanceStateText::tr("Gone");
+    case InstanceState::Unreachable:
+        return InstanceStateText::tr("Unreachable");
     }
     Q_UNREACHABLE();
 }
@@ -131,7 +133,7 @@ QString stateWord(InstanceState state)
 {
     static constexpr std::array words{"alive"_L1,    "paused"_L1, "no TTL"_L1,  "late"_L1,
                                       "expiring"_L1, "broken"_L1, "drained"_L1, "unchecked"_L1,
-                                      "down"_L1,     "failed"_L1, "gone"_L1};
+                                      "down"_L1,     "failed"_L1, "gone"_L1,    "unreachable"_L1};
     return words[size_t(state)];
 }
 
@@ -165,6 +167,9 @@ QString stateMeaning(InstanceState state)
     case InstanceState::Question:
         return InstanceStateText::tr("A service is gone or smaller, with no evidence of a failure. "
                                      "Problems asks whether this was intended.");
+    case InstanceState::Unreachable:
+        return InstanceStateText::tr(
+            "It is registered, but failed a reachability check, which repeats every minute.");
     }
     Q_UNREACHABLE();
 }
@@ -174,7 +179,7 @@ static QString registrationSentence(const Row &row, Instance::Clock::time_point 
 {
     if (silentSince)
         return InstanceStateText::tr("Unknown since %1. Last seen: %2.")
-            .arg(recentTimeText(*silentSince), stateName(row.state));
+            .arg(recentTimeText(*silentSince), stateName(shownStateOf(row)));
     const Instance &instance = *row.instance;
     const auto sentence = [&row](const QString &rest) {
         return InstanceStateText::tr("%1: %2").arg(stateName(row.state), rest);
@@ -261,7 +266,11 @@ QString stateSentence(const Row &row, Instance::Clock::time_point now,
     case Reach::Reachable:
         return InstanceStateText::tr("%1 Reachable at the last check.").arg(sentence);
     case Reach::Unreachable:
-        return InstanceStateText::tr("Registered but not reachable. %1").arg(sentence);
+        if (silentSince)
+            break;
+        const QString failure = InstanceStateText::tr(
+            "Unreachable: registered, but it failed the last check, which repeats every minute.");
+        return row.state == InstanceState::Alive ? failure : QString(failure + u' ' + sentence);
     }
     return sentence;
 }
@@ -270,12 +279,11 @@ QString spokenRow(const Row &row, Instance::Clock::time_point now,
                   const std::optional<QDateTime> &silentSince)
 {
     const Instance &instance = *row.instance;
+    const QString state = stateName(shownStateOf(row));
     QStringList parts{plainLine(instance.service), plainLine(instance.host),
                       silentSince ? InstanceStateText::tr("unknown since %1, last seen: %2")
-                                        .arg(recentTimeText(*silentSince), stateName(row.state))
-                                  : stateName(row.state)};
-    if (row.reach == Reach::Unreachable)
-        parts.append(InstanceStateText::tr("not reachable"));
+                                        .arg(recentTimeText(*silentSince), state)
+                                  : state};
     if (row.ours)
         parts.append(InstanceStateText::tr("registered by this app"));
     if (hasCountdown(row, now) && !silentSince) {
@@ -333,6 +341,8 @@ QStringList stateCountTexts(const StateCounts &counts)
 {
     using enum InstanceState;
     QStringList parts;
+    if (counts.unreachable > 0)
+        parts += InstanceStateText::tr("%L1 unreachable").arg(counts.unreachable);
     for (const InstanceState state :
          {Late, Expiring, NoTtl, Broken, Failed, Paused, Drained, Unchecked}) {
         if (counts[state] > 0)

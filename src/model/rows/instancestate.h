@@ -17,16 +17,17 @@ struct StateCounts;
 /// The state of an instance. Each has a sign and a colour (see Theme). Settings store the values.
 enum class InstanceState {
     Alive,
-    Paused,    ///< this client holds it, and has paused its heartbeat
-    NoTtl,     ///< never expires by itself: a zombie suspect
-    Late,      ///< its next beat is overdue by its own cadence (see beatDue())
-    Expiring,  ///< late with less than a fifth of its TTL left, or see directoryEndsSoon()
-    Broken,    ///< see Instance::Problem
-    Drained,   ///< see Instance::isDrained
-    Unchecked, ///< it is not known whether its lease is being renewed
-    Down,      ///< no longer registered: a down or degraded service has lost it
-    Failed,    ///< it reports a failure, or lacks its sign of life
-    Question,  ///< only a sign: a service is gone or smaller, with no evidence of a failure
+    Paused,      ///< this client holds it, and has paused its heartbeat
+    NoTtl,       ///< never expires by itself: a zombie suspect
+    Late,        ///< its next beat is overdue by its own cadence (see beatDue())
+    Expiring,    ///< late with less than a fifth of its TTL left, or see directoryEndsSoon()
+    Broken,      ///< see Instance::Problem
+    Drained,     ///< see Instance::isDrained
+    Unchecked,   ///< it is not known whether its lease is being renewed
+    Down,        ///< no longer registered: a down or degraded service has lost it
+    Failed,      ///< it reports a failure, or lacks its sign of life
+    Question,    ///< only a sign: a service is gone or smaller, with no evidence of a failure
+    Unreachable, ///< only a sign: see shownStateOf()
 };
 
 /// All states, the worst last.
@@ -35,7 +36,7 @@ inline constexpr std::array statesBySeverity{InstanceState::Alive,     InstanceS
                                              InstanceState::NoTtl,     InstanceState::Failed,
                                              InstanceState::Late,      InstanceState::Expiring,
                                              InstanceState::Broken,    InstanceState::Down};
-int severityOf(InstanceState state); ///< its index there
+int severityOf(InstanceState state); ///< its index there; a mere sign follows them all
 
 /// Whether clients of its registry would send requests to a registered instance.
 bool isInTraffic(const AnyInstance auto &instance)

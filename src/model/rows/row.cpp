@@ -12,7 +12,8 @@ namespace {
 bool looksAlike(const Row &a, const Row &b)
 {
     return a.state == b.state && a.ours == b.ours && a.changed == b.changed && a.reach == b.reach
-           && a.isReplaced == b.isReplaced && a.isAcceptedPermanent == b.isAcceptedPermanent
+           && a.concern == b.concern && a.isReplaced == b.isReplaced
+           && a.isAcceptedPermanent == b.isAcceptedPermanent
            && (a.instance == b.instance
                || (a.instance->documentView() == b.instance->documentView()
                    && a.instance->view(PackedInstance::Url) == b.instance->view(PackedInstance::Url)
@@ -29,9 +30,9 @@ void count(RowsUpdate &update)
             || update.services.last().registry != instance.registry)
             update.services.append({instance.nameSpace, instance.service, {}, instance.registry});
         ServiceCounts &service = update.services.last();
-        service.counts.add(row.state);
+        service.counts.add(row);
         service.inTraffic += row.state != InstanceState::Down && isInTraffic(instance);
-        update.counts.add(row.state);
+        update.counts.add(row);
     }
 }
 
@@ -46,12 +47,24 @@ QList<Instance> instancesOf(const Rows &rows)
     return instances;
 }
 
+InstanceState shownStateOf(const Row &row)
+{
+    return row.reach == Reach::Unreachable ? InstanceState::Unreachable : row.state;
+}
+
+void StateCounts::add(const Row &row)
+{
+    add(row.state);
+    unreachable += row.concern == Concern::Service ? 1 : 0;
+}
+
 StateCounts &StateCounts::operator+=(const StateCounts &other)
 {
     std::ranges::transform(of, other.of, of.begin(), std::plus());
     downServices += other.downServices;
     shortServices += other.shortServices;
     questions += other.questions;
+    unreachable += other.unreachable;
     return *this;
 }
 
@@ -68,7 +81,7 @@ InstanceState StateCounts::worst() const
     for (const InstanceState state : statesBySeverity) {
         if (state == InstanceState::Down && shortServices > 0)
             continue; // the lost instances of a service that is still up
-        if ((*this)[state] > 0 || (state == InstanceState::Late && shortServices > 0)
+        if ((*this)[state] > 0 || (state == InstanceState::Late && shortServices + unreachable > 0)
             || (state == InstanceState::Unchecked && questions > 0))
             worst = state;
     }
@@ -79,7 +92,7 @@ Trouble troubleOf(const StateCounts &counts)
 {
     using enum InstanceState;
     const int count = counts[NoTtl] + counts[Late] + counts[Expiring] + counts[Broken]
-                      + counts.downServices + counts.shortServices;
+                      + counts.downServices + counts.shortServices + counts.unreachable;
     return {count > 0 ? severityOf(counts.worst()) : 0, count};
 }
 

@@ -19,6 +19,8 @@ namespace EtcdRegistry {
 
 /// The result of the last check whether an instance's address accepts connections.
 enum class Reach : quint8 { Unknown, Reachable, Unreachable };
+/// What a failed check counts against. None: it did not fail, or the user has dismissed that.
+enum class Concern : quint8 { None, Note, Service };
 
 /// One instance as the window shows it: what watching it told, and what the session adds.
 struct Row : PackedLiveInstance
@@ -30,6 +32,7 @@ struct Row : PackedLiveInstance
     bool isAcceptedPermanent = false; ///< it has no TTL, and the user has accepted that
     bool isShared = false;  ///< it is lost, and may come from the shared history, which has masks
     bool isDeleted = false; ///< it has no key in etcd; see RowOverlay
+    Concern concern = Concern::None;
 
     bool operator==(const Row &) const = default;
 };
@@ -38,6 +41,9 @@ struct Row : PackedLiveInstance
 using Rows = QList<Row>;
 
 QList<Instance> instancesOf(const Rows &rows);
+/// The state that the window shows. Verdicts, filters and exports use Row::state, which no probe
+/// changes.
+InstanceState shownStateOf(const Row &row);
 
 /// How many instances are in each state; indexed by InstanceState.
 struct StateCounts
@@ -46,14 +52,16 @@ struct StateCounts
     int downServices = 0;
     int shortServices = 0; ///< degraded for a reason that the states of their instances lack
     int questions = 0;     ///< services that are gone or smaller, with no evidence of a failure
+    int unreachable = 0;   ///< instances with Concern::Service; they are in `of` as well
 
     int operator[](InstanceState state) const { return of[size_t(state)]; }
     void add(InstanceState state) { ++of[size_t(state)]; }
+    void add(const Row &row);
     StateCounts &operator+=(const StateCounts &other);
     int total() const { return rows() - (*this)[InstanceState::Down]; } ///< registered instances
     int rows() const;
-    /// The worst state of an instance; at least Late with a short service, and Down with a down
-    /// one.
+    /// The worst state of an instance; at least Late with a short service or an unreachable
+    /// instance, and Down with a down service.
     InstanceState worst() const;
 
     bool operator==(const StateCounts &) const = default;

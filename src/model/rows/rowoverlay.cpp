@@ -46,12 +46,18 @@ Rows RowOverlay::over(Rows rows, const QSet<RegistryId> &listed) const
     }
     for (const Row &result : probed) {
         const auto [at, isThere] = find(*result.instance);
-        // A result does not hold for another address, nor for a process that has restarted.
-        if (isThere && rows.at(at).instance->url() == result.instance->url()
-            && rows.at(at).instance->lease == result.instance->lease)
-            rows[at].reach = result.reach;
+        if (!isThere || !isSameProcess(*rows.at(at).instance, *result.instance)
+            || (rows.at(at).instance->isDrained && result.reach == Reach::Unreachable))
+            continue;
+        rows[at].reach = result.reach;
+        rows[at].concern = result.concern;
     }
     return rows;
+}
+
+bool isSameProcess(const PackedInstance &a, const PackedInstance &b)
+{
+    return a.url() == b.url() && a.lease == b.lease;
 }
 
 Instance withAddressOf(Instance drained, const Instance &original)

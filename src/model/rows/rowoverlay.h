@@ -18,13 +18,17 @@ struct DrainedInstance
 struct RowOverlay
 {
     QList<DrainedInstance> drained;
-    Rows probed;                 ///< with their `reach`
+    Rows probed;                 ///< with their `reach` and `concern`
     QList<Instance> leftovers{}; ///< see SiblingKeys
 
     /// The sorted rows, in which drained instances keep their address or their row, and probed ones
     /// have their result. Only instances of `listed` registries are added.
     Rows over(Rows rows, const QSet<RegistryId> &listed) const;
 };
+
+/// Whether a probe's result for one version of a key holds for another: the address is the same,
+/// and the process has not restarted.
+bool isSameProcess(const PackedInstance &a, const PackedInstance &b);
 
 /// Whether it has no address, and a drain may be the reason.
 bool lacksAddress(const PackedInstance &instance);

@@ -59,7 +59,8 @@ qint64 urgencyOf(const ServiceCounts &service)
     using enum InstanceState;
     const qint64 missing = std::max(service.lost, service.expectation.minimum - service.inTraffic);
     const qint64 affected = missing + service.counts[Late] + service.counts[Expiring]
-                            + service.counts[Broken] + service.symptoms.failed.size();
+                            + service.counts[Broken] + service.counts.unreachable
+                            + service.symptoms.failed.size();
     const qint64 percent = 100 * affected / std::max<qint64>(missing + service.counts.total(), 1);
     const int oddity = service.stats.versions.size() > 1 ? 2 : int(service.counts.worst() != Alive);
     return (qint64(stateOf(service)) * 101 + percent) * 3 + oddity;

@@ -67,7 +67,7 @@ QList<Summary> hostSummaries(const SummaryRequest &request)
                                     : clock.now - since(row.changed).count();
         if (Summary *host = hostOf(*row.instance, {0, changed, changed});
             host && row.state != InstanceState::Down) {
-            host->totals.counts.add(row.state);
+            host->totals.counts.add(row);
             host->totals.inTraffic += isInTraffic(*row.instance) ? 1 : 0;
             ++host->services[row.instance->service];
         }

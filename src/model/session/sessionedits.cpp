@@ -21,10 +21,12 @@ SessionEdits::SessionEdits(Session &session)
     , m_watch(m_editor)
     , m_addresses(session.registry())
     , m_undoStack(session)
+    , m_reachability(session)
 {
     connect(&m_editor, &Editor::applied, &m_undoStack, &UndoStack::addStep);
     connect(&m_editor, &Editor::editsChanged, &m_undoStack, &UndoStack::changed);
     connect(&m_watch, &EditWatch::changed, this, &SessionEdits::publish);
+    connect(&m_reachability, &Reachability::changed, this, &SessionEdits::publish);
     connect(&m_addresses, &DrainedAddresses::finished, this, &SessionEdits::publishAndSettle);
 }
 
@@ -243,17 +245,6 @@ std::optional<Edit> SessionEdits::editOf(const JournalEntry &entry) const
     return *found;
 }
 
-void SessionEdits::showProbes(const QList<ProbeResult> &results)
-{
-    m_probed.removeIf([this](auto each) { return !m_session.model().row(*each.value().instance); });
-    for (const ProbeResult &result : results) {
-        Row row{LiveInstance{.instance = result.instance}};
-        row.reach = result.reach;
-        m_probed.insert(result.instance->id(), row);
-    }
-    publish();
-}
-
 void SessionEdits::publishAndSettle()
 {
     publish();
@@ -266,7 +257,7 @@ void SessionEdits::publishAndSettle()
 
 void SessionEdits::publish()
 {
-    RowOverlay overlay{m_addresses.addedTo(m_watch.drained()), m_probed.values()};
+    RowOverlay overlay{m_addresses.addedTo(m_watch.drained()), m_reachability.rows()};
     for (const QList<Instance> &each : std::as_const(m_leftovers))
         overlay.leftovers += each;
     const QString &scope = m_session.connection().nameSpace;

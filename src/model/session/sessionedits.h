@@ -5,8 +5,8 @@
 #include "model/edit/editor.h"
 #include "model/edit/editpreview.h"
 #include "model/edit/editwatch.h"
-#include "model/edit/probe.h"
 #include "model/session/drainedaddresses.h"
+#include "model/session/reachability.h"
 #include "model/session/undostack.h"
 
 namespace EtcdRegistry {
@@ -26,6 +26,7 @@ public:
 
     Editor &editor() { return m_editor; }
     UndoStack &undoStack() { return m_undoStack; }
+    Reachability &reachability() { return m_reachability; }
     /// Stores edits in a folder instead of in memory, once open() has identified the cluster.
     void storeIn(const QString &folder);
     QFuture<void>
@@ -61,9 +62,6 @@ public:
     /// The stored edit that caused this entry; no value: there is none that could be undone.
     std::optional<Edit> editOf(const JournalEntry &entry) const;
 
-    void
-    showProbes(const QList<ProbeResult> &results); ///< they replace earlier ones of their instances
-
 Q_SIGNALS:
     void overlayChanged(const EtcdRegistry::RowOverlay &overlay);
     void settled(); ///< isSettled() may have become true
@@ -78,10 +76,10 @@ private:
     EditWatch m_watch;
     DrainedAddresses m_addresses;
     UndoStack m_undoStack;
+    Reachability m_reachability;
     QHash<RegistryId, QList<Instance>> m_leftovers;
     int m_unpublished = 0; ///< overlays that the rows do not have yet
     QString m_folder;
-    QHash<InstanceId, Row> m_probed;
     bool m_hasOverlay = false;
     bool m_showsAllLeftovers = false;
 };
