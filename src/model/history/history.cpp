@@ -412,7 +412,8 @@ void History::setVerdict(const RowsUpdate &update)
                                                             .rows = update.registered});
     for (const ServiceId &id : update.dormant)
         m_verdict.expectations.insert(id, {.isOptional = true});
-    for (const ServiceCounts &service : update.services) {
+    for (ServiceCounts service : update.services) {
+        service.counts.unreachable = 0; // what a probe found is no part of the history
         if (service.expectation != Expectation())
             m_verdict.expectations.insert(service.id(), service.expectation);
         if (service.counts.downServices + service.counts.shortServices > 0 || isQuestion(service))

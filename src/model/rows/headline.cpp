@@ -155,6 +155,7 @@ Headline headlineOf(const RowsUpdate &update, const ServiceId &preferred,
     };
     for (const ServiceCounts &service : update.services) {
         if (service.counts[InstanceState::Alive] == service.counts.rows()
+            && service.counts.unreachable == 0
             && service.counts.downServices + service.counts.shortServices == 0)
             continue; // a quick test, as there may be thousands of healthy ones
         if (const Level level = levelOf(service); level >= Level::Degraded) {
