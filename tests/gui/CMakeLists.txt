@@ -63,6 +63,7 @@ etcd_registry_tests(gui
         incident
         problems
         quiet
+        reachability
         sparewindow
         tables
         overview

@@ -53,7 +53,8 @@ QRect difference(const QImage &a, const QImage &b)
     return bounds;
 }
 
-constexpr auto allStates = statesBySeverity;
+const auto allStates = QList<InstanceState>(statesBySeverity.begin(), statesBySeverity.end())
+                       << InstanceState::Unreachable;
 
 } // namespace
 
