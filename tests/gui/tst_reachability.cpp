@@ -2,7 +2,6 @@
 #include "closedport.h"
 #include "etcdcluster.h"
 #include "fakeserver.h"
-#include "fill.h"
 #include "gui/browser/browser.h"
 #include "gui/document/detailspanel.h"
 #include "gui/edit/confirmdialog.h"
@@ -12,6 +11,7 @@
 #include "gui/problems/problemsview.h"
 #include "gui/widgets/tableview.h"
 #include "isolatedtest.h"
+#include "layout/nativelayout.h"
 #include "model/history/history.h"
 #include "model/rows/servicestate.h"
 #include "model/session/sessionedits.h"
@@ -50,7 +50,7 @@ private Q_SLOTS:
     void silenceIsOneNote();
     void aFindingCanBeDismissed();
     void selectsTheFailedForLeave();
-    void selectsAmongManyRows();
+    void selectsWithinTheOpenNamespace();
     void aResultEndsWithItsProcess();
 
 private:
@@ -285,10 +285,14 @@ void TestReachability::selectsTheFailedForLeave()
     QTRY_VERIFY(drain->isEnabled());
     drain->click();
     QTRY_VERIFY(drained()->isDrained && !drained()->url().isEmpty());
-    QVERIFY(close(checkHighlighted())); // alone, it is checked
+    ProbeDialog *dialog = checkHighlighted(); // alone, it is checked
+    QVERIFY(dialog);
+    QVERIFY2(textIn(dialog).contains(u"1 not reachable"), qPrintable(textIn(dialog)));
+    QVERIFY(!child<QPushButton>(*dialog, u"selectFailedButton"_s)->isEnabled());
+    dialog->close();
 
     browser().instances()->setMode(InstancePanel::Mode::Services);
-    ProbeDialog *dialog = checkAll();
+    dialog = checkAll();
     QVERIFY(dialog);
     QVERIFY2(textIn(dialog).contains(u"2 reachable, 2 not reachable, 2 not checked."),
              qPrintable(textIn(dialog)));
@@ -304,23 +308,26 @@ void TestReachability::selectsTheFailedForLeave()
     QCOMPARE(session().counts().unreachable, 0);
 }
 
-/// They are sorted in another thread when the table opens all services.
-void TestReachability::selectsAmongManyRows()
+void TestReachability::selectsWithinTheOpenNamespace()
 {
-    constexpr int many = 2 * RowJob::minRows;
-    QVERIFY(
-        fill(connectionTo(m_etcd->connectionString()), Api::V3, many)); // these are never checked
-    QVERIFY(put(u"a"_s, u"1"_s, deadUrl()) && put(u"b"_s, u"2"_s, deadUrl()) && open(many + 2));
-    QList<InstanceId> ids;
-    for (const Row &row : session().rows()) {
-        if (row.instance->url() == deadUrl())
-            ids += row.instance->id();
+    for (const QString &path : {u"shop/a"_s, u"shop/b"_s, u"other/c"_s}) {
+        const auto record = nativeLayout().encode({.name = path.section(u'/', 1),
+                                                   .nameSpace = path.section(u'/', 0, 0),
+                                                   .hostname = u"127.0.0.1"_s,
+                                                   .port = closedPort()});
+        QVERIFY(m_etcd->put(Api::V3, record->key, record->value, 90'000));
     }
-    browser().showInstances(ids.first(1));
-    browser().instances()->table()->sortByColumn(InstanceModel::Url, Qt::DescendingOrder);
-    QTRY_VERIFY(!browser().instances()->model().isWorking());
-    browser().showInstances(ids);
-    QTRY_COMPARE(highlighted(), u"1 2"_s);
+    QVERIFY(open(3));
+    const Scope shop = Scope::of(session().services().constLast().id()).parent();
+    browser().setScope(shop);
+    browser().instances()->setMode(InstancePanel::Mode::Hosts);
+    QTRY_COMPARE(browser().instances()->currentTable()->model()->rowCount(), 1);
+    browser().instances()->currentTable()->selectAll();
+    ProbeDialog *dialog = checkHighlighted();
+    QVERIFY(dialog);
+    child<QPushButton>(*dialog, u"selectFailedButton"_s)->click();
+    QCOMPARE(browser().instances()->selectedRows().size(), 2);
+    QCOMPARE(browser().instances()->model().scope(), shop);
 }
 
 void TestReachability::aResultEndsWithItsProcess()

@@ -60,9 +60,6 @@ int InstanceDelegate::contentWidth(const QStyleOptionViewItem &option,
     case InstanceModel::LivesOn:
         if (isExpiredAt(index))
             return text + Measures::wideGap() + pixelsOf(option.font, tr("Resume"));
-        if (const InstanceState state = stateAt(index); state == InstanceState::Unreachable)
-            return std::max(text, pixelsOf(option.font, u"00.0 s"_s)) + Measures::cellPadding()
-                   + pixelsOf(option.font, stateName(state));
         // A countdown may begin at any moment, unless the cluster is silent.
         return text == 0 && RowDelegate::isPale(index) ? 0 : std::max(text, Measures::units(100));
     case InstanceModel::LastBeat: // like the next one, its text changes without a signal
@@ -153,6 +150,7 @@ void InstanceDelegate::paintAddress(QPainter &painter, const QRect &rect,
 }
 
 /// Paints the time that is left: the number at the left, right-aligned, and the bar beside it.
+/// "Unreachable" takes the place of the bar, and in a narrow column that of the number too.
 void InstanceDelegate::paintLife(QPainter &painter, const QRect &rect,
                                  const QStyleOptionViewItem &option, const QModelIndex &index)
 {
@@ -171,16 +169,19 @@ void InstanceDelegate::paintLife(QPainter &painter, const QRect &rect,
     QRect number = rect;
     number.setWidth(
         std::max(metrics.horizontalAdvance(u"00.0 s"_s), metrics.horizontalAdvance(text)));
+    QRect bar = rect.adjusted(number.width() + Measures::cellPadding(), 0, 0, 0);
+    const QString word = state == InstanceState::Unreachable ? stateName(state) : QString();
+    const bool isWordAlone = !word.isEmpty() && metrics.horizontalAdvance(word) > bar.width();
     if (state == InstanceState::NoTtl && !isSelected(option))
         painter.setPen(Theme::color(state, option.palette));
-    Theme::drawFigures(painter, number, Qt::AlignRight, text);
+    if (!isWordAlone)
+        Theme::drawFigures(painter, number, Qt::AlignRight, text);
 
-    QRect bar = rect.adjusted(number.width() + Measures::cellPadding(), 0, 0, 0);
-    if (state == InstanceState::Unreachable) {
+    if (!word.isEmpty()) {
         if (!isSelected(option))
             painter.setPen(Theme::color(state, option.palette));
-        painter.drawText(bar, Qt::AlignVCenter,
-                         Theme::elided(painter, stateName(state), bar.width()));
+        painter.drawText(isWordAlone ? rect : bar, Qt::AlignVCenter,
+                         Theme::elided(painter, word, rect.width()));
         return;
     }
     const QVariant life = index.data(InstanceModel::LifeRole);

@@ -291,10 +291,7 @@ void InstancePanel::highlightOpened()
     if (m_toHighlight == Highlight::None || m_model.rowCount() == 0 || m_model.isWorking()
         || (m_toHighlight == Highlight::All && !hasHostFilter()))
         return;
-    const Highlight highlight = std::exchange(m_toHighlight, Highlight::None);
-    if (highlight == Highlight::Wanted) {
-        selectAll(std::exchange(m_wanted, {}));
-    } else if (highlight == Highlight::All) {
+    if (std::exchange(m_toHighlight, Highlight::None) == Highlight::All) {
         m_table->setCurrentIndex(m_model.index(0, 0));
         m_table->selectAll();
     } else if (!m_table->selectionModel()->hasSelection()) {
@@ -543,10 +540,6 @@ int InstancePanel::selectAll(const QSet<InstanceId> &ids)
     }
     if (count > 0)
         m_table->selectRanges(selection);
-    if (count < ids.size() && m_model.isWorking()) {
-        m_toHighlight = Highlight::Wanted;
-        m_wanted = ids;
-    }
     return count;
 }
 

@@ -55,9 +55,8 @@ public:
     Banner *banner() const;          ///< for the browser to place above the table and the details
     SummaryView *hosts() const { return m_hosts; }
     std::optional<Row> currentRow() const;
-    void select(const InstanceId &id); ///< now, or when the filter lets it through
-    /// Those that are shown, now or when the rows have been sorted. Returns how many it has now.
-    int selectAll(const QSet<InstanceId> &ids);
+    void select(const InstanceId &id);          ///< now, or when the filter lets it through
+    int selectAll(const QSet<InstanceId> &ids); ///< those that are shown; returns how many
     void enter(); ///< gives the keyboard to the table, in which a row is then selected
 
     void setScope(const Scope &scope);
@@ -86,7 +85,7 @@ protected:
     void hideEvent(QHideEvent *) override { visibleRowsChanged(); }
 
 private:
-    enum class Highlight : quint8 { None, First, All, Wanted };
+    enum class Highlight : quint8 { None, First, All };
 
     void setUpSummaries();
     bool hasHostFilter() const;
@@ -123,7 +122,6 @@ private:
     EmptyState *m_nothingLeft;
     Banner *m_banner;
     Highlight m_toHighlight = Highlight::None; ///< when what was opened has rows
-    QSet<InstanceId> m_wanted;                 ///< for Highlight::Wanted
     InstanceId m_awaited; ///< the selected row that has gone: if it comes back, it is selected
     QTimer m_visibleTimer;
     bool m_hovered = false;

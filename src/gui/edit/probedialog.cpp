@@ -68,7 +68,7 @@ ProbeDialog::ProbeDialog(Session &session, const QList<Instance> &instances, Sco
     m_check->setEnabled(!m_instances.isEmpty());
     m_select = buttons->addButton(tr("&Select the failed"), QDialogButtonBox::ActionRole);
     m_select->setObjectName(u"selectFailedButton"_s);
-    m_select->hide();
+    m_select->setEnabled(false);
     buttons->addButton(tr("&Close"), QDialogButtonBox::RejectRole);
     auto *layout = new QVBoxLayout(this);
     Measures::fitDialog(*layout);
@@ -100,7 +100,7 @@ void ProbeDialog::start()
     m_lastCheck = {path, isGrpc};
     m_results.clear();
     m_failed.clear();
-    m_select->hide();
+    m_select->setEnabled(false);
     m_check->setEnabled(false);
     for (const qsizetype row : std::as_const(m_rows))
         m_list->setRemark(row, tr("Checking..."));
@@ -146,7 +146,7 @@ void ProbeDialog::stop()
     reachability.add(m_lastCheck, m_results);
     if (!m_failed.isEmpty() && !reachability.hasResponse())
         m_summary->say(FieldMessage::Kind::Help, summary() + u' ' + Reachability::noResponseText());
-    m_select->setVisible(!m_failed.isEmpty());
+    m_select->setEnabled(!m_failed.isEmpty());
     m_check->setEnabled(true);
 }
 

@@ -286,12 +286,13 @@ void ProblemFinder::addProbes(const RowsUpdate &update)
     }
     if (unanswered.isEmpty())
         return;
-    Problem &note = m_inRows.emplace_back(
-        problemOf({.check = Finding::Check::Degraded,
-                   .severity = Finding::Severity::Unknown,
-                   .what = failure(unanswered) + u' ' + Reachability::noResponseText(),
-                   .advice = tr("Check from a machine in that network, or through a tunnel."),
-                   .instances = unanswered}));
+    Problem &note = m_inRows.emplace_back(problemOf(
+        {.check = Finding::Check::Degraded,
+         .severity = Finding::Severity::Unknown,
+         .what = failure(unanswered) + u' ' + Reachability::noResponseText(),
+         .advice = tr("Check reachability from inside the services' network, or through a "
+                      "tunnel."),
+         .instances = unanswered}));
     note.section = Problem::Section::Notes;
     note.isProbed = true;
 }

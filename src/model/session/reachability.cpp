@@ -30,8 +30,7 @@ void Reachability::add(const Check &check, const QList<ProbeResult> &results)
     dropOutdated();
     m_hasResponse =
         std::ranges::any_of(std::as_const(m_outcomes), isProbeResponse, &Outcome::result);
-    if (!m_timer.isActive())
-        m_timer.start();
+    m_timer.start();
     Q_EMIT changed();
 }
 
@@ -46,8 +45,8 @@ void Reachability::dismiss(const QList<InstanceId> &instances)
 
 QString Reachability::noResponseText()
 {
-    return tr("Nothing responded, so this machine may be outside the services' network. No service "
-              "counts as degraded.");
+    return tr("Nothing responded, so this machine may be outside the services' network. The "
+              "failures count against no service.");
 }
 
 Rows Reachability::rows() const
@@ -62,15 +61,16 @@ Rows Reachability::rows() const
     return rows;
 }
 
-void Reachability::dropOutdated()
+qsizetype Reachability::dropOutdated()
 {
-    m_outcomes.removeIf([this](QHash<InstanceId, Outcome>::iterator each) {
+    return m_outcomes.removeIf([this](QHash<InstanceId, Outcome>::iterator each) {
         const Instance &checked = *each->result.instance;
         const std::optional<Row> row = m_session.model().row(checked);
         if (!row || row->instance->isDrained) // a drain may hide the address for a while
             return !row;
         return !isSameProcess(*row->instance, *PackedInstancePtr(checked))
-               || endpointsOf(*row->instance) != endpointsOf(checked);
+               || (each->result.reach == Reach::Unreachable
+                   && endpointsOf(*row->instance) != endpointsOf(checked));
     });
 }
 
@@ -79,7 +79,8 @@ void Reachability::repeat()
 {
     if (findChild<Probe *>()) // many timeouts can take longer than the interval
         return;
-    dropOutdated();
+    if (dropOutdated() > 0)
+        Q_EMIT changed();
     std::map<std::pair<QString, bool>, QList<InstancePtr>> failed;
     for (const Outcome &each : std::as_const(m_outcomes)) {
         if (each.result.reach == Reach::Unreachable

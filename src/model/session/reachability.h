@@ -49,7 +49,7 @@ private:
         bool isDismissed = false;
     };
 
-    void dropOutdated();
+    qsizetype dropOutdated(); ///< returns how many
     void repeat();
     void update(const ProbeResult &result);
 
