@@ -297,7 +297,7 @@ void TestEditWindow::marksWhatIsNotReachable()
     QCOMPARE(row(key).reach, Reach::Unknown);
     child<QPushButton>(window(), u"checkButton"_s)->click();
     QTRY_COMPARE(row(key).reach, Reach::Unreachable);
-    QTRY_VERIFY(shows(u"Registered but not reachable"_s));
+    QTRY_VERIFY(shows(u"Unreachable: registered"_s));
     child<QCheckBox>(window(), u"grpc"_s)->click();
     child<QPushButton>(window(), u"checkButton"_s)->click();
     QTRY_VERIFY(shows(u"0 serving"_s));
