@@ -82,6 +82,8 @@
 #   undrain-1k     the CPU time of undrain for 1,000 instances, against 12 times that for 100
 #   maintenance    drain, wait --gone and undrain for one host, among 200 and 20,000 Kratos instances
 #                  and native ones that come and go: against `etcdctl get --prefix`
+#   checks         an idle sidecar, against 0.1 % of a core; from a wrapped crash until its key is
+#                  gone, against BASELINE_COMMAND; and probe for 5,000 instances, against 500
 #   recorder-20k   `watch --record --metrics --targets` for a minute, with 20,000 instances and one
 #                  replacement a second: etcd_registry_up is always 1, a new target appears in 5 s,
 #                  and it takes half the CPU time of BASELINE_COMMAND, if that names 1.1.0's command
@@ -113,7 +115,7 @@ names=("$@")
     select-100k palette-100k places-100k hold-10k-v3 hold-5k-v2 failover-list failover-write leases-10k
     status-follower first-verdict compacted-verdict distant-verdict kratos-verdict no-quorum doctor-hung
     ten-clusters overview-5k idle-guest keys-1m history-1m history-start history-backfill list-1m
-    history-week team-week team-heartbeats team-status
+    history-week team-week team-heartbeats team-status checks
     maintenance shared-store history-growth large-document changing-document highlight-10k join-10k
 )
 
@@ -183,6 +185,10 @@ for name in "${names[@]}"; do
     undrain-1k)
         build bench_undrain
         build/ci/bin/bench_undrain
+        ;;
+    checks)
+        build bench_checks
+        build/ci/bin/bench_checks
         ;;
     maintenance)
         build bench_maintenance

@@ -39,6 +39,10 @@ add_executable(bench_maintenance bench_maintenance.cpp)
 target_link_libraries(bench_maintenance PRIVATE EtcdRegistry::Model measure testsupport)
 add_dependencies(bench_maintenance etcd-registry)
 
+add_executable(bench_checks bench_checks.cpp)
+target_link_libraries(bench_checks PRIVATE EtcdRegistry::Model measure testsupport)
+add_dependencies(bench_checks etcd-registry)
+
 add_executable(bench_resolver bench_resolver.cpp)
 target_link_libraries(bench_resolver PRIVATE measure testsupport)
 add_dependencies(bench_resolver etcd-registry)
