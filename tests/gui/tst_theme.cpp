@@ -53,8 +53,11 @@ QRect difference(const QImage &a, const QImage &b)
     return bounds;
 }
 
-const auto allStates = QList<InstanceState>(statesBySeverity.begin(), statesBySeverity.end())
-                       << InstanceState::Unreachable;
+QList<InstanceState> allStates()
+{
+    return QList<InstanceState>(statesBySeverity.begin(), statesBySeverity.end())
+           << InstanceState::Unreachable;
+}
 
 } // namespace
 
@@ -117,7 +120,7 @@ void TestTheme::canBeRead()
         }
         QVERIFY2(best >= 4.5, qPrintable(file));
     }
-    for (const InstanceState state : allStates) {
+    for (const auto states = allStates(); const InstanceState state : states) {
         const QColor color = Theme::color(state, palette);
         for (const Role ground : {Role::Window, Role::Base}) // messages have their state's colour
             QVERIFY2(contrast(color, role(ground)) >= 4.5, qPrintable(color.name()));
@@ -154,7 +157,7 @@ void TestTheme::menusStandOut()
 void TestTheme::tellsStatesByShape()
 {
     QList<QImage> shapes;
-    for (const InstanceState state : allStates) {
+    for (const auto states = allStates(); const InstanceState state : states) {
         QImage image(16, 16, QImage::Format_ARGB32_Premultiplied);
         image.fill(Qt::transparent);
         QPainter painter(&image);
