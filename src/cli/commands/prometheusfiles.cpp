@@ -4,6 +4,7 @@
 #include "base/databasefile.h"
 #include "base/keyvalues.h"
 #include "base/plaintext.h"
+#include "cli/options/selection.h"
 #include "cli/output/output.h"
 #include "layout/layouts.h"
 #include "model/base/savefile.h"

@@ -68,7 +68,7 @@ QString localAddress()
         if (routed.isGlobal()) // as private addresses are too
             return routed.toString();
     }
-    std::ranges::stable_partition(usable, isIpv4);
+    std::stable_partition(usable.begin(), usable.end(), isIpv4);
     return (usable + temporary).value(0, QHostAddress::LocalHost).toString();
 }
 

@@ -67,7 +67,7 @@ QFuture<RecentPast> withAbandonedLeases(RecentPast past, const Rows &rows, Regis
         LeaseTimes times{};
         bool hasFailed = false;
     };
-    const auto search = std::make_shared<Search>(std::move(past));
+    const auto search = std::make_shared<Search>(Search{std::move(past)});
     for (RegistryPast &registry : search->past.registries) {
         for (auto &[id, service] : registry.services)
             search->keys += frequentTakeovers(service, rowsOfService(rows, id));
