@@ -409,6 +409,14 @@
         <source>Default</source>
         <translation>默认</translation>
     </message>
+    <message>
+        <source>%1 will stay marked as unreachable, but no longer count as a problem until you check again. Nothing is repaired.</source>
+        <translation>%1 仍会标记为不可达，但在你再次检查之前不再算作问题。这不会修复任何故障。</translation>
+    </message>
+    <message>
+        <source>Accepted as normal: %1.</source>
+        <translation>已视为正常：%1。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Backfill</name>
@@ -652,6 +660,22 @@
         <source>After etcd elected a new leader, %1 instances</source>
         <translation>etcd 选出新 Leader 之后，%1 个实例</translation>
     </message>
+    <message>
+        <source>%1 left</source>
+        <translation>%1已注销</translation>
+    </message>
+    <message>
+        <source>%1 failed</source>
+        <translation>%1已失败</translation>
+    </message>
+    <message>
+        <source>%1 failed or expired</source>
+        <translation>%1已失败或过期</translation>
+    </message>
+    <message>
+        <source>%1 failed, left or expired</source>
+        <translation>%1已失败、注销或过期</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Chip</name>
@@ -674,6 +698,52 @@
     <message>
         <source>%1 down</source>
         <translation>%1 个不可用</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Cli::CheckedRegistration</name>
+    <message>
+        <source>%1 passed its check (%2).</source>
+        <translation>%1 通过了检查（%2）。</translation>
+    </message>
+    <message>
+        <source>Deregistering %1: its check failed (%2).</source>
+        <translation>正在注销 %1：检查失败（%2）。</translation>
+    </message>
+    <message>
+        <source>%1 is not registered yet: nothing accepts connections at %2.</source>
+        <translation>%1 尚未注册：%2 上没有程序接受连接。</translation>
+    </message>
+    <message>
+        <source>%1 is not registered yet: its check has not passed (%2).</source>
+        <translation>%1 尚未注册：尚未通过检查（%2）。</translation>
+    </message>
+    <message>
+        <source>still running</source>
+        <translation>仍在进行</translation>
+    </message>
+    <message>
+        <source>If the server listens only on loopback, make it listen on 0.0.0.0, or register it with --hostname 127.0.0.1.</source>
+        <translation>如果服务器只监听回环地址，请让它监听 0.0.0.0，或使用 --hostname 127.0.0.1 注册。</translation>
+    </message>
+    <message>
+        <source>%1 is registered.</source>
+        <translation>%1 已注册。</translation>
+    </message>
+    <message>
+        <source>%1 could not be registered; retrying. %2</source>
+        <translation>无法注册 %1，正在重试。%2</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Cli::ChildProcess</name>
+    <message>
+        <source>%1 was not found. Install it or give its full path.</source>
+        <translation>找不到 %1。请安装它或给出完整路径。</translation>
+    </message>
+    <message>
+        <source>%1 can&apos;t be run. %2.</source>
+        <translation>无法运行 %1。%2。</translation>
     </message>
 </context>
 <context>
@@ -1183,6 +1253,17 @@
     </message>
 </context>
 <context>
+    <name>EtcdRegistry::Cli::HealthCheck</name>
+    <message>
+        <source>exit status %1</source>
+        <translation>退出状态 %1</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+</context>
+<context>
     <name>EtcdRegistry::Cli::HistoryCommand</name>
     <message>
         <source>Nothing is saved, because keeping the history on disk is switched off. Set kept=true under [journal] in %1.</source>
@@ -1364,6 +1445,13 @@
     </message>
 </context>
 <context>
+    <name>EtcdRegistry::Cli::ProbeCommand</name>
+    <message>
+        <source>Skipped, because they are drained or have no TCP address: %1.</source>
+        <translation>因已摘流或没有 TCP 地址而跳过：%1。</translation>
+    </message>
+</context>
+<context>
     <name>EtcdRegistry::Cli::PrometheusFiles</name>
     <message>
         <source>--label %1 labels no target yet. Name a single value by its dotted path, such as metadata.team.</source>
@@ -1458,38 +1546,21 @@
     </message>
 </context>
 <context>
+    <name>EtcdRegistry::Cli::Reloader</name>
+    <message>
+        <source>%1 has not ended within a minute, and is killed.</source>
+        <translation>%1 在一分钟内未结束，已被终止。</translation>
+    </message>
+    <message>
+        <source>%1 failed with exit status %2.</source>
+        <translation>%1 失败，退出状态为 %2。</translation>
+    </message>
+</context>
+<context>
     <name>EtcdRegistry::Cli::RunCommand</name>
     <message>
         <source>Port %1 is in use by another program. Stop that program or choose another --port.</source>
         <translation>端口 %1 已被其他程序占用。请停止该程序，或用 --port 另选端口。</translation>
-    </message>
-    <message>
-        <source>%1 is not registered yet: the command is not accepting connections on port %2 (PORT in its environment).</source>
-        <translation>%1 尚未注册：命令还未在端口 %2（其环境变量 PORT）上接受连接。</translation>
-    </message>
-    <message>
-        <source>%1 was not found. Install it or give its full path.</source>
-        <translation>找不到 %1。请安装它或给出完整路径。</translation>
-    </message>
-    <message>
-        <source>%1 can&apos;t be run. %2.</source>
-        <translation>无法运行 %1。%2。</translation>
-    </message>
-    <message>
-        <source>%1 is registered.</source>
-        <translation>%1 已注册。</translation>
-    </message>
-    <message>
-        <source>%1 could not be registered; retrying. %2</source>
-        <translation>无法注册 %1，正在重试。%2</translation>
-    </message>
-    <message>
-        <source>%1 is unreachable from other hosts: the command refuses connections at %2. Make it listen on 0.0.0.0, or register it with --hostname 127.0.0.1.</source>
-        <translation>其他主机无法访问 %1：命令拒绝了 %2 上的连接。请让它监听 0.0.0.0，或用 --hostname 127.0.0.1 注册。</translation>
-    </message>
-    <message>
-        <source>Deregistering %1: the command no longer accepts connections.</source>
-        <translation>正在注销 %1：命令不再接受连接。</translation>
     </message>
 </context>
 <context>
@@ -1501,6 +1572,13 @@
     <message>
         <source>Reading TTLs</source>
         <translation>正在读取 TTL</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Cli::SidecarCommand</name>
+    <message>
+        <source>Without a command, a check needs the server&apos;s port. Add --port.</source>
+        <translation>不带命令时，检查需要服务器的端口。请添加 --port。</translation>
     </message>
 </context>
 <context>
@@ -1638,6 +1716,10 @@
     <message>
         <source>A drain has deleted a permanent key of %1, so nothing shows when its process stops. Check the process itself.</source>
         <translation>摘流删除了 %1 的一个永久键，因此无法得知其进程何时停止。请直接检查该进程。</translation>
+    </message>
+    <message>
+        <source>%1 Not counted because of restarts, until they have run for %2 minutes: %3.</source>
+        <translation>%1 因重启而未计入，需运行满 %2 分钟：%3。</translation>
     </message>
 </context>
 <context>
@@ -2386,6 +2468,34 @@
         <source>Nothing was changed. %1</source>
         <translation>未做任何更改。%1</translation>
     </message>
+    <message>
+        <source>Use only one of --check-path, --check-grpc and --check-command.</source>
+        <translation>--check-path、--check-grpc 和 --check-command 只能使用其中一个。</translation>
+    </message>
+    <message>
+        <source>--check-path must be a URL path that begins with /.</source>
+        <translation>--check-path 必须是以 / 开头的 URL 路径。</translation>
+    </message>
+    <message>
+        <source>--check-command is empty. Give it a command for the shell.</source>
+        <translation>--check-command 为空。请提供一条 shell 命令。</translation>
+    </message>
+    <message>
+        <source>--check-interval must be at least 50ms.</source>
+        <translation>--check-interval 至少为 50ms。</translation>
+    </message>
+    <message>
+        <source>--write-only and --no-ttl can&apos;t be used with a check.</source>
+        <translation>--write-only 和 --no-ttl 不能与检查一起使用。</translation>
+    </message>
+    <message>
+        <source>--count can&apos;t be used with a check. Run one join for each port.</source>
+        <translation>--count 不能与检查一起使用。请为每个端口运行一个 join。</translation>
+    </message>
+    <message>
+        <source>Unexpected argument %1. Quote a name that contains spaces, and put a command after --.</source>
+        <translation>多余的参数 %1。名称含空格时请加引号，命令请放在 -- 之后。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::CommandTable</name>
@@ -2430,16 +2540,6 @@ Runs until SIGINT or SIGTERM, then deregisters the instances and prints a summar
     <message>
         <source>put drained instances back into traffic</source>
         <translation>为已摘流的实例恢复流量</translation>
-    </message>
-    <message>
-        <source>check whether a service&apos;s instances are reachable</source>
-        <translation>检查服务的实例是否可达</translation>
-    </message>
-    <message>
-        <source>Opens a TCP connection to each instance, or requests --path, through the connection&apos;s proxy or tunnel. Checks 20 at a time, for up to 3 s each, without following redirects or sending credentials. The exit status is 0 if all are reachable, else 1.
-JSON fields: layout, namespace, name, url, key, reachable, status, ms and message.</source>
-        <translation>通过连接的代理或隧道，向每个实例建立 TCP 连接或请求 --path。每次并发检查 20 个，每个最多 3 秒，不跟随重定向，也不发送凭据。全部可达时退出状态为 0，否则为 1。
-JSON 字段：layout、namespace、name、url、key、reachable、status、ms 和 message。</translation>
     </message>
     <message>
         <source>show the state of each service, worst first</source>
@@ -2574,16 +2674,8 @@ JSON 字段：layout、namespace、name、url、key、reachable、status、ms �
         <translation>键被其他客户端删除或覆盖时不重新注册。在 v3 中，保留租约的编辑永远不会被还原。</translation>
     </message>
     <message>
-        <source>Delay between deregistering and sending SIGTERM to COMMAND, in milliseconds or with a unit (default: 2000).</source>
-        <translation>从注销到向 COMMAND 发送 SIGTERM 的延迟，以毫秒计或带单位（默认：2000）。</translation>
-    </message>
-    <message>
         <source>Delay between SIGTERM and SIGKILL, in milliseconds or with a unit (default: 5000).</source>
         <translation>从 SIGTERM 到 SIGKILL 的延迟，以毫秒计或带单位（默认：5000）。</translation>
-    </message>
-    <message>
-        <source>Deregister while COMMAND refuses connections, and re-register when it recovers.</source>
-        <translation>COMMAND 拒绝连接期间注销实例，恢复后重新注册。</translation>
     </message>
     <message>
         <source>Write the keys once and exit. They expire after their TTL.</source>
@@ -2842,10 +2934,6 @@ JSON 字段：layout、namespace、name、differences、a、b、fields 和 insta
         <translation>只选择与窗口筛选条件匹配的实例，例如 version=2.1.0；可重复指定。</translation>
     </message>
     <message>
-        <source>Count an instance only once it has renewed its TTL. A key without a TTL never counts.</source>
-        <translation>实例续期 TTL 之后才计入。没有 TTL 的键始终不计入。</translation>
-    </message>
-    <message>
         <source>Print a layout file.</source>
         <translation>输出布局文件。</translation>
     </message>
@@ -2940,16 +3028,6 @@ With PREFIX, you can correct the guess. A SOURCE is the number of a key segment,
         <translation>使用 --where 时，为所有匹配且支持摘流的实例摘流。若给出确切的主机（例如 host=10.4.2.7），可省略 NAME。没有匹配项时退出状态为 1；有实例仍在接收流量或有注册中心无法读取时为 3。</translation>
     </message>
     <message>
-        <source>Without COMMAND, registers the instance immediately and keeps it alive. On SIGINT or SIGTERM, deregisters it and exits. Gives up if the cluster confirms nothing for three seconds. While its key is a permanent entry, it waits.
-With COMMAND, runs it with PORT, HOST and SERVICE_NAME in its environment. The instance is registered when COMMAND accepts connections on the port, and deregistered when COMMAND exits. The exit status is that of COMMAND. Registration problems are reported on stderr.
-On SIGTERM, the instance is deregistered first. COMMAND receives SIGTERM after --wait, so that clients have time to stop using it, and SIGKILL after a further --slack. SIGINT skips --wait, and another signal cuts any wait short.
-SCRIPT is short for -- node SCRIPT. It is a file, with or without its extension, or a package&apos;s folder.</source>
-        <translation>不带 COMMAND 时，立即注册实例并保活。收到 SIGINT 或 SIGTERM 后注销实例并退出。如果集群三秒内没有任何确认，则放弃注销。其键为永久条目时会一直等待。
-带 COMMAND 时，运行该命令，并在其环境中设置 PORT、HOST 和 SERVICE_NAME。COMMAND 在端口上接受连接后注册实例，COMMAND 退出时注销实例。退出状态即 COMMAND 的退出状态。注册问题会输出到 stderr。
-收到 SIGTERM 时先注销实例。经过 --wait 后才向 COMMAND 发送 SIGTERM，让客户端有时间停止使用它；再经过 --slack 后发送 SIGKILL。SIGINT 会跳过 --wait，再次收到信号则提前结束任何等待。
-SCRIPT 是 -- node SCRIPT 的简写。它可以是文件（可省略扩展名），也可以是软件包的文件夹。</translation>
-    </message>
-    <message>
         <source>Replace a permanent entry at the key. join also takes a running instance&apos;s key for good, instead of giving it back.</source>
         <translation>替换该键上的永久条目。join 还会永久占用正在运行的实例的键，而不再归还。</translation>
     </message>
@@ -2978,14 +3056,6 @@ Instances that are out of traffic are skipped. In the native layout, names that 
         <translation>先在原生注册中心中查找，再查找其他注册中心。
 不接收流量的实例会被跳过。在原生布局中，仅标点不同的名称共用一个键前缀；优先选择与 NAME 完全匹配的实例。
 --output url 只输出 URL。使用 --layout all 时，JSON 对象的字段与 list 相同。</translation>
-    </message>
-    <message>
-        <source>Covers all detected registries, unless a layout or a namespace is given. Prints one line per event until SIGINT or SIGTERM. The event &quot;gone&quot; means that an instance either left or expired; --until accepts it for both.
-With --until, the exit status is 0 if the event occurs, and 1 if --for or a signal ends the watch first. An instance that is already registered satisfies --until joined. Text output omits changes that the layout declares as noise.
-JSON fields: time, event, namespace, name, url, key and document. A change adds before (the previous document), a returning instance adds awayMs (its absence in milliseconds), and another registry than the connection&apos;s adds layout. A change made from this machine adds action: edited, drained, restored or deregistered.</source>
-        <translation>除非指定了布局或命名空间，否则涵盖所有检测到的注册中心。每个事件输出一行，直到收到 SIGINT 或 SIGTERM。事件“gone”表示实例已注销或已过期；--until 将它视为两者皆可。
-使用 --until 时，事件发生则退出状态为 0，若 --for 或信号先结束了监听则为 1。已注册的实例即满足 --until joined。文本输出会省略布局声明为噪声的变更。
-JSON 字段：time、event、namespace、name、url、key 和 document。变更事件另有 before（之前的文档），重新出现的实例另有 awayMs（缺席的毫秒数），连接自身注册中心以外的实例另有 layout。从本机做出的更改会增加 action：edited、drained、restored 或 deregistered。</translation>
     </message>
     <message>
         <source>Prints one line per finding. No data is changed: write access is tested with writes that cannot succeed.
@@ -3019,11 +3089,11 @@ FILE 是 export、list --json、watch --json 或 etcdctl get -w json 的输出�
         <source>Covers all detected registries, unless a layout or a namespace is given. A service is down if no instance is in traffic. It is degraded if it has lost instances, is restarting, has late or broken instances, or has fewer than expected. It is unknown if some leases could not be checked.
 It finds earlier losses in the stored history and in etcd&apos;s past revisions, and stores nothing without --record. What they have in common, such as a host, is printed on stderr.
 The exit status is 0 if all services are healthy. It is 1 if a service is not healthy, none is found, etcd has an alarm or the search for registries was incomplete, and 3 if the cluster can&apos;t be read.
-JSON fields: layout, namespace, name, state, instances, late (including expiring), unchecked, broken, drained, versions (a count per version), root, expected, reasons (an array) and confirmed (false if nothing shows that a change is a failure).</source>
+JSON fields: layout, namespace, name, state, instances, late (including expiring), unchecked, broken, drained, versions (a count per version), root, expected, reasons (an array), confirmed (false if nothing shows that a change is a failure) and failed (the lost instances whose check or command failed).</source>
         <translation>除非指定了布局或命名空间，否则涵盖所有检测到的注册中心。没有实例接收流量的服务为 down。丢失实例、反复重启、有心跳延迟或损坏的实例，或实例少于预期的服务为 degraded。部分租约无法检查时为 unknown。
 此命令从已保存的历史和 etcd 的历史修订版本中查找此前丢失的实例，不加 --record 时不保存任何内容。它们的共同点（例如主机）输出到 stderr。
 所有服务都健康时退出状态为 0。有服务不健康、未找到服务、etcd 有告警或注册中心搜索不完整时为 1，无法读取集群时为 3。
-JSON 字段：layout、namespace、name、state、instances、late（含 expiring）、unchecked、broken、drained、versions（各版本的数量）、root、expected、reasons（数组）和 confirmed（没有证据表明变化是故障时为 false）。</translation>
+JSON 字段：layout、namespace、name、state、instances、late（含 expiring）、unchecked、broken、drained、versions（各版本的数量）、root、expected、reasons（数组）、confirmed（没有证据表明变化是故障时为 false）和 failed（因检查或命令失败而丢失的实例数）。</translation>
     </message>
     <message>
         <source>--where selects as in drain, and the output is that of edit. The exit status is then 3 if an instance stays registered or reappears.</source>
@@ -3044,6 +3114,74 @@ JSON fields, at every exit status: name, met, matching, others and message.</sou
         <translation>在所有检测到的注册中心中查找服务（即使二者尚不存在），故障转移期间也会继续等待。心跳延迟的实例不计入，v2 和 v3 分别计数。已摘流的实例只在使用 --gone，或 --where 含有 state:/alive|drained/ 之类的条件时才计入。不带 --for 时没有时间限制；--for 0 只检查一次。
 条件满足时退出状态为 0。到达时限时为 1，无法读取集群时为 3。NAME 对应多个服务，或 --gone 只见到同名服务、可能误解了 NAME 或筛选条件时为 2。
 JSON 字段（任何退出状态下都会输出）：name、met、matching、others 和 message。</translation>
+    </message>
+    <message>
+        <source>Without COMMAND, registers the instance immediately and keeps it alive. On SIGINT or SIGTERM, deregisters it and exits. Gives up if the cluster confirms nothing for three seconds. While its key is a permanent entry, it waits.
+With COMMAND, runs it with PORT, HOST and SERVICE_NAME in its environment. The instance is registered when COMMAND accepts connections on the port, and deregistered when COMMAND exits. The exit status is that of COMMAND. Registration problems are reported on stderr.
+With a check, the instance is registered after each success, and deregistered after --check-failures. Without COMMAND, join is then a sidecar for the server on --port. A failed check and a crash of COMMAND count as a loss on every machine.
+On SIGTERM, the instance is deregistered first. COMMAND receives SIGTERM after --wait, so that clients have time to stop using it, and SIGKILL after a further --slack. SIGINT skips --wait, and another signal cuts any wait short.
+SCRIPT is short for -- node SCRIPT. It is a file, with or without its extension, or a package&apos;s folder.</source>
+        <translation>不带 COMMAND 时，立即注册实例并保活。收到 SIGINT 或 SIGTERM 后注销实例并退出。如果集群三秒内没有任何确认，则放弃注销。其键为永久条目时会一直等待。
+带 COMMAND 时，运行该命令，并在其环境中设置 PORT、HOST 和 SERVICE_NAME。COMMAND 在端口上接受连接后注册实例，COMMAND 退出时注销实例。退出状态即 COMMAND 的退出状态。注册问题会输出到 stderr。
+带检查时，每次检查成功后注册实例，连续失败 --check-failures 次后注销。此时若不带 COMMAND，join 即为 --port 上服务器的 sidecar。检查失败和 COMMAND 崩溃在每台机器上都算作实例丢失。
+收到 SIGTERM 时先注销实例。经过 --wait 后才向 COMMAND 发送 SIGTERM，让客户端有时间停止使用它；再经过 --slack 后发送 SIGKILL。SIGINT 会跳过 --wait，再次收到信号则提前结束任何等待。
+SCRIPT 是 -- node SCRIPT 的简写。它可以是文件（可省略扩展名），也可以是软件包的文件夹。</translation>
+    </message>
+    <message>
+        <source>check whether instances are reachable</source>
+        <translation>检查实例是否可达</translation>
+    </message>
+    <message>
+        <source>Opens a TCP connection to each instance, or requests --path, through the connection&apos;s proxy or tunnel. Checks 20 at a time, for up to 3 s each, without following redirects, sending credentials or verifying certificates. The exit status is 0 if all are reachable, else 1.
+Without NAME or --url, covers every service, and skips the instances that are drained or have no TCP address.
+JSON fields: layout, namespace, name, url, key, reachable, status, ms and message.</source>
+        <translation>通过连接的代理或隧道，向每个实例建立 TCP 连接或请求 --path。每次并发检查 20 个，每个最多 3 秒，不跟随重定向，不发送凭据，也不验证证书。全部可达时退出状态为 0，否则为 1。
+不带 NAME 或 --url 时涵盖所有服务，并跳过已摘流或没有 TCP 地址的实例。
+JSON 字段：layout、namespace、name、url、key、reachable、status、ms 和 message。</translation>
+    </message>
+    <message>
+        <source>Covers all detected registries, unless a layout or a namespace is given. Prints one line per event until SIGINT or SIGTERM. The event &quot;gone&quot; means that an instance either left or expired; --until accepts it for both.
+With --until, the exit status is 0 if the event occurs, and 1 if --for or a signal ends the watch first. An instance that is already registered satisfies --until joined. Text output omits changes that the layout declares as noise.
+JSON fields: time, event, namespace, name, url, key and document. A change adds before (the previous document), a returning instance adds awayMs (its absence in milliseconds), and another registry than the connection&apos;s adds layout. A change made from this machine adds action: edited, drained, restored or deregistered. An instance that left because of a failure adds failed: check or command.</source>
+        <translation>除非指定了布局或命名空间，否则涵盖所有检测到的注册中心。每个事件输出一行，直到收到 SIGINT 或 SIGTERM。事件“gone”表示实例已注销或已过期；--until 将它视为两者皆可。
+使用 --until 时，事件发生则退出状态为 0，若 --for 或信号先结束了监听则为 1。已注册的实例即满足 --until joined。文本输出会省略布局声明为噪声的变更。
+JSON 字段：time、event、namespace、name、url、key 和 document。变更事件另有 before（之前的文档），重新出现的实例另有 awayMs（缺席的毫秒数），连接自身注册中心以外的实例另有 layout。从本机做出的更改会增加 action：edited、drained、restored 或 deregistered。因失败而注销的实例另有 failed：check 或 command。</translation>
+    </message>
+    <message>
+        <source>With --targets, COMMAND runs after the first list and after each change of the file, one run at a time. A run that fails or takes over a minute is repeated. --for and --until wait for the last run, and the exit status is 3 if it fails.</source>
+        <translation>使用 --targets 时，COMMAND 会在首次列出之后以及文件每次变化之后运行，同一时间只运行一个。失败或超过一分钟的运行会被重试。--for 和 --until 会等待最后一次运行，若其失败则退出状态为 3。</translation>
+    </message>
+    <message>
+        <source>Delay between deregistering and sending SIGTERM to COMMAND, or the exit of a sidecar, in milliseconds or with a unit (default: 2000).</source>
+        <translation>从注销到向 COMMAND 发送 SIGTERM（或 sidecar 退出）的延迟，单位为毫秒，也可带单位（默认：2000）。</translation>
+    </message>
+    <message>
+        <source>Stay registered only while the server accepts TCP connections. The other --check options imply it.</source>
+        <translation>仅在服务器接受 TCP 连接时保持注册。其他 --check 选项隐含此选项。</translation>
+    </message>
+    <message>
+        <source>Check with an HTTP GET for PATH, which must get a status below 400.</source>
+        <translation>用对 PATH 的 HTTP GET 检查，状态码必须小于 400。</translation>
+    </message>
+    <message>
+        <source>Check with the gRPC health service, which must report SERVING.</source>
+        <translation>用 gRPC 健康检查服务检查，必须返回 SERVING。</translation>
+    </message>
+    <message>
+        <source>Check with a shell command, which gets HOST and PORT and must exit with 0.</source>
+        <translation>用 shell 命令检查；该命令可读取 HOST 和 PORT，且必须以 0 退出。</translation>
+    </message>
+    <message>
+        <source>Time between checks, and the limit for each, in seconds or with a unit (default: 2).</source>
+        <translation>检查的间隔，也是每次检查的时限，单位为秒，也可带单位（默认：2）。</translation>
+    </message>
+    <message>
+        <source>Deregister after N failed checks in a row (default: 3).</source>
+        <translation>连续 N 次检查失败后注销（默认：3）。</translation>
+    </message>
+    <message>
+        <source>Count an instance only once it has renewed its TTL. A key without a TTL never counts. After a restart with the wanted version, or three in a row before the wait, it must first run for two minutes.</source>
+        <translation>实例续期 TTL 之后才计入。没有 TTL 的键始终不计入。若实例以目标版本重启过，或在等待开始前连续重启三次，则须先运行两分钟。</translation>
     </message>
 </context>
 <context>
@@ -6184,18 +6322,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>其全部 %L1 个实例</translation>
     </message>
     <message>
-        <source>%1 left or expired</source>
-        <translation>%1已注销或过期</translation>
-    </message>
-    <message>
-        <source>%1 expired</source>
-        <translation>%1已过期</translation>
-    </message>
-    <message>
-        <source>%1 left</source>
-        <translation>%1已注销</translation>
-    </message>
-    <message>
         <source>%1 at %2.</source>
         <translation>%1，时间为 %2。</translation>
     </message>
@@ -6304,10 +6430,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>变为不可用的时间：%1。此前有 %2。</translation>
     </message>
     <message>
-        <source>Stopped cleanly at %1. It had %2.</source>
-        <translation>于 %1 正常停止。此前有 %2。</translation>
-    </message>
-    <message>
         <source>Down since %1. It had %2.</source>
         <translation>自 %1 起不可用。此前有 %2。</translation>
     </message>
@@ -6374,6 +6496,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Correct or delete the broken record at or below its name.</source>
         <translation>请更正或删除该名称或其下级名称中损坏的记录。</translation>
+    </message>
+    <message>
+        <source>Deregistered at %1. It had %2.</source>
+        <translation>已于 %1 注销。原有 %2。</translation>
     </message>
 </context>
 <context>
@@ -7247,6 +7373,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>%1, TTL %2</source>
         <translation>%1，TTL %2</translation>
     </message>
+    <message>
+        <source>Failed, and was deregistered.</source>
+        <translation>已失败并被注销。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::InstanceFilter</name>
@@ -7344,10 +7474,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
 </context>
 <context>
     <name>EtcdRegistry::InstanceModel</name>
-    <message>
-        <source>not reachable</source>
-        <translation>不可达</translation>
-    </message>
     <message>
         <source>gone</source>
         <translation>已消失</translation>
@@ -7667,16 +7793,8 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>%1 上次检查时可达。</translation>
     </message>
     <message>
-        <source>Registered but not reachable. %1</source>
-        <translation>已注册但不可达。%1</translation>
-    </message>
-    <message>
         <source>unknown since %1, last seen: %2</source>
         <translation>自 %1 起未知，最后的状态：%2</translation>
-    </message>
-    <message>
-        <source>not reachable</source>
-        <translation>不可达</translation>
     </message>
     <message>
         <source>registered by this app</source>
@@ -7785,6 +7903,22 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>its address is deleted, but its weight remains, so its share of the requests fails. Undrain it to delete the weight.</source>
         <translation>其地址已删除，但权重仍在，因此分给它的请求会失败。恢复流量即可删除该权重。</translation>
+    </message>
+    <message>
+        <source>Unreachable</source>
+        <translation>不可达</translation>
+    </message>
+    <message>
+        <source>It is registered, but failed a reachability check, which repeats every minute.</source>
+        <translation>已注册，但未通过可达性检查；检查每分钟重复一次。</translation>
+    </message>
+    <message>
+        <source>Unreachable: registered, but it failed the last check, which repeats every minute.</source>
+        <translation>不可达：已注册，但未通过上次检查；检查每分钟重复一次。</translation>
+    </message>
+    <message>
+        <source>%L1 unreachable</source>
+        <translation>%L1 个不可达</translation>
     </message>
 </context>
 <context>
@@ -8400,6 +8534,14 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>the lease of %1 was revoked, or etcd was restored; re-registering</source>
         <translation>%1 的租约被撤销，或 etcd 已从备份恢复；正在重新注册</translation>
+    </message>
+    <message>
+        <source>%1 failed its health check</source>
+        <translation>%1 未通过健康检查</translation>
+    </message>
+    <message>
+        <source>%1 failed: its command ended with an error</source>
+        <translation>%1 已失败：其命令因错误而结束</translation>
     </message>
 </context>
 <context>
@@ -12251,6 +12393,18 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>%1 at %2</source>
         <translation>%1（位于 %2）</translation>
     </message>
+    <message>
+        <source>the health service has no status for the whole server: the empty name is not registered</source>
+        <translation>健康检查服务没有整个服务器的状态：空名称未注册</translation>
+    </message>
+    <message>
+        <source>Connection refused</source>
+        <translation>连接被拒绝</translation>
+    </message>
+    <message>
+        <source>the response is not HTTP/1</source>
+        <translation>响应不是 HTTP/1</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::ProbeDialog</name>
@@ -12310,6 +12464,14 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>%1 serving, %2 failed, %3 unknown.</source>
         <translation>%1 个正在服务，%2 个失败，%3 个未知。</translation>
     </message>
+    <message>
+        <source>Not checked: it gets no traffic</source>
+        <translation>未检查：该实例没有流量</translation>
+    </message>
+    <message>
+        <source>&amp;Select the failed</source>
+        <translation>选择失败的实例(&amp;S)</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::ProblemFinder</name>
@@ -12344,6 +12506,18 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Restart the services that do not register again, or use &quot;Accept as normal&quot;.</source>
         <translation>请重启未重新注册的服务，或使用“视为正常”。</translation>
+    </message>
+    <message>
+        <source>%1 failed the reachability check.</source>
+        <translation>%1 未通过可达性检查。</translation>
+    </message>
+    <message>
+        <source>Restart the process, or show the instance and use Drain or Leave. The check repeats every minute.</source>
+        <translation>请重启进程，或显示该实例并使用“摘流”或“注销实例”。检查每分钟重复一次。</translation>
+    </message>
+    <message>
+        <source>Check reachability from inside the services&apos; network, or through a tunnel.</source>
+        <translation>请从服务所在的网络内部或通过隧道检查可达性。</translation>
     </message>
 </context>
 <context>
@@ -12857,6 +13031,13 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>another connection to the node went silent</source>
         <translation>与该节点的另一个连接已无响应</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Reachability</name>
+    <message>
+        <source>Nothing responded, so this machine may be outside the services&apos; network. The failures count against no service.</source>
+        <translation>没有任何实例响应，本机可能不在服务所在的网络中。这些失败不计入任何服务。</translation>
     </message>
 </context>
 <context>
@@ -14618,10 +14799,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>%L1 个在线，原有 %L2 个</translation>
     </message>
     <message>
-        <source>Finished</source>
-        <translation>已结束</translation>
-    </message>
-    <message>
         <source>Rollout at %L1 of %L2 for %3</source>
         <translation>发布停在 %L1/%L2 已有 %3</translation>
     </message>
@@ -14636,10 +14813,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Down, no usable instance</source>
         <translation>不可用，没有可用实例</translation>
-    </message>
-    <message>
-        <source>Stopped %1 ago, was %2</source>
-        <translation>%1前停止，原有 %2 个</translation>
     </message>
     <message>
         <source>Restarting, %L1 times</source>
@@ -14680,10 +14853,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Ours: it was ended from this machine.</source>
         <translation>本机操作：它是从本机结束的。</translation>
-    </message>
-    <message>
-        <source>Job: it ran for a short time and left cleanly.</source>
-        <translation>任务：短时间运行后正常退出。</translation>
     </message>
     <message>
         <source>Unknown: etcd does not show whether it left or expired.</source>
@@ -14841,6 +15010,26 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>%L1 weights without a server</source>
         <translation>%L1 个权重没有对应的服务器</translation>
+    </message>
+    <message>
+        <source>Deregistered</source>
+        <translation>已注销</translation>
+    </message>
+    <message>
+        <source>%L1 failed</source>
+        <translation>%L1 个失败</translation>
+    </message>
+    <message>
+        <source>Deregistered %1 ago, was %2</source>
+        <translation>%1前已注销，原有 %2 个</translation>
+    </message>
+    <message>
+        <source>Job: it ran for a short time and deregistered.</source>
+        <translation>任务：短暂运行后已注销。</translation>
+    </message>
+    <message>
+        <source>Failed: its health check or its command failed, as join has reported.</source>
+        <translation>失败：join 报告其健康检查或命令失败。</translation>
     </message>
 </context>
 <context>
@@ -15366,10 +15555,6 @@ This can&apos;t be undone.</source>
         <translation>降级</translation>
     </message>
     <message>
-        <source>A service with late, broken or recently expired instances, or with fewer than its minimum.</source>
-        <translation>服务有心跳延迟、损坏或最近过期的实例，或实例数低于最小值。</translation>
-    </message>
-    <message>
         <source>The instance is registered and kept alive by this app. The filter %1 shows only these instances.</source>
         <translation>该实例由本应用注册并保活。筛选条件 %1 只显示这类实例。</translation>
     </message>
@@ -15410,16 +15595,20 @@ This can&apos;t be undone.</source>
         <translation>已降级的服务，其某个进程反复结束又启动。</translation>
     </message>
     <message>
-        <source>Finished</source>
-        <translation>已结束</translation>
-    </message>
-    <message>
-        <source>A service that has ended and is not expected to run.</source>
-        <translation>已结束且无需运行的服务。</translation>
-    </message>
-    <message>
         <source>yours</source>
         <translation>你的</translation>
+    </message>
+    <message>
+        <source>A service with late, broken, unreachable or recently expired instances, or with fewer than its minimum.</source>
+        <translation>服务有心跳延迟、损坏、不可达或最近过期的实例，或实例数低于最小值。</translation>
+    </message>
+    <message>
+        <source>Deregistered</source>
+        <translation>已注销</translation>
+    </message>
+    <message>
+        <source>A service that has left and is not expected to run.</source>
+        <translation>已注销且不要求运行的服务。</translation>
     </message>
 </context>
 <context>
@@ -15903,18 +16092,6 @@ To choose permanently, add api=v3 or api=v2 to the connection.</source>
     <message>
         <source>%1 instances of %2 services</source>
         <translation>%2 个服务的 %1 个实例</translation>
-    </message>
-    <message>
-        <source>%1 expired</source>
-        <translation>%1 已过期</translation>
-    </message>
-    <message>
-        <source>%1 left</source>
-        <translation>%1 已注销</translation>
-    </message>
-    <message>
-        <source>%1 left or expired</source>
-        <translation>%1 已注销或过期</translation>
     </message>
     <message>
         <source>%1 within %2</source>
@@ -16925,8 +17102,8 @@ To choose permanently, add api=v3 or api=v2 to the connection.</source>
         <translation>所有服务均健康</translation>
     </message>
     <message>
-        <source>%1 finished</source>
-        <translation>%1 个已结束</translation>
+        <source>%1 deregistered</source>
+        <translation>%1 个已注销</translation>
     </message>
 </context>
 <context>

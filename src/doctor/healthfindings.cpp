@@ -80,9 +80,8 @@ std::optional<Finding> serviceFinding(const ServiceCounts &service)
             : QString(withFullStop(shortageText(shortage)) + u' ' + lostAddressesText(service))
                   .trimmed();
     QStringList sentences{what};
-    if (const auto failed = std::ranges::count(service.missing, Exit::Failed, &Lifetime::exit);
-        failed > 0 && !isQuestion(service))
-        sentences += withFullStop(exitsText({Exit::Failed}).arg(instancesText(int(failed))));
+    if (const int failed = failedCount(service); failed > 0 && !isQuestion(service))
+        sentences += withFullStop(exitsText({Exit::Failed}).arg(instancesText(failed)));
     return Finding{.check = isDown ? Finding::Check::Down : Finding::Check::Degraded,
                    .severity = isDown ? Finding::Severity::Error : Finding::Severity::Warning,
                    .what = (sentences + namesakeNotes(service)).join(u' '),

@@ -3,6 +3,7 @@ etcd_registry_library(process
     PRECOMPILED core
     LIBRARIES EtcdRegistry::Client
     SOURCES
+        childprocess.cpp
         etcdpackage.cpp etcdpackage.h
         freeport.cpp freeport.h
         localetcd.cpp localetcd.h

@@ -30,6 +30,7 @@ public:
     static constexpr int notExecutable = 126;
     /// As in a shell: the exit status, 128 plus the signal that killed it, or one of these.
     int status() const;
+    QString startError() const; ///< after FailedToStart: sentences that say why
 
 private:
     class Group;

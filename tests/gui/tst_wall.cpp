@@ -332,7 +332,7 @@ void TestWall::tellsOnlyHowLongAServiceIsDown()
     down.downSince = QDateTime::currentDateTimeUtc().addSecs(-150);
     QCOMPARE(tileTexts(down).constFirst(), u"Down 2 min"_s);
     down.reasons = Reason::Stopped;
-    QCOMPARE(tileTexts(down).constFirst(), u"Stopped 2 min ago, was 10"_s);
+    QCOMPARE(tileTexts(down).constFirst(), u"Deregistered 2 min ago, was 10"_s);
 }
 
 void TestWall::tellsNamesakesApart()

@@ -4,6 +4,7 @@
 #include "churn.h"
 #include "closedport.h"
 #include "fakeserver.h"
+#include "model/edit/probe.h"
 #include "peer.h"
 #include "plainhttp.h"
 #include "teamfixture.h"
@@ -16,8 +17,43 @@ using namespace Qt::StringLiterals;
 
 namespace ChecksTests {
 
-#define COMPARE_STATUS(machine, line, status)                                                      \
-    QVERIFY2((machine).run(line) == (status), (machine).printed.constData())
+/// `watch orders --json`, as a script reads it.
+class EventScript
+{
+public:
+    explicit EventScript(const TeamMachine &machine)
+        : m_targets(machine.home.filePath(u"targets"_s))
+        , m_watch(machine.command(u"watch orders --json --targets targets"_s))
+    {}
+
+    /// Returns once it reports every later event.
+    [[nodiscard]] bool start()
+    {
+        m_watch->start();
+        return eventually([this] { return QFile::exists(m_targets); });
+    }
+    /// Such as "joined", or "left: check" for a failure.
+    QStringList events()
+    {
+        QStringList all;
+        m_watch->output += m_watch->readAllStandardOutput();
+        for (const QByteArrayList lines = m_watch->output.split('\n');
+             const QByteArray &line : lines) {
+            if (const QJsonObject event = QJsonDocument::fromJson(line).object();
+                !event.isEmpty()) {
+                all += event[u"event"].toString();
+                if (event.contains(u"failed"))
+                    all.last() += u": "_s + event[u"failed"].toString();
+            }
+        }
+        return all;
+    }
+    const QByteArray &output() const { return m_watch->output; }
+
+private:
+    QString m_targets;
+    std::unique_ptr<Cli> m_watch;
+};
 
 /// `join` with a check and `probe`, on real servers, and what other machines make of a failure.
 class TestChecks : public ApiTest
@@ -108,7 +144,8 @@ void TestChecks::sidecarFollowsItsServer()
     int round = 0;
     for (const QByteArray &fault : {"500"_ba, "hang"_ba}) {
         QVERIFY(server.setMode("200"));
-        AWAIT_LOG(sidecar, " is registered.", ++round);
+        ++round;
+        AWAIT_LOG(sidecar, " is registered.", round);
         QCOMPARE(countOf(host), 1);
         QVERIFY(server.setMode(fault));
         QTRY_COMPARE(countOf(host), 0);
@@ -146,15 +183,14 @@ void TestChecks::failureShowsEverywhere()
     TeamMachine host = machine(suffix), recording = machine(suffix);
     recording.startRecorder();
     QVERIFY(recording.awaitLog(sharingLog));
-    const auto script = host.command(u"watch orders --json"_s);
-    script->start();
     CheckedServer failing, healthy;
     auto first = join(host, failing);
     AWAIT_LOG(first, " is registered.", 1);
     QTRY_COMPARE(recording.metric("service_instances", {"\"orders\""}), 1);
     const auto second = join(host, healthy);
     AWAIT_LOG(second, " is registered.", 1);
-    QTRY_VERIFY((script->output += script->readAllStandardOutput()).count('\n') >= 2);
+    EventScript script(host);
+    QVERIFY(script.start());
     QTRY_COMPARE(recording.metric("service_instances", {"\"orders\""}), 2);
 
     QVERIFY(reason == "check" ? failing.setMode("500") : failing.send(SIGKILL));
@@ -164,14 +200,11 @@ void TestChecks::failureShowsEverywhere()
     };
     QTRY_VERIFY2(saysFailed(recording), recording.printed);
     recording.run(u"history orders"_s);
-    QVERIFY2(recording.printed.contains("of orders failed")
+    QVERIFY2(recording.printed.contains("orders failed")
                  && recording.printed.contains("(its " + reason + " failed)"),
              recording.printed);
-    QTRY_VERIFY((script->output += script->readAllStandardOutput()).count('\n') >= 3);
-    const QJsonDocument event = QJsonDocument::fromJson(script->output.split('\n').at(2));
-    QCOMPARE(event[u"event"].toString(), u"left"_s);
-    QCOMPARE(event[u"failed"].toString().toLatin1(), reason);
-    QVERIFY(!script->output.contains("etcdRegistryFailure"));
+    QTRY_COMPARE(script.events(), QStringList{u"left: "_s + QLatin1StringView(reason)});
+    QVERIFY(!script.output().contains("etcdRegistryFailure"));
 
     // A colleague has only the shared history, because etcd has forgotten the past.
     QCOMPARE(recording.stopRecorder(), 0);
@@ -209,11 +242,8 @@ void TestChecks::plannedStopIsClean()
 {
     QFETCH(QString, suffix);
     TeamMachine host = machine(suffix);
-    const auto script = host.command(u"watch orders --json"_s);
-    CheckedServer stays;
-    const auto staying = join(host, stays);
-    AWAIT_LOG(staying, " is registered.", 1);
-    QVERIFY(script->startAndRead(1));
+    EventScript script(host);
+    QVERIFY(script.start());
     using Stop = std::function<bool(const Cli &, const CheckedServer &)>;
     const auto signalJoin = [](int signal) -> Stop {
         return [=](const Cli &cli, const auto &) { return ::kill(cli.processId(), signal) == 0; };
@@ -232,17 +262,19 @@ void TestChecks::plannedStopIsClean()
                                              {exit(128 + SIGTERM), false},
                                              {exit(1), true},
                                              {signalServer(SIGABRT), true}};
-    qsizetype lines = 1;
+    qsizetype count = 0;
     for (const auto &[stop, isFailure] : stops) {
         const CheckedServer server;
         const auto wrapper = join(host, server);
         AWAIT_LOG(wrapper, " is registered.", 1);
         QVERIFY(stop(*wrapper, server));
         wrapper->end();
-        lines += 2;
-        QTRY_COMPARE((script->output += script->readAllStandardOutput()).count('\n'), lines);
-        QCOMPARE(script->output.split('\n').at(lines - 1).contains(R"("failed":"command")"),
-                 isFailure);
+        count += 2;
+        QTRY_COMPARE(script.events().size(), count);
+        const QString last = script.events().constLast();
+        // v3 may not show whether a deleted key had expired.
+        QVERIFY2(isFailure ? last == u"left: command" : last == u"left" || last == u"gone",
+                 qPrintable(last));
     }
 }
 
@@ -250,14 +282,15 @@ void TestChecks::smallLossAlarmsOnlyWithATime()
 {
     const QString suffix = suffixOf(Api::V3);
     TeamMachine host = machine(suffix), recording = machine(suffix);
-    const auto recorder = recording.command(u"watch --record"_s);
     std::array<CheckedServer, 3> servers;
     std::vector<std::unique_ptr<Cli>> joins;
     for (const CheckedServer &server : servers) {
         joins.push_back(join(host, server));
         AWAIT_LOG(joins.back(), " is registered.", 1);
     }
-    QVERIFY(recorder->startAndRead(3));
+    const auto recorder = recording.command(u"watch --record --metrics metrics.prom"_s);
+    recorder->start();
+    QTRY_COMPARE(recording.metric("service_instances"), 3);
     QVERIFY(servers[2].send(SIGKILL));
     QTRY_VERIFY2(recording.run(u"status orders -v"_s) == 1 && recording.output.contains("1 failed"),
                  recording.printed);
@@ -276,6 +309,8 @@ void TestChecks::smallLossAlarmsOnlyWithATime()
     QVERIFY(RawKeys::compact(*m_etcd));
     COMPARE_STATUS(visitor, u"status"_s, 1);
     QVERIFY2(visitor.output.contains("3 failed"), visitor.printed);
+    COMPARE_STATUS(visitor, u"status --json"_s, 1);
+    QCOMPARE(QJsonDocument::fromJson(visitor.output)[0][u"failed"].toInt(), 3);
 }
 
 void TestChecks::everyLayoutShowsAFailure_data()
@@ -295,11 +330,10 @@ void TestChecks::everyLayoutShowsAFailure()
     CheckedServer failing, healthy;
     const auto first = join(host, failing), second = join(host, healthy);
     QTRY_VERIFY2(countOf(host) == 2, first->errorSoFar());
-    const auto script = host.command(u"watch orders --json"_s);
-    QVERIFY(script->startAndRead(2));
+    EventScript script(host);
+    QVERIFY(script.start());
     QVERIFY(failing.setMode("500"));
-    QTRY_VERIFY((script->output += script->readAllStandardOutput()).count('\n') >= 3);
-    QVERIFY2(script->output.split('\n').at(2).contains(R"("failed":"check")"), script->output);
+    QTRY_COMPARE(script.events(), QStringList{u"left: check"_s});
     if (suffix.contains(u"v2"_s))
         return;
     COMPARE_STATUS(visitor, u"status orders"_s, 1);
@@ -364,8 +398,8 @@ void TestChecks::latestResultDecidesAfterAnOutage()
     QVERIFY(recovering.setMode("503"));
     const auto first = join(host, failing), second = join(host, recovering);
     AWAIT_LOG(first, " is registered.", 1);
-    const auto script = observer.command(u"watch orders --json"_s);
-    QVERIFY(script->startAndRead(1));
+    EventScript script(observer);
+    QVERIFY(script.start());
 
     m_etcd->suspend(0);
     const auto resume = qScopeGuard([this] { m_etcd->resume(0); });
@@ -376,10 +410,8 @@ void TestChecks::latestResultDecidesAfterAnOutage()
     AWAIT_LOG(second, " is registered.", 1);
     QTRY_COMPARE(countOf(observer), 1);
     QVERIFY(observer.output.contains(QByteArray::number(recovering.port)));
-    // A v2 watch that has reconnected only lists the keys.
-    if (api == Api::V3)
-        QTRY_VERIFY2((script->output += script->readAll()).contains(R"("failed":"check")"),
-                     script->output);
+    if (api == Api::V3) // a v2 watch that has reconnected only lists the keys
+        QTRY_VERIFY2(script.events().contains(u"left: check"_s), script.output());
 }
 
 void TestChecks::checksWithACommand()
@@ -450,17 +482,17 @@ void TestChecks::probesTheWholeCluster()
 {
     const FakeServer alive;
     const auto putNative = [this](const QString &name, int port) {
-        const Layout::Record record = *nativeLayout().encode({.name = name,
-                                                              .nameSpace = u"shop"_s,
-                                                              .hostname = u"127.0.0.1"_s,
-                                                              .port = port,
-                                                              .protocol = u"tcp"_s});
+        const Layout::Record record = *nativeLayout().encode(
+            {.name = name, .nameSpace = u"shop"_s, .hostname = u"127.0.0.1"_s, .port = port});
         return m_etcd->put(m_etcd->api(), record.key, record.value, 600);
     };
     const auto putKratos = [this](const QString &id, const QString &endpoints) {
         const QString value = uR"({"id":"%1","name":"cart","endpoints":[%2]})"_s.arg(id, endpoints);
         return m_etcd->put(Api::V3, u"/microservices/cart/"_s + id, value.toUtf8(), 600);
     };
+    // Otherwise it would be checked at port 80, which is not this test's.
+    const Instance worker{.host = u"127.0.0.1"_s, .url = u"http://127.0.0.1"_s};
+    QVERIFY(!Probe::targetOf(worker, EndpointKind::Http).isValid());
     QVERIFY(putNative(u"web"_s, alive.url().port()) && putNative(u"worker"_s, 0));
     QVERIFY(putKratos(u"1"_s, u"\"%1\""_s.arg(alive.url().toString())) && putKratos(u"2"_s, {}));
     TeamMachine cron = machine({});

@@ -64,9 +64,6 @@ private:
     QMap<int, qint64> m_leases; ///< by host
 };
 
-#define COMPARE_STATUS(machine, line, status)                                                      \
-    QVERIFY2((machine).run(QStringLiteral(line)) == (status), (machine).printed.constData())
-
 void TestMaintenance::init()
 {
     QVERIFY2(m_etcd.emplace(EtcdClusterOptions{.v2 = false}).start(), qPrintable(m_etcd->error()));

@@ -117,6 +117,10 @@ struct TeamMachine
     QByteArray printed; ///< the same with stderr, or the log of a stopped recorder
 };
 
+#define COMPARE_STATUS(machine, line, status)                                                      \
+    QVERIFY2((machine).run(QAnyStringView(line).toString()) == (status),                           \
+             (machine).printed.constData())
+
 inline QList<Entry> sharedKeysIn(EtcdCluster &etcd)
 {
     const QByteArray prefix(sharedHistoryPrefix.data());

@@ -114,8 +114,8 @@ void HealthStory::change(char letter, int n)
 {
     using enum Change::Kind;
     const QMap<char, Change::Kind> kinds{
-        {'l', Left},    {'e', Left},    {'x', Expired}, {'g', Gone}, {'d', Changed},
-        {'u', Changed}, {'n', Renewed}, {'a', Left},    {'b', Left}, {'i', Left}};
+        {'l', Left},    {'e', Left}, {'x', Expired}, {'g', Gone}, {'d', Changed}, {'u', Changed},
+        {'n', Renewed}, {'a', Left}, {'b', Left},    {'i', Left}, {'f', Left}};
     const EpochMs time = now.toMSecsSinceEpoch();
     Row &row = instances[n];
     ++revision;
@@ -150,6 +150,11 @@ void HealthStory::change(char letter, int n)
         row.ours = letter == 'o';
     }
     change.live.instance = row.instance;
+    if (letter == 'f') {
+        Instance failed = *row.instance;
+        failed.failure = FailureReason::Check;
+        change.live.instance = std::make_shared<const Instance>(failed);
+    }
     if (QByteArrayView("eabi").contains(letter))
         noteExit(letter, *row.instance,
                  letter == 'a' ? instances.at(n + 5).instance->key() : QString());

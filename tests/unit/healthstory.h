@@ -9,8 +9,8 @@ namespace EtcdRegistry {
 /// Plays a story about a cluster. Each word is a letter and a number.
 ///
 /// Instance n joins (j), is joined by the window (o) or the command (c), leaves (l), is ended by us
-/// (e), expires (x), is gone (g), is written by a new process (n), is drained (d), undrained (u),
-/// late (s) or moved by our edit to n
+/// (e), expires (x), fails (f), is gone (g), is written by a new process (n), is drained (d),
+/// undrained (u), late (s) or moved by our edit to n
 /// + 5 (a). It is ended by us and put back by its owner (b), or the same as release 1.4.0 noted it
 /// (i). 1, 11 and 21 have one address. Those below 100 belong to service 0, "web"; those below
 /// 200 to service 1, and so on.

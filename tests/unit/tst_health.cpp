@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "etcd/leaseid.h"
 #include "healthstory.h"
 #include "model/base/savefile.h"
 #include "model/health/ownership.h"
@@ -53,6 +54,18 @@ private Q_SLOTS:
         row("cause unknown", "j1 j2 g1 g2", "down: Down for 0 s, was 2", 2);
         row("one crashes", "j1 j2 j3 j4 x2 t899", "degraded: 3 up, was 4", 1);
         row("a loss ages", "j1 j2 j3 x2 t900", "healthy: 2 up, was 3");
+        row("one fails", "j1 j2 j3 t700 f2 t899", "degraded: 2 up, was 3, 1 failed", 1);
+        row("a failure ages", "j1 j2 j3 t700 f2 t900", "healthy: 2 up, was 3, 1 failed");
+        row("a failure is replaced", "j1 j2 f2 t60 j3", "healthy");
+        row("a failure is no job", "j1 t20 f1 t60", "down: Down for 1 min, was 1, 1 failed", 1);
+        row("nor a rollback", "j1 t700 j2 t9 f2", "degraded: 1 up, was 2, 1 failed", 1);
+        row("nor a deploy", "j1 t700 j2 t9 f1", "degraded: 1 up, was 2, 1 failed", 1);
+        row("unless the version changes", "v1 j1 t700 v2 j2 t9 f1", "healthy");
+        row("a failure is stored", "j1 t700 f1 t60 z0", "down: Down for 1 min, was 1, 1 failed", 1);
+        row("one fails unseen", "w0 j1 j2 j3 f1 w1", "healthy: 2 up, was 3, 1 failed");
+        row("half fail unseen", "w0 j1 j2 f1 w1", "degraded: 1 up, was 2, 1 failed", 1);
+        row("fails again and again", "j1 t700 f1 t9 j1 t9 f1 t9 j1 t9 f1 t9 j1",
+            "degraded: Restarting, 3 times");
         row("a loss is replaced", "j1 j2 x2 j3", "healthy");
         row("recovers in part", "j1 j2 x1 x2 j3", "degraded: 1 up, was 2", 1);
         row("recovers", "j1 j2 x1 x2 j2 j1", "healthy");
@@ -62,12 +75,12 @@ private Q_SLOTS:
         row("crash after a scale-down", "j1 j2 j3 l3 t5 x1 x2", "down: Down for 0 s, was 2", 2);
         row("may be restarting", "j1 t700 l1 t9", "unknown");
         row("restarted", "j1 t700 l1 t9 j2 t9", "healthy");
-        row("all stop", "j1 j2 t700 l1 l2 t10", "down: Stopped 10 s ago, was 2", 2);
+        row("all stop", "j1 j2 t700 l1 l2 t10", "down: Deregistered 10 s ago, was 2", 2);
         row("test registration", "o1 x1 t60", "absent");
         row("a test hides no outage", "j1 x1 o2 t30 l2 t30", "down: Down for 1 min, was 1", 1);
         row("all drained", "j1 j2 d1 d2 t20", "down: Down, no traffic");
         row("drained from the start", "d1", "down: Down, no traffic");
-        row("drained, then gone", "j1 t700 d1 l1 t20", "down: Stopped 20 s ago, was 1", 1);
+        row("drained, then gone", "j1 t700 d1 l1 t20", "down: Deregistered 20 s ago, was 1", 1);
         row("undrained", "j1 j2 d1 d2 u1", "healthy");
         row("below the minimum", "j1 j2 m2 l2", "degraded: 1 up, minimum 2");
         row("minimum removed", "j1 m2 m0", "healthy");
@@ -78,7 +91,7 @@ private Q_SLOTS:
         row("a minimum replaces the count", "j1 j2 m1 x2", "healthy: 1 up, was 2");
         row("a loss after a dismissal", "j1 j2 j3 x1 k0 x2", "degraded: 1 up, was 2", 1);
         row("job", "j1 t20 l1 t60", "finished");
-        row("job, an hour later", "j1 t20 l1 t3600", "note: Finished");
+        row("job, an hour later", "j1 t20 l1 t3600", "note: Deregistered");
         row("frequent job", "j1 t20 l1 t9 j1 t20 l1 t9 j1 t20 l1 t9 j1", "healthy");
         row("optional", "j1 p0 t700 x1 t60", "finished");
         row("quick restart", "j1 j2 t60 j11 s1", "healthy");
@@ -130,9 +143,10 @@ private Q_SLOTS:
         row("unseen new version", "w0 j1 v2 j2 g1 w1", "healthy");
         row("unseen two surges", "w0 j1 j2 g1 j3 g2 w1", "healthy: 1 up, was 2");
         row("unseen with a minimum", "m1 w0 j1 j2 j3 g2 g3 w1", "healthy: 1 up, was 3");
-        row("failed deploy", "j1 t700 x1 t50 j2 t60 l2 t60", "down: Stopped 1 min ago, was 1", 1);
+        row("failed deploy", "j1 t700 x1 t50 j2 t60 l2 t60", "down: Deregistered 1 min ago, was 1",
+            1);
         row("failed deploy, restarted", "j1 t700 x1 t50 j2 z0 t60 l2 t60",
-            "down: Stopped 1 min ago, was 1", 1);
+            "down: Deregistered 1 min ago, was 1", 1);
         row("overlapping deploy without leave", "j1 t60 j2 t42 x1", "healthy");
         row("a deploy repays no loss", "j1 j2 t700 x1 t180 j3 t9 l2", "degraded: 1 up, was 2", 1);
         row("nor does an unseen one", "j1 j2 t700 x1 w0 t180 j3 t9 l2 w1", "degraded: 1 up, was 2",
@@ -277,6 +291,30 @@ private Q_SLOTS:
         QCOMPARE(story.update.causes.value(0).kind, Cause::Kind::Etcd);
         story = Story(u"h1 j1 j101 j201 t700 w0 t9000 h0 t10 g1 g101 g201 h1 w1"_s);
         QCOMPARE(story.update.counts.questions, 3); // most of that time was not observed
+    }
+
+    void blamesAHostButNotEtcdForFailures()
+    {
+        Story story(u"h1 j1 j101 j201"_s);
+        story.host = u"sick"_s;
+        story.play(u"j2 j102 j202 t700 h0 t9 h1 f2 f102 f202 t1"_s);
+        QCOMPARE(story.update.causes.size(), 1);
+        QCOMPARE(story.update.causes.constFirst().evidence(),
+                 u"All 3 instances on sick failed within 1 s"_s);
+
+        const Story afterOutage(u"h1 j1 j2 j101 j102 t700 h0 t9 h1 f2 f102 t1"_s);
+        QCOMPARE(afterOutage.update.causes.size(), 0);
+        QCOMPARE(afterOutage.outcome(), u"degraded: 1 up, was 2, 1 failed"_s);
+    }
+
+    void anEarlierTestDoesNotOwnAFailure()
+    {
+        const qint64 test = newLeaseId({}), real = newLeaseId({});
+        const qint64 failed = newLeaseId({.predecessor = real, .failure = FailureReason::Command});
+        QCOMPARE(markOf(failed).failure, FailureReason::Command);
+        QVERIFY(!markOf(failed).isHandedOver && isJoinLease(failed));
+        QVERIFY(KeyClaim{real}.covers(failed, 0));
+        QVERIFY(!KeyClaim{test}.covers(failed, 0));
     }
 
     void blamesAHostThatDropsOut()

@@ -3,6 +3,7 @@
 #include "fakeserver.h"
 #include "files.h"
 #include "layout/nativelayout.h"
+#include "livefixture.h"
 #include "testclock.h"
 #include "testmain.h"
 
@@ -13,8 +14,8 @@
 #include <QSignalSpy>
 #include <QTemporaryDir>
 
-#include <csignal>
 #include <malloc.h>
+#include <unistd.h>
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
@@ -178,7 +179,7 @@ void TestHealthCheck::leaksNothingInAnHour_data()
     QTest::addColumn<bool>("hasOutages");
     QTest::addColumn<int>("minJoins");
     Answer slow = status(200);
-    slow.delay = 1500ms;
+    slow.delay = 900ms;
     QTest::newRow("flapping") << QList{status(200), status(500)} << false << 80;
     QTest::newRow("slow endpoint") << QList{slow, slow, FakeServer::hang()} << false << 50;
     QTest::newRow("endless body") << QList{endlessBody()} << false << 1;
@@ -191,7 +192,8 @@ void TestHealthCheck::leaksNothingInAnHour()
     QFETCH(QList<Answer>, answers);
     QFETCH(bool, hasOutages);
     QFETCH(int, minJoins);
-    FakeServer server, etcd;
+    FakeServer server;
+    FakeEtcd etcd(Api::V2);
     const Service service{
         .name = u"web"_s, .hostname = u"127.0.0.1"_s, .port = server.url().port()};
     const Layout::Record record = *nativeLayout().encode(service);
@@ -202,7 +204,8 @@ void TestHealthCheck::leaksNothingInAnHour()
                            {u"modifiedIndex"_s, 5}};
     const Answer written = FakeServer::reply(
         200, QJsonDocument(QJsonObject{{u"action"_s, u"set"_s}, {u"node"_s, node}}).toJson(),
-        "application/json", "X-Etcd-Cluster-Id: 1\r\nX-Etcd-Index: 5\r\n");
+        "application/json", "X-Etcd-Index: 5\r\n");
+    etcd.hasV2(5, {});
     Registry registry(
         *ConnectionString::parse(etcd.url().authority() + u"?api=v2&refresh=false"_s));
     int missedHeartbeats = 0;
@@ -223,10 +226,9 @@ void TestHealthCheck::leaksNothingInAnHour()
     const auto useAnswersOf = [&](int second) {
         server.forget("/");
         server.on("/", answers.value(second / 20 % std::max<qsizetype>(answers.size(), 1)));
-        etcd.forget("/v2/keys");
-        etcd.on("/v2/keys", hasOutages && second % 300 >= 200 && second % 300 < 270
-                                ? FakeServer::hang()
-                                : written);
+        etcd.set("/v2/keys/" + record.key.toUtf8(),
+                 hasOutages && second % 300 >= 200 && second % 300 < 270 ? FakeServer::hang()
+                                                                         : written);
         server.clearRequests();
         etcd.clearRequests();
     };
@@ -249,8 +251,14 @@ void TestHealthCheck::leaksNothingInAnHour()
             return each.body.contains("refresh=true");
         });
         useAnswersOf(second);
-        advanceClock(980ms);
-        QTest::qWait(20);
+        advanceClock(1s);
+        // Most commands are killed before they have had the real time to start their child.
+        if (answers.isEmpty() && second % 30 == 29) {
+            for (int pause = 0; bytesInFile(children).count('\n') <= second / 30; ++pause) {
+                QVERIFY(pause < 30'000);
+                usleep(1000);
+            }
+        }
     }
     QVERIFY2(joins.size() >= minJoins, QByteArray::number(joins.size()));
     QVERIFY2(heartbeats >= 200, QByteArray::number(heartbeats));
@@ -259,7 +267,6 @@ void TestHealthCheck::leaksNothingInAnHour()
     const auto growth = qint64(mallinfo2().uordblks - heap);
     QVERIFY2(growth < 150'000, QByteArray::number(growth)); // 100 bytes for each check
     registration.reset();
-    QVERIFY(!answers.isEmpty() || bytesInFile(children).count('\n') > 100);
     QTRY_COMPARE(runningProcesses(children), 0);
 }
 

@@ -37,7 +37,8 @@ Instance randomInstance(QRandomGenerator &random)
     // A new field fails to compile here, as PackedInstance has to store it too.
     auto &[nameSpace, service, key, hostname, host, port, url, document, problem, isText, api,
            created, modified, lease, hasTtl, ttl, ttlTold, expires, cutShort, observed, registry,
-           heartbeatPercent, isDrained, mayBePermanent, siblings, isStripped, undrained] = instance;
+           heartbeatPercent, isDrained, mayBePermanent, siblings, isStripped, undrained, failure] =
+        instance;
     for (QString *text : {&nameSpace, &service, &key, &hostname, &host, &port, &url})
         *text = randomText(random);
     for (QByteArray *bytes : {&document, &siblings, &undrained})
@@ -47,6 +48,7 @@ Instance randomInstance(QRandomGenerator &random)
     for (qint64 *each : {&created, &modified, &lease})
         *each = number();
     problem = Instance::Problem(random.bounded(5));
+    failure = FailureReason(random.bounded(3));
     api = flag() ? Api::V2 : Api::V3;
     registry = RegistryId(api, flag() ? u"native"_s : u"kratos"_s);
     heartbeatPercent = quint8(random.bounded(101));

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "cli/commands/reloader.h"
 
-#include "base/sentence.h"
 #include "cli/output/output.h"
 
 #include <algorithm>
@@ -69,14 +68,11 @@ void Reloader::ended()
 {
     m_limit.stop();
     const int status = m_process.status();
-    const QString program = m_process.program();
     if (m_process.error() == QProcess::FailedToStart)
-        complain(status == ChildProcess::notFound
-                     ? tr("%1 was not found. Install it or give its full path.").arg(program)
-                     : tr("%1 can't be run. %2.")
-                           .arg(program, withoutFullStop(m_process.errorString())));
+        complain(m_process.startError());
     else if (status != 0)
-        complain(tr("%1 failed with exit status %2.").arg(program, QString::number(status)));
+        complain(
+            tr("%1 failed with exit status %2.").arg(m_process.program(), QString::number(status)));
     if (!m_hasStarted) { // later, the program may be missing only while it is upgraded
         Q_EMIT finished(ExitStatus(status));
         return;

@@ -2,7 +2,6 @@
 #include "cli/commands/runcommand.h"
 
 #include "base/continuation.h"
-#include "base/sentence.h"
 #include "cli/output/output.h"
 #include "layout/layouts.h"
 #include "platform/terminationsignals.h"
@@ -73,13 +72,8 @@ void RunCommand::startServer(const Instance &instance, const QList<QHostAddress>
     connect(&m_server, &QProcess::errorOccurred, this, [this](QProcess::ProcessError error) {
         if (error != QProcess::FailedToStart)
             return;
-        const int status = m_server.status();
-        complain(
-            status == ChildProcess::notFound
-                ? tr("%1 was not found. Install it or give its full path.").arg(m_server.program())
-                : tr("%1 can't be run. %2.")
-                      .arg(m_server.program(), withoutFullStop(m_server.errorString())));
-        finish(ExitStatus(status));
+        complain(m_server.startError());
+        finish(ExitStatus(m_server.status()));
     });
     m_server.start();
 }

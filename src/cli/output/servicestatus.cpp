@@ -42,7 +42,8 @@ Json::Fields ServiceStatus::fields() const
             {u"root"_s, Json::quoted(root)},
             {u"expected"_s, QByteArray::number(service.expected)},
             {u"reasons"_s, jsonStrings(reasonWords(service.reasons))},
-            {u"confirmed"_s, isQuestion(service) ? "false" : "true"}};
+            {u"confirmed"_s, isQuestion(service) ? "false" : "true"},
+            {u"failed"_s, QByteArray::number(failedCount(service))}};
 }
 
 QString ServiceStatus::versionsText() const

@@ -281,7 +281,8 @@ QList<CommandInfo> CommandTable::commands()
              "incomplete, and 3 if the cluster can't be read.\n"
              "JSON fields: layout, namespace, name, state, instances, late (including expiring), "
              "unchecked, broken, drained, versions (a count per version), root, expected, reasons "
-             "(an array) and confirmed (false if nothing shows that a change is a failure)."),
+             "(an array), confirmed (false if nothing shows that a change is a failure) and failed "
+             "(the lost instances whose check or command failed)."),
          .most = 1,
          .options = QStringList{u"expect"_s, u"record"_s, u"verbose"_s} + output,
          .handler = StatusCommand::parse,
@@ -374,7 +375,8 @@ QList<CommandInfo> CommandTable::commands()
                 "JSON fields: time, event, namespace, name, url, key and document. A change adds "
                 "before (the previous document), a returning instance adds awayMs (its absence in "
                 "milliseconds), and another registry than the connection's adds layout. A change "
-                "made from this machine adds action: edited, drained, restored or deregistered.")
+                "made from this machine adds action: edited, drained, restored or deregistered. "
+                "An instance that left because of a failure adds failed: check or command.")
              + u'\n'
              + tr("With --expect, a change in a service's state is an event too: down, degraded or "
                   "healthy. Its JSON has time, event and the fields of status.")

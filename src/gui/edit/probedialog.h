@@ -40,7 +40,7 @@ private:
     Session &m_session;
     QList<InstancePtr> m_instances; ///< that may be contacted
     QList<qsizetype> m_rows;        ///< of each of them in the list
-    Reachability::Check m_lastCheck;
+    CheckMethod m_lastCheck;
     QList<ProbeResult> m_results;
     QList<InstanceId> m_failed;
     Probe *m_probe = nullptr;

@@ -3,6 +3,7 @@
 
 #include "base/continuation.h"
 #include "base/plaintext.h"
+#include "layout/layouts.h"
 
 #include <QElapsedTimer>
 #include <QTimer>
@@ -19,8 +20,12 @@ QUrl Probe::targetOf(const Instance &instance, EndpointKind kind)
     const QString scheme = address.scheme();
     const bool isSecure = scheme == "https"_L1 || scheme == "grpcs"_L1 || scheme == "wss"_L1;
     const int port = address.port(scheme == "https"_L1 ? 443 : scheme == "http"_L1 ? 80 : 0);
+    // The native layout makes such a URL for a worker that has no port.
+    const bool isPortless = !descriptionOf(instance.registry) && instance.port.isEmpty()
+                            && instance.url == "http://"_L1 + instance.host
+                            && QUrl(instance.url).port() < 0;
     const QStringList notTcp{u"udp"_s, u"quic"_s, u"kcp"_s, u"unix"_s};
-    if (address.host().isEmpty() || port <= 0 || notTcp.contains(scheme))
+    if (address.host().isEmpty() || port <= 0 || isPortless || notTcp.contains(scheme))
         return {};
     QUrl target;
     target.setScheme(isSecure ? u"https"_s : u"http"_s);

@@ -145,6 +145,11 @@ QStringList namesakeNotes(const ServiceCounts &service)
     return {ServiceStateText::tr("Same name elsewhere: %1").arg(paths)};
 }
 
+int failedCount(const ServiceCounts &service)
+{
+    return int(std::ranges::count(service.missing, Exit::Failed, &Lifetime::exit));
+}
+
 QStringList noteTexts(const ServiceCounts &service, const QDateTime &now)
 {
     QStringList notes;
@@ -156,7 +161,7 @@ QStringList noteTexts(const ServiceCounts &service, const QDateTime &now)
              departed > 0 && shortageTexts(service, now).isEmpty()
              && (service.inTraffic > 0 || !service.reasons || service.reasons == Reason::Absent))
         notes += lossText(service, departed);
-    if (const auto failed = std::ranges::count(service.missing, Exit::Failed, &Lifetime::exit))
+    if (const int failed = failedCount(service); failed > 0)
         notes += ServiceStateText::tr("%L1 failed").arg(failed);
     if (!service.answeredOn.isEmpty())
         notes += answerText(service);

@@ -56,6 +56,8 @@ QString evidenceText(const ServiceCounts &service);
 /// The questions, then the notes about departures, the latest first.
 QList<ServiceCounts> changesOf(const RowsUpdate &update);
 
+int failedCount(const ServiceCounts &service); ///< the lost instances with Exit::Failed
+
 /// Whether HealthMonitor::dismiss() has anything to forget.
 bool canDismiss(const ServiceCounts &service);
 

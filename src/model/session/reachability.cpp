@@ -22,7 +22,7 @@ Reachability::Reachability(Session &session)
     connect(&m_timer, &QTimer::timeout, this, &Reachability::repeat);
 }
 
-void Reachability::add(const Check &check, const QList<ProbeResult> &results)
+void Reachability::add(const CheckMethod &check, const QList<ProbeResult> &results)
 {
     qDeleteAll(findChildren<Probe *>()); // their results would be older than these
     for (const ProbeResult &result : results)
@@ -85,7 +85,7 @@ void Reachability::repeat()
     for (const Outcome &each : std::as_const(m_outcomes)) {
         if (each.result.reach == Reach::Unreachable
             && !m_session.model().row(*each.result.instance)->instance->isDrained)
-            failed[{each.check.path, each.check.isGrpc}] += each.result.instance;
+            failed[{each.check.httpPath, each.check.isGrpc}] += each.result.instance;
     }
     for (const auto &[check, instances] : failed) {
         auto *probe = new Probe(m_session.connection(), instances, check.first, this);

@@ -18,17 +18,10 @@ class Reachability : public QObject
 public:
     static constexpr std::chrono::minutes repeatInterval{1};
 
-    /// See Probe.
-    struct Check
-    {
-        QString path;
-        bool isGrpc = false;
-    };
-
     explicit Reachability(Session &session);
 
     /// The results replace earlier ones of their instances, and their dismissals.
-    void add(const Check &check, const QList<ProbeResult> &results);
+    void add(const CheckMethod &check, const QList<ProbeResult> &results);
     /// The instances stay unreachable, but no longer count against their services.
     void dismiss(const QList<InstanceId> &instances);
 
@@ -45,7 +38,7 @@ private:
     struct Outcome
     {
         ProbeResult result;
-        Check check;
+        CheckMethod check;
         bool isDismissed = false;
     };
 

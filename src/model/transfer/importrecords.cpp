@@ -206,9 +206,10 @@ private:
     void readExport(QByteArrayView json, const Object &object)
     {
         // After the first six come those of list --layout all, lookup --count and watch.
-        static const QByteArrayList known{
-            "layout", "root",  "api",       "key",  "ttl",   "document", "name",   "url",
-            "state",  "times", "namespace", "time", "event", "before",   "awayMs", "permanent"};
+        static const QByteArrayList known{"layout",    "root",  "api",   "key",    "ttl",
+                                          "document",  "name",  "url",   "state",  "times",
+                                          "namespace", "time",  "event", "before", "awayMs",
+                                          "permanent", "failed"};
         for (const auto &field : object.fields) {
             if (!known.contains(field.first)) {
                 return fail(json,
