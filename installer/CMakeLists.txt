@@ -8,7 +8,8 @@ set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME programs)
 # install_pages(FOLDER install options...): the documentation, and the files that it links to
 function(install_pages folder)
     file(GLOB files RELATIVE ${PROJECT_SOURCE_DIR} ${PROJECT_SOURCE_DIR}/*.md
-        ${PROJECT_SOURCE_DIR}/resources/layouts/*.json ${PROJECT_SOURCE_DIR}/resources/monitoring/*)
+        ${PROJECT_SOURCE_DIR}/resources/layouts/*.json ${PROJECT_SOURCE_DIR}/resources/monitoring/*
+        ${PROJECT_SOURCE_DIR}/resources/systemd/*)
     foreach(file ${files} LICENSE resources/scenario.schema.json resources/demo/scenario.json
             resources/expectations.schema.json tests/compat/README.md)
         cmake_path(GET file PARENT_PATH parent)

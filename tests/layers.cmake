@@ -24,7 +24,7 @@ room(keys ${cluster} cluster)
 room(resolving ${live} live)
 room(client ${cluster} cluster holding live resolving platform)
 
-room(process platform)
+room(process platform base)
 room(doctor ${cluster} cluster keys model/base model/rows)
 room(scenario ${client} client)
 room(model/base base layout platform)

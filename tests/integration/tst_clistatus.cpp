@@ -69,7 +69,7 @@ void TestCliStatus::reportsAHealthyCluster()
     QCOMPARE(m_output.trimmed(),
              R"([{"layout":"go-zero","namespace":"","name":"payment.rpc","state":"healthy",)"
              R"("instances":10,"late":0,"unchecked":0,"broken":0,"drained":0,"versions":{},)"
-             R"("root":"","expected":10,"reasons":[],"confirmed":true}])");
+             R"("root":"","expected":10,"reasons":[],"confirmed":true,"failed":0}])");
     QCOMPARE(run(u"status --layout native --json"_s), 0);
     QCOMPARE(array().size(), ReferenceCluster::servicesPerLayout);
     QCOMPARE(run(u"status nothing --json"_s), 1);

@@ -342,12 +342,13 @@ void TestDocs::exemptionsAreUsed()
 {
     // Any other language, such as "bash", would hide its commands from commandsRun().
     const QStringList languages = u"sh text json jsonc cmake cpp c++ yaml"_s.split(u' ');
-    const QString scriptPage = u"docs/guides/editing.md"_s; // tst_maintenance runs its script
+    // tst_maintenance and tst_servingguide run their scripts.
+    const QStringList scriptPages{u"docs/guides/editing.md"_s, u"docs/guides/serving.md"_s};
     QStringList used;
     for (const auto pages = DocPage::all(); const DocPage &page : pages) {
         for (auto block = page.code.cbegin(); block != page.code.cend(); ++block)
             QVERIFY2(languages.contains(block.key())
-                         || (block.key() == "shell"_L1 && page.path == scriptPage),
+                         || (block.key() == "shell"_L1 && scriptPages.contains(page.path)),
                      qPrintable(page.path + u' ' + block.key()));
         for (const auto commands = DocCommands::shownIn(page); const QString &command : commands)
             used += exemptionOf(command);

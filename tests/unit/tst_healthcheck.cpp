@@ -239,14 +239,18 @@ void TestHealthCheck::leaksNothingInAnHour()
     registration->start();
     QTRY_COMPARE(joins.size(), 1);
 
-    qsizetype files = 0;
-    size_t heap = 0;
+    // The least use in each ten minutes, as requests that hang hold more for a while
+    std::array<qsizetype, 6> files{};
+    std::array<qint64, 6> heap{};
     qsizetype heartbeats = 0;
     for (int second = 0; second < 3600; ++second) {
-        if (second == 600) {
-            files = openFiles();
-            heap = mallinfo2().uordblks;
-        }
+        const auto keepLeast = [second](auto &least, qint64 now) {
+            auto &known = least.at(size_t(second / 600));
+            known = known == 0 ? now : std::min<qint64>(known, now);
+        };
+        keepLeast(heap, qint64(mallinfo2().uordblks));
+        if (second % 10 == 0)
+            keepLeast(files, openFiles());
         heartbeats += std::ranges::count_if(etcd.requests(), [](const FakeServer::Request &each) {
             return each.body.contains("refresh=true");
         });
@@ -263,9 +267,10 @@ void TestHealthCheck::leaksNothingInAnHour()
     QVERIFY2(joins.size() >= minJoins, QByteArray::number(joins.size()));
     QVERIFY2(heartbeats >= 200, QByteArray::number(heartbeats));
     QVERIFY2(hasOutages || missedHeartbeats == 0, QByteArray::number(missedHeartbeats));
-    QVERIFY2(openFiles() <= files + 8, QByteArray::number(openFiles() - files));
-    const auto growth = qint64(mallinfo2().uordblks - heap);
-    QVERIFY2(growth < 150'000, QByteArray::number(growth)); // 100 bytes for each check
+    QVERIFY2(files.back() <= files[1] + 6, QByteArray::number(files.back() - files[1]));
+    const qint64 growth = heap.back() - heap[1];
+    // Qt keeps 128 KiB for each of a few connections to etcd, which come and go with the joins.
+    QVERIFY2(growth < (minJoins > 1 ? 450'000 : 60'000), QByteArray::number(growth));
     registration.reset();
     QTRY_COMPARE(runningProcesses(children), 0);
 }

@@ -2,6 +2,7 @@
 #include "base/plaintext.h"
 #include "layout/nativelayout.h"
 #include "model/join/copyas.h"
+#include "testmain.h"
 
 #include <QTest>
 
@@ -76,5 +77,4 @@ QTEST_GUILESS_MAIN(TestSpreadsheetText)
 
 } // namespace SpreadsheetTextTests
 
-#include "testmain.h"
 #include "tst_spreadsheettext.moc"
