@@ -734,6 +734,10 @@
         <source>%1 could not be registered; retrying. %2</source>
         <translation>无法注册 %1，正在重试。%2</translation>
     </message>
+    <message>
+        <source>Make the server listen on PORT in its environment, or pass --port.</source>
+        <translation>请让服务器监听其环境变量 PORT 指定的端口，或传入 --port。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Cli::ChildProcess</name>
@@ -1561,6 +1565,10 @@
     <message>
         <source>Port %1 is in use by another program. Stop that program or choose another --port.</source>
         <translation>端口 %1 已被其他程序占用。请停止该程序，或用 --port 另选端口。</translation>
+    </message>
+    <message>
+        <source>Deregistering %1: its command failed (exit status %2).</source>
+        <translation>正在注销 %1：其命令失败（退出状态 %2）。</translation>
     </message>
 </context>
 <context>
@@ -7622,10 +7630,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>%1 没有实例</translation>
     </message>
     <message>
-        <source>All instances have left or expired. New instances appear here when they join.</source>
-        <translation>所有实例都已注销或过期。新实例注册后会显示在这里。</translation>
-    </message>
-    <message>
         <source>Filter stopped</source>
         <translation>筛选已停止</translation>
     </message>
@@ -7644,6 +7648,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Nothing here matches the filter</source>
         <translation>此处没有符合筛选条件的内容</translation>
+    </message>
+    <message>
+        <source>No instance is registered. New instances appear here when they join.</source>
+        <translation>没有已注册的实例。新实例注册后会显示在这里。</translation>
     </message>
 </context>
 <context>
@@ -12472,6 +12480,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>&amp;Select the failed</source>
         <translation>选择失败的实例(&amp;S)</translation>
     </message>
+    <message>
+        <source>HTTP 404 may mean that the path is wrong.</source>
+        <translation>HTTP 404 可能表示路径有误。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::ProblemFinder</name>
@@ -12512,12 +12524,12 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>%1 未通过可达性检查。</translation>
     </message>
     <message>
-        <source>Restart the process, or show the instance and use Drain or Leave. The check repeats every minute.</source>
-        <translation>请重启进程，或显示该实例并使用“摘流”或“注销实例”。检查每分钟重复一次。</translation>
-    </message>
-    <message>
         <source>Check reachability from inside the services&apos; network, or through a tunnel.</source>
         <translation>请从服务所在的网络内部或通过隧道检查可达性。</translation>
+    </message>
+    <message>
+        <source>Restart or stop the process. While it sends heartbeats, it may register again after Leave. The check repeats every minute.</source>
+        <translation>请重启或停止该进程。只要它仍在发送心跳，注销后就可能重新注册。检查每分钟重复一次。</translation>
     </message>
 </context>
 <context>
@@ -15030,6 +15042,14 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Failed: its health check or its command failed, as join has reported.</source>
         <translation>失败：join 报告其健康检查或命令失败。</translation>
+    </message>
+    <message>
+        <source>Failed: its health check failed. The log of its join says how.</source>
+        <translation>失败：其健康检查失败。详情见其 join 的日志。</translation>
+    </message>
+    <message>
+        <source>Failed: its command crashed, or exited with an error.</source>
+        <translation>失败：其命令崩溃或因错误退出。</translation>
     </message>
 </context>
 <context>

@@ -196,7 +196,8 @@ void TestChecks::failureShowsEverywhere()
     QVERIFY(reason == "check" ? failing.setMode("500") : failing.send(SIGKILL));
     QTRY_COMPARE(recording.metric("service_state", {"\"orders\"", "degraded"}), 1);
     const auto saysFailed = [](TeamMachine &observer) {
-        return observer.run(u"status orders"_s) == 1 && observer.output.contains("1 failed");
+        return observer.run(u"status orders"_s) == 1 && observer.output.contains("1 failed")
+               && !observer.output.contains("not confirmed");
     };
     QTRY_VERIFY2(saysFailed(recording), recording.printed);
     recording.run(u"history orders"_s);
@@ -294,7 +295,7 @@ void TestChecks::smallLossAlarmsOnlyWithATime()
     QVERIFY(servers[2].send(SIGKILL));
     QTRY_VERIFY2(recording.run(u"status orders -v"_s) == 1 && recording.output.contains("1 failed"),
                  recording.printed);
-    QVERIFY2(recording.printed.contains("Failed: its health check or"), recording.printed);
+    QVERIFY2(recording.printed.contains("Failed: its command crashed"), recording.printed);
 
     TeamMachine visitor = machine(suffix);
     COMPARE_STATUS(visitor, u"status orders"_s, 0);

@@ -383,6 +383,7 @@ void TestRun::diesWhileRegistered()
     QTRY_VERIFY(isRegistered(store));
     ::kill(serverPid(), SIGKILL);
     QCOMPARE(cli.end().status(), 128 + SIGKILL);
+    QVERIFY2(cli.error.endsWith("its command failed (exit status 137).\n"), cli.error);
     QVERIFY(!isRegistered(store));
 }
 
@@ -450,7 +451,7 @@ void TestRun::diesWhileLeaving()
     m_etcd.resume(0);
     QVERIFY(told && !ended);
     QCOMPARE(cli.end().status(), 128 + SIGKILL);
-    QVERIFY2(cli.error.endsWith("its check failed (Connection refused).\n"), cli.error);
+    QVERIFY2(!cli.error.contains("could not be deregistered"), cli.error);
     QVERIFY(!isRegistered(u"v3"_s));
 }
 

@@ -60,6 +60,8 @@ void CheckedRegistration::logSlowStart()
                   .arg(m_name, target.authority())
             : tr("%1 is not registered yet: its check has not passed (%2).")
                   .arg(m_name, result.detail.isEmpty() ? tr("still running") : result.detail)};
+    if (result.isRefused && m_request.isPortChosen)
+        sentences += tr("Make the server listen on PORT in its environment, or pass --port.");
     if (result.isRefused && !QHostAddress(target.host()).isLoopback())
         sentences += tr("If the server listens only on loopback, make it listen on 0.0.0.0, or "
                         "register it with --hostname 127.0.0.1.");

@@ -18,7 +18,8 @@ public:
         Service service; ///< its layout must accept it
         /// No value: it is registered for good once it accepts a connection.
         std::optional<CheckOptions> check{};
-        bool isVerbose = false; ///< logs a first registration also without a check
+        bool isVerbose = false;    ///< logs a first registration also without a check
+        bool isPortChosen = false; ///< by us, so the server learns it only from its environment
     };
 
     /// `addresses`: see checkAddressesOf().

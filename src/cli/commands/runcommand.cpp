@@ -35,6 +35,7 @@ void RunCommand::start()
                 : RegistrationReporter::instanceOf(*record, m_options.connection).port.toUShort()
                       == 0) {
         service.port = freePort();
+        m_wanted.isPortChosen = true;
         record = layoutOf(m_options.connection).encode(service);
     }
     if (!record)
@@ -125,9 +126,13 @@ void RunCommand::serverEnded()
     const int status = m_server.status();
     const bool isPlanned = status == 0 || status == 128 + SIGINT || status == 128 + SIGTERM;
     if (m_hasLeft)
-        finish(ExitStatus(status));
-    else if (m_stage == Stage::Running)
-        leave(isPlanned ? FailureReason::None : FailureReason::Command);
+        return finish(ExitStatus(status));
+    if (m_stage != Stage::Running)
+        return;
+    if (!isPlanned && !m_registry.registrations().isEmpty())
+        complain(tr("Deregistering %1: its command failed (exit status %2).")
+                     .arg(m_wanted.service.name, QString::number(status)));
+    leave(isPlanned ? FailureReason::None : FailureReason::Command);
 }
 
 } // namespace EtcdRegistry::Cli

@@ -439,7 +439,7 @@ void InstancePanel::summarize()
     } else {
         m_nothingLeft->setText(
             tr("No instance of %1").arg(plainText(m_heading->scopeName(), 100)),
-            tr("All instances have left or expired. New instances appear here when they join."));
+            tr("No instance is registered. New instances appear here when they join."));
         m_stack->setCurrentWidget(m_nothingLeft);
     }
     if (shownBefore != m_stack->currentWidget())

@@ -146,6 +146,9 @@ void ProbeDialog::stop()
     reachability.add(m_lastCheck, m_results);
     if (!m_failed.isEmpty() && !reachability.hasResponse())
         m_summary->say(FieldMessage::Kind::Help, summary() + u' ' + Reachability::noResponseText());
+    else if (std::ranges::count(m_results, 404, &ProbeResult::httpStatus) > 0)
+        m_summary->say(FieldMessage::Kind::Help,
+                       summary() + u' ' + tr("HTTP 404 may mean that the path is wrong."));
     m_select->setEnabled(!m_failed.isEmpty());
     m_check->setEnabled(true);
 }

@@ -275,8 +275,8 @@ void ProblemFinder::addProbes(const RowsUpdate &update)
             .check = Finding::Check::Degraded,
             .severity = Finding::Severity::Warning,
             .what = failure(instances),
-            .advice = tr("Restart the process, or show the instance and use Drain or Leave. The "
-                         "check repeats every minute."),
+            .advice = tr("Restart or stop the process. While it sends heartbeats, it may register "
+                         "again after Leave. The check repeats every minute."),
             .instances = instances,
             .nameSpace = id.nameSpace,
             .service = id.name};

@@ -262,8 +262,10 @@ void decideState(ServiceCounts &service, Outcome outcome, bool isDown, bool isDe
     const bool isAboutDepartures =
         !(service.reasons & ~Reasons{Reason::Lost, Reason::Stopped, Reason::Restarting});
     const bool isAlarm = outcome == Outcome::Alarm || service.reasons.testFlag(Reason::Restarting);
-    service.isDevelopment =
-        isDevelopment && isAboutDepartures && isAlarm && service.expectation.minimum == 0;
+    // Whoever sets a minimum, or has join report failures, wants those alarms everywhere.
+    service.isDevelopment = isDevelopment && isAboutDepartures && isAlarm
+                            && service.expectation.minimum == 0
+                            && !exitsOf(service.missing).contains(Exit::Failed);
     if (isAboutDepartures && (!isAlarm || service.isDevelopment))
         counts.questions = 1;
     else if (isDown)

@@ -119,7 +119,10 @@ private:
     {
         summary.isIncident = true;
         summary.isOngoing |= incident.present.has_value();
-        summary.isTrouble |= incident.cause.isConfirmed && !m_context.verdict.isDevelopment;
+        summary.isTrouble |= incident.cause.isConfirmed
+                             && (!m_context.verdict.isDevelopment
+                                 || (!incident.cause.isLoop()
+                                     && exitsOf(incident.cause.members).contains(Exit::Failed)));
         summary.isOutage =
             summary.isTrouble && std::ranges::any_of(summary.services, &AffectedService::wasDown);
         summary.effect = m_texts.effect(summary, incident.missing);

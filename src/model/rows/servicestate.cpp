@@ -337,14 +337,24 @@ QString evidenceText(const ServiceCounts &service)
     };
     static_assert(texts.size() == size_t(Rule::Stored) + 1);
     QStringList parts;
+    QString rule = ServiceStateText::tr(texts.at(size_t(service.rule)));
+    QSet<FailureReason> reasons;
+    for (const Lifetime &each : service.missing) {
+        if (each.exit == Exit::Failed && service.rule == Rule::Failed)
+            reasons += each.instance->failure;
+    }
+    if (reasons == QSet{FailureReason::Check})
+        rule =
+            ServiceStateText::tr("Failed: its health check failed. The log of its join says how.");
+    else if (reasons == QSet{FailureReason::Command})
+        rule = ServiceStateText::tr("Failed: its command crashed, or exited with an error.");
     if (service.departed > 0)
         parts += ServiceStateText::tr("%1 Last departure: %2.")
-                     .arg(ServiceStateText::tr(texts.at(size_t(service.rule))),
-                          service.lastDeparture.bounds().text());
+                     .arg(rule, service.lastDeparture.bounds().text());
     if (!service.answeredOn.isEmpty())
         parts += ServiceStateText::tr("%1, which records for the team.").arg(answerText(service));
     if (service.counts.questions > 0 && !service.isDevelopment && !service.lastDeparture.isExact()
-        && !service.hasRecorder && service.rule != Rule::Failed)
+        && !service.hasRecorder)
         parts += ServiceStateText::tr("Nobody was watching. To know next time, keep etcd-registry "
                                       "watch --record --share running on a server.");
     if (service.restarts > 0)
