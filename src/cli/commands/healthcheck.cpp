@@ -125,7 +125,7 @@ void HealthCheck::checkEndpoint(qsizetype addressesLeft)
                             return conclude(result);
                         if (addressesLeft == m_addresses.size())
                             m_result = result; // the others may only say that there is no IPv6
-                        std::ranges::rotate(m_addresses, m_addresses.begin() + 1);
+                        m_addresses.move(0, m_addresses.size() - 1);
                         addressesLeft > 1 ? checkEndpoint(addressesLeft - 1) : conclude(m_result);
                     });
 }

@@ -18,6 +18,7 @@ using State = Registration::State;
 
 constexpr std::chrono::milliseconds shortestInterval = 10ms;
 constexpr auto reviewInterval = 500ms;
+constexpr auto slowReviewInterval = 1s; ///< if every heartbeat is at least five times as long
 constexpr auto slept = 3s; ///< a review that is so late shows that the machine was asleep
 /// For each write by a user other than root, etcd checks the permission on every key of the lease,
 /// and applies nothing else meanwhile. A thousand keys on one lease stall the whole cluster.
@@ -254,6 +255,11 @@ void KeepAlive::review()
         m_heartbeats.look();
     QList<Registration> news;
     const QList<const Heartbeat *> heartbeats = m_heartbeats.all();
+    // Waking up is most of what an idle client costs.
+    const bool areSlow = std::ranges::all_of(heartbeats, [](const Heartbeat *each) {
+        return each->interval() >= 5 * slowReviewInterval;
+    });
+    m_reviewTimer.setInterval(areSlow ? slowReviewInterval : reviewInterval);
     for (const Heartbeat *heartbeat : heartbeats) {
         const std::optional<RegistrationEvent> missed = missedBy(*heartbeat, now);
         if (!missed)

@@ -92,10 +92,13 @@ public:
     /// `result` counts unless another one is known by then.
     void endAfter(std::chrono::milliseconds time, const CheckResult &result)
     {
-        QTimer::singleShot(time, Qt::PreciseTimer, this, [this, result] {
+        auto *timer = new QTimer(this); // a single shot would wake the process after the check
+        connect(timer, &QTimer::timeout, this, [this, result] {
             m_isOverdue = true;
             end(result);
         });
+        timer->setTimerType(Qt::PreciseTimer);
+        timer->start(time);
     }
 
     /// Without a path, it only connects.
