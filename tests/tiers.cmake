@@ -50,6 +50,7 @@ set(long_tst_doctor MOVED logins twoOwners endsWhileDocumentsChange
     deadAndHungNodes memberWithoutItsData noMajority proxyThatBuffers)
 set(long_tst_feedwriter MOVED equalsTheStoreAfterWritesInAnyOrder)
 set(long_tst_failover MOVED noMajority)
+set(long_tst_healthcheck MOVED leaksNothingInAnHour KEPT leaksNothingInAnHour:flapping)
 set(long_tst_live MOVED followsManyBeatsByListings survivesItsNodes tellsThatTheMajorityIsAway
     looksThroughAProxyThatBuffers comesBackAfterAHang)
 set(long_tst_passwords MOVED commandsAtEveryServer)

@@ -16560,10 +16560,6 @@ To choose permanently, add api=v3 or api=v2 to the connection.</source>
         <translation>部署</translation>
     </message>
     <message>
-        <source>Expired</source>
-        <translation>已过期</translation>
-    </message>
-    <message>
         <source>Down</source>
         <translation>不可用</translation>
     </message>
@@ -16626,6 +16622,10 @@ To choose permanently, add api=v3 or api=v2 to the connection.</source>
     <message>
         <source>Not confirmed</source>
         <translation>未确认</translation>
+    </message>
+    <message>
+        <source>Lost</source>
+        <translation>丢失</translation>
     </message>
 </context>
 <context>

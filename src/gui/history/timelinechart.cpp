@@ -217,7 +217,7 @@ void TimelineChart::paintLegend(QPainter &painter, const QList<const Timeline::S
                              flag == &Timeline::Column::hasOutage);
         });
     };
-    addMark(Timeline::Mark::Failure, tr("Expired"));
+    addMark(Timeline::Mark::Failure, tr("Lost"));
     addMark(Timeline::Mark::Deploy, tr("Deploy"));
     addState(ServiceState::Down, tr("Down"));
     addState(ServiceState::Degraded, tr("Degraded"));
