@@ -183,7 +183,7 @@ private Q_SLOTS:
         }));
         QVERIFY(remove(u"pay"_s, 1));
         const auto isDown = [this] {
-            return run(u"status"_s) == 1 && m_output.contains(u"down native pay 0 Stopped");
+            return run(u"status"_s) == 1 && m_output.contains(u"down native pay 0 Deregistered");
         };
         QTRY_VERIFY2(isDown(), qPrintable(m_output));
         QVERIFY(recorder.processId() > 0); // 0 would signal the whole process group
