@@ -451,7 +451,9 @@ void TestRun::diesWhileLeaving()
     m_etcd.resume(0);
     QVERIFY(told && !ended);
     QCOMPARE(cli.end().status(), 128 + SIGKILL);
-    QVERIFY2(!cli.error.contains("could not be deregistered"), cli.error);
+    QVERIFY2(cli.error.count("Deregistering ") == 1
+                 && cli.error.endsWith("its check failed (Connection refused).\n"),
+             cli.error);
     QVERIFY(!isRegistered(u"v3"_s));
 }
 

@@ -150,6 +150,7 @@ void TestServingGuide::feedsNginx()
         ++requests;
     }
     QCOMPARE(wrapper->end().status(), 128 + SIGTERM);
+    QTRY_VERIFY(!isListed(wrapped));
     for (int i = 0; i < 10; ++i)
         QVERIFY(responds(accompanied));
     qInfo("a graceful stop lost none of %d requests", requests);

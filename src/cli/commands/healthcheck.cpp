@@ -56,7 +56,7 @@ static QUrl endpointToCheck(const Instance &instance, const CheckMethod &method)
     const QUrl first = Probe::targetOf(instance, EndpointKind::First);
     const QUrl wanted = Probe::targetOf(instance, method.endpointKind());
     const int port = instance.port.toUShort();
-    return wanted.isValid() && (wanted != first || port == 0 || wanted.port() == port)
+    return wanted.isValid() && (wanted != first || wanted.port() == port)
                ? wanted
                : QUrl(u"http://localhost:%1"_s.arg(port));
 }

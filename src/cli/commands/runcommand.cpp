@@ -129,7 +129,10 @@ void RunCommand::serverEnded()
         return finish(ExitStatus(status));
     if (m_stage != Stage::Running)
         return;
-    if (!isPlanned && !m_registry.registrations().isEmpty())
+    const auto isKept = [](const Registration &each) { // else a failed check came first
+        return each.state != Registration::State::Leaving;
+    };
+    if (!isPlanned && std::ranges::any_of(m_registry.registrations(), isKept))
         complain(tr("Deregistering %1: its command failed (exit status %2).")
                      .arg(m_wanted.service.name, QString::number(status)));
     leave(isPlanned ? FailureReason::None : FailureReason::Command);
