@@ -41,6 +41,7 @@ etcd_registry_library(cli
         commands/transfercommands.cpp commands/transfercommands.h
         commands/waitcommand.cpp commands/waitcommand.h
         commands/watchcommand.cpp commands/watchcommand.h
+        commands/watchoutputs.cpp commands/watchoutputs.h
         options/commandline.cpp options/commandline.h
         options/commandscope.h
         options/diffoptions.cpp options/diffoptions.h

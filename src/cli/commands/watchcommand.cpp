@@ -6,7 +6,6 @@
 #include "base/json.h"
 #include "base/plaintext.h"
 #include "base/userfile.h"
-#include "cli/commands/historycommands.h"
 #include "cli/options/selection.h"
 #include "cli/output/eventoutput.h"
 #include "cli/output/output.h"
@@ -37,7 +36,7 @@ namespace EtcdRegistry::Cli {
 
 constexpr auto lateInterval = 200ms;
 constexpr auto uncheckedPatience = 10s;
-constexpr auto recorderPatience = 10s;
+constexpr auto filesPatience = 10s;
 constexpr auto reconnectPatience = 1s; ///< a move to another node takes less, and is not reported
 constexpr auto handoverPatience = 20s; ///< until an instance that moved to v2 is listed there
 
@@ -50,40 +49,41 @@ static QString keyInEitherStore(const QString &key)
 CommandFactory WatchCommand::parse(CommandLine &line)
 {
     line.readExpectations();
-    const Request request{
-        .timeLimit = line.timeLimit(),
-        .until = line.value(u"until"_s),
-        .replaysAll = line.isSet(u"full"_s),
-        .records = line.isSet(u"record"_s),
-        .shares = line.isSet(u"share"_s),
-        .files = {expandedPath(line.value(u"metrics"_s)), expandedPath(line.value(u"targets"_s))},
-        .labels = line.parser.values(u"label"_s),
-        .command = line.program};
+    const Request request{.timeLimit = line.timeLimit(),
+                          .until = line.value(u"until"_s),
+                          .replaysAll = line.isSet(u"full"_s),
+                          .outputs = {.records = line.isSet(u"record"_s),
+                                      .shares = line.isSet(u"share"_s),
+                                      .files = {expandedPath(line.value(u"metrics"_s)),
+                                                expandedPath(line.value(u"targets"_s))},
+                                      .labels = line.parser.values(u"label"_s),
+                                      .command = line.program}};
+    const WatchOutputs::Request &outputs = request.outputs;
     if (line.options.arguments.size() > 1)
         line.fail(CommandLine::tr("Unexpected argument %1. Quote a name that contains spaces, and "
                                   "put a command after --.")
                       .arg(line.options.arguments.at(1)));
-    if (!request.command.isEmpty() && request.files.targets.isEmpty())
+    if (!outputs.command.isEmpty() && outputs.files.targets.isEmpty())
         line.fail(CommandLine::tr("%1 needs %2.").arg(u"-- COMMAND"_s, u"--targets"_s));
-    if (!request.labels.isEmpty() && request.files.targets.isEmpty())
+    if (!outputs.labels.isEmpty() && outputs.files.targets.isEmpty())
         line.fail(CommandLine::tr("%1 needs %2.").arg(u"--label"_s, u"--targets"_s));
-    if (request.files.metrics == u'-' || request.files.targets == u'-')
+    if (outputs.files.metrics == u'-' || outputs.files.targets == u'-')
         line.fail(CommandLine::tr("--metrics and --targets need a file name, not -. To print the "
                                   "metrics, use status --output prometheus."));
-    if (request.shares && !request.records)
+    if (outputs.shares && !outputs.records)
         line.fail(CommandLine::tr("%1 needs %2.").arg(u"--share"_s, u"--record"_s));
     QStringList files;
-    for (const QString &file : {expandedPath(line.options.expectations.path), request.files.metrics,
-                                request.files.targets}) {
+    for (const QString &file : {expandedPath(line.options.expectations.path), outputs.files.metrics,
+                                outputs.files.targets}) {
         if (!file.isEmpty())
             files += QFileInfo(file).absoluteFilePath();
     }
     if (files.removeDuplicates() > 0)
         line.fail(CommandLine::tr("--expect, --metrics and --targets need different files."));
     // A proxy must not send traffic to a namesake in another environment.
-    line.options.includesNamesakes = request.until.isEmpty() && request.command.isEmpty()
+    line.options.includesNamesakes = request.until.isEmpty() && outputs.command.isEmpty()
                                      && line.options.output != Options::Output::Names;
-    line.options.scope.isMonitor = request.records || !request.files.isEmpty();
+    line.options.scope.isMonitor = outputs.records || !outputs.files.isEmpty();
     return factoryOf<WatchCommand>(request);
 }
 
@@ -140,7 +140,7 @@ WatchCommand::WatchCommand(const Options &options, Request request)
 
 void WatchCommand::start()
 {
-    if (m_request.shares && m_options.connection.readOnly) {
+    if (m_request.outputs.shares && m_options.connection.readOnly) {
         complain(tr("--share writes to etcd, but the connection is read-only. Remove readonly=true "
                     "or --share."));
         return finish(Failed);
@@ -149,40 +149,17 @@ void WatchCommand::start()
     connect(termination, &TerminationSignals::received, this,
             [this] { finishStored(m_request.until.isEmpty() ? Done : NothingFound); });
     if (m_request.timeLimit)
-        callAfter(*m_request.timeLimit, [this] { end(QDeadlineTimer(recorderPatience)); });
+        callAfter(*m_request.timeLimit, [this] { end(QDeadlineTimer(filesPatience)); });
     m_session ? m_session->learnSpares() : m_live.learnSpares();
     if (!m_session)
         return m_registries.start({});
     connect(
         &RegistryAccess::nodesOf(m_session->registry()), &Nodes::namedHostsGone, this,
         [](const QString &text) { complain(text); }, Qt::SingleShotConnection);
-    if (m_request.records) {
-        recordHistory(*m_session);
-        connect(&m_session->history(), &History::statusChanged, this, &WatchCommand::checkRecorder);
-    } else if (!m_request.files.isEmpty() || !m_options.expectations.path.isEmpty()) {
-        readPast(*m_session);
-    }
-    if (m_options.isDevelopment)
-        m_session->health().setDevelopment(*m_options.isDevelopment);
-    if (m_request.shares)
-        share();
-    if (!m_request.files.isEmpty()) {
-        m_files = std::make_unique<PrometheusFiles>(*m_session, m_options, m_request.files,
-                                                    m_request.labels, m_sharer.get());
-        connect(m_files.get(), &PrometheusFiles::failed, this, [this](const QString &error) {
-            complain(error);
-            finish(Failed);
-        });
-    }
-    if (!m_request.command.isEmpty()) {
-        m_files->feedProxy();
-        m_reloader = std::make_unique<Reloader>(m_request.command);
-        connect(m_files.get(), &PrometheusFiles::targetsWritten, m_reloader.get(),
-                &Reloader::request);
-        connect(m_reloader.get(), &Reloader::finished, this, [this](ExitStatus status) {
-            finishStored(status == Done ? m_reloadedResult.value_or(Done) : status);
-        });
-    }
+    if (m_request.outputs.records)
+        connect(&m_session->history(), &History::statusChanged, this, &WatchCommand::reportGaps);
+    m_outputs = std::make_unique<WatchOutputs>(*m_session, m_options, m_request.outputs);
+    connect(m_outputs.get(), &WatchOutputs::finished, this, &WatchCommand::finish);
     connect(m_session.get(), &Session::freshnessChanged, this, &WatchCommand::reportGaps);
     if (!m_options.expectations.path.isEmpty())
         connect(m_session.get(), &Session::ticked, this, &WatchCommand::reportStates);
@@ -190,69 +167,20 @@ void WatchCommand::start()
     m_session->start();
 }
 
-void WatchCommand::share()
-{
-    m_sharer = std::make_unique<HistorySharer>(*m_session);
-    connect(m_sharer.get(), &HistorySharer::reported, this,
-            [](const QString &news) { complain(news); });
-    connect(m_sharer.get(), &HistorySharer::refused, this, [this](const QString &reason) {
-        complain(reason);
-        finish(Failed);
-    });
-}
-
-/// Ends the command as soon as the recorder can't store, or after finishStored() when it has.
-void WatchCommand::checkRecorder()
-{
-    History &history = m_session->history();
-    reportGaps();
-    if (history.hasStoreFailed())
-        return finish(Failed);
-    if (!m_result || !history.isSettled())
-        return;
-    // A query comes after the changes that are still waiting.
-    const auto stopSharing = [this](const std::optional<Instance> &) {
-        return m_sharer ? m_sharer->stop() : m_session->flush();
-    };
-    history.lastVersion({}) | then(this, stopSharing)
-        | then(this, [this, &history] { finish(history.hasStoreFailed() ? Failed : *m_result); });
-}
-
-/// The file no longer changes meanwhile, so the last run of the command sees its final content.
 void WatchCommand::finishReloaded(ExitStatus status)
 {
-    if (!m_reloader)
-        return finishStored(status);
-    if (std::exchange(m_reloadedResult, m_reloadedResult.value_or(status)))
-        return;
-    m_session->flush() | then(this, [this] {
-        std::exchange(m_files, {})->write();
-        m_reloader->finish();
-    });
+    m_outputs ? m_outputs->finishAfterCommand(status) : finish(status);
 }
 
 void WatchCommand::finishStored(ExitStatus status)
 {
-    if (!m_session || std::exchange(m_result, status))
-        return finish(status);
-    m_session->flush() | then(this, [this, status] {
-        if (m_files)
-            m_files->write();
-        m_request.records ? checkRecorder() : finish(status);
-    });
-    if (!m_request.records)
-        return;
-    QTimer::singleShot(recorderPatience, this, [this, status] {
-        if (!m_session->history().isOpen())
-            complain(tr("Nothing was recorded: the history could not be opened in time."));
-        finish(m_session->history().isOpen() ? status : Failed);
-    });
+    m_outputs ? m_outputs->finish(status) : finish(status);
 }
 
 /// The time of --for is over, and the event of --until, if there is one, has not happened.
 void WatchCommand::end(QDeadlineTimer filesLimit)
 {
-    if (m_begun && m_files && !m_files->isWritten()) {
+    if (m_begun && m_outputs && m_outputs->awaitsFiles()) {
         if (!filesLimit.hasExpired())
             return callAfter(lateInterval, [this, filesLimit] { end(filesLimit); });
         complain(tr("The cluster has not been read completely, so the files for Prometheus are not "
@@ -516,7 +444,7 @@ bool WatchCommand::ends(const QString &event) const
 
 void WatchCommand::tell(const QString &event, const Instance &instance, const Change *change)
 {
-    if (isEnding() || m_result || m_reloadedResult)
+    if (isFinishing())
         return;
     using Output = Options::Output;
     const QString time = QDateTime::currentDateTime().toString(Qt::ISODateWithMs);
@@ -547,7 +475,7 @@ void WatchCommand::tell(const QString &event, const Instance &instance, const Ch
 
 void WatchCommand::reportStates()
 {
-    if (isEnding() || m_result || m_reloadedResult || !m_session->knowsPast())
+    if (isFinishing() || !m_session->knowsPast())
         return;
     m_states.removeIf([this](QHash<ServiceId, ServiceState>::iterator each) {
         return !findService(m_session->services(), each.key());

@@ -2,8 +2,7 @@
 #pragma once
 
 #include "cli/commands/command.h"
-#include "cli/commands/prometheusfiles.h"
-#include "cli/commands/reloader.h"
+#include "cli/commands/watchoutputs.h"
 #include "cli/output/servicestatus.h"
 #include "live/livecluster.h"
 #include "model/edit/ownchanges.h"
@@ -26,11 +25,7 @@ public:
         std::optional<std::chrono::milliseconds> timeLimit;
         QString until; ///< the event that ends it; empty: none
         bool replaysAll = false;
-        bool records = false;
-        bool shares = false;
-        PrometheusFiles::Paths files;
-        QStringList labels;  ///< of the targets
-        QStringList command; ///< runs after each change of the targets; may be empty
+        WatchOutputs::Request outputs;
     };
 
     static CommandFactory parse(CommandLine &line);
@@ -54,8 +49,7 @@ private:
     void reportStates();
     void printEvent(const QString &event, const QByteArray &line);
     void end(QDeadlineTimer filesLimit);
-    void share();
-    void checkRecorder();
+    bool isFinishing() const { return isEnding() || (m_outputs && m_outputs->isFinishing()); }
     void finishReloaded(ExitStatus status);
     void finishStored(ExitStatus status);
     void tell(const QString &event, const Instance &instance, const Change *change = nullptr);
@@ -70,9 +64,7 @@ private:
     LiveCluster &m_live;
     std::unique_ptr<RegistryList> m_ownRegistries;
     RegistryList &m_registries;
-    std::unique_ptr<HistorySharer> m_sharer;
-    std::unique_ptr<PrometheusFiles> m_files;
-    std::unique_ptr<Reloader> m_reloader;
+    std::unique_ptr<WatchOutputs> m_outputs; ///< null without a session
     QHash<ServiceId, ServiceState> m_states; ///< as last reported
     OwnChanges m_ownChanges;
     QTimer m_lateTimer;
@@ -88,8 +80,6 @@ private:
     bool m_hasReportedStaleness = false;
     QDeadlineTimer m_uncheckedNotice; ///< until leases that stay unchecked are reported
     LiveStatus::Freshness m_freshness = LiveStatus::Freshness::Connecting;
-    std::optional<ExitStatus> m_result;         ///< while the last changes are being stored
-    std::optional<ExitStatus> m_reloadedResult; ///< while the last run of the command ends
     bool m_begun = false;
     bool m_hasListedAll = false;
     QString m_outage; ///< what the user was told about why nobody answers
