@@ -71,17 +71,16 @@ std::optional<Finding> serviceFinding(const ServiceCounts &service)
             ? QString(withFullStop(shortageText(shortage)) + u' ' + evidenceText(service))
         : service.wentDown ? HealthFindingsText::tr("Went down %1. It had %2.")
                                  .arg(service.wentDown->text(dateTimeText), had)
-        : service.reasons.testFlag(Reason::Stopped)
-            ? HealthFindingsText::tr("Deregistered at %1. It had %2.")
-                  .arg(dateTimeText(service.downSince), had)
+        : isDeregistered(service) ? HealthFindingsText::tr("Deregistered at %1. It had %2.")
+                                        .arg(dateTimeText(service.downSince), had)
         : service.downSince.isValid()
             ? HealthFindingsText::tr("Down since %1. It had %2.")
                   .arg(dateTimeText(service.downSince), had)
             : QString(withFullStop(shortageText(shortage)) + u' ' + lostAddressesText(service))
                   .trimmed();
     QStringList sentences{what};
-    if (const int failed = failedCount(service); failed > 0 && !isQuestion(service))
-        sentences += withFullStop(exitsText({Exit::Failed}).arg(instancesText(failed)));
+    if (service.failed > 0 && !isQuestion(service))
+        sentences += withFullStop(exitsText({Exit::Failed}).arg(instancesText(service.failed)));
     return Finding{.check = isDown ? Finding::Check::Down : Finding::Check::Degraded,
                    .severity = isDown ? Finding::Severity::Error : Finding::Severity::Warning,
                    .what = (sentences + namesakeNotes(service)).join(u' '),

@@ -81,6 +81,7 @@ private Q_SLOTS:
         row("all drained", "j1 j2 d1 d2 t20", "down: Down, no traffic");
         row("drained from the start", "d1", "down: Down, no traffic");
         row("drained, then gone", "j1 t700 d1 l1 t20", "down: Deregistered 20 s ago, was 1", 1);
+        row("drained, then expired", "j1 t700 d1 x1 t20", "down: Down for 20 s, was 1", 1);
         row("undrained", "j1 j2 d1 d2 u1", "healthy");
         row("below the minimum", "j1 j2 m2 l2", "degraded: 1 up, minimum 2");
         row("minimum removed", "j1 m2 m0", "healthy");
@@ -189,6 +190,17 @@ private Q_SLOTS:
         QTEST(played.outcome(), "outcome");
         QTEST(played.update.counts[InstanceState::Down], "lastInstances");
         QCOMPARE(played.update.counts.total(), int(played.instances.size()));
+    }
+
+    void saysDeregisteredOnlyOfADeletion()
+    {
+        const auto notes = [](const QString &end) {
+            const Story story(u"j1 p0 t700 %1 t60"_s.arg(end));
+            return noteTexts(*story.verdict()).join(u", ");
+        };
+        QCOMPARE(notes(u"l1"_s), u"Deregistered"_s);
+        QCOMPARE(notes(u"x1"_s), u"Gone, was 1"_s);
+        QCOMPARE(notes(u"f1"_s), u"Gone, was 1, 1 failed"_s);
     }
 
     void undoesAnAnswer()

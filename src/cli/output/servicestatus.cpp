@@ -11,6 +11,7 @@
 #include "model/rows/registrytitles.h"
 
 #include <algorithm>
+#include <array>
 
 using namespace Qt::StringLiterals;
 
@@ -43,7 +44,7 @@ Json::Fields ServiceStatus::fields() const
             {u"expected"_s, QByteArray::number(service.expected)},
             {u"reasons"_s, jsonStrings(reasonWords(service.reasons))},
             {u"confirmed"_s, isQuestion(service) ? "false" : "true"},
-            {u"failed"_s, QByteArray::number(failedCount(service))}};
+            {u"failed"_s, QByteArray::number(service.failed)}};
 }
 
 QString ServiceStatus::versionsText() const
@@ -150,16 +151,26 @@ void reportAbsentServices(const Session &session, const Options &options)
                          .arg(plainLine(titles.service(each.id())), answerText(each)));
     }
     absent.removeIf(isAnswered);
-    QStringList names;
-    for (const ServiceCounts &each : absent.first(std::min(absent.size(), maxNames)))
-        names += ServiceStatusText::tr("%1 (was %2)")
-                     .arg(plainLine(titles.service(each.id())), QString::number(each.departed));
-    if (absent.size() > maxNames)
-        names.last() = ServiceStatusText::tr("%1 and %2 more")
-                           .arg(names.last(), QString::number(absent.size() - maxNames));
-    if (!names.isEmpty())
+    std::array<QStringList, 2> groups;
+    auto &[clean, failed] = groups;
+    for (const ServiceCounts &each : std::as_const(absent)) {
+        (each.failed > 0 || provesFailure(each.lastExit) ? failed : clean) +=
+            ServiceStatusText::tr("%1 (was %2)")
+                .arg(plainLine(titles.service(each.id())), QString::number(each.departed));
+    }
+    for (QStringList &names : groups) {
+        if (const qsizetype more = names.size() - maxNames; more > 0) {
+            names.resize(maxNames);
+            names.last() =
+                ServiceStatusText::tr("%1 and %2 more").arg(names.last(), QString::number(more));
+        }
+    }
+    if (!failed.isEmpty())
+        complain(ServiceStatusText::tr("Failed or expired, but not expected to keep running: %1.")
+                     .arg(failed.join(u", ")));
+    if (!clean.isEmpty())
         complain(ServiceStatusText::tr("No longer registered, with no sign of a failure: %1.")
-                     .arg(names.join(u", ")));
+                     .arg(clean.join(u", ")));
 }
 
 bool isSearchComplete(const Session &session)

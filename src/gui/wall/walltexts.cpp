@@ -59,7 +59,7 @@ QStringList tileTexts(const ServiceCounts &service)
         return noteTexts(service).mid(0, 1);
     QStringList shortage = shortageTexts(service);
     if (shortage.size() > 2 && service.counts.downServices > 0 && !service.wentDown
-        && !service.reasons.testFlag(Reason::Stopped))
+        && !isDeregistered(service))
         shortage.removeFirst(); // from afar, "for 8 s, was 10" reads as two times
     const QStringList parts = shortage.mid(0, 1) + stateCountTexts(service);
     if (parts.isEmpty())

@@ -74,6 +74,7 @@ void countDeparture(ServiceCounts &service, const Process &departure, Rule rule)
 {
     service.rule = std::max(service.rule, rule);
     service.lastDeparture = departure.ended;
+    service.lastExit = departure.keyExit();
     ++service.departed;
 }
 
@@ -173,6 +174,7 @@ Outcome judgeAbsence(ServiceCounts &service, const ServiceReview &review, const 
         service.missing = stored;
         service.departed = int(stored.size());
         service.lastDeparture = stored.constLast().ended;
+        service.lastExit = stored.constLast().keyExit();
     }
     return std::max(outcome, storedOutcome);
 }
@@ -203,9 +205,12 @@ struct Finding
 Finding judgeDepartures(ServiceCounts &service, const ServiceReview &review,
                         const Evidence &evidence, HealthClock &clock)
 {
-    if (review.trace.running > 0 || !review.symptoms.busy.isEmpty())
-        return {.isUp = true, .outcome = judgeLosses(service, review, evidence, clock)};
-    const Outcome outcome = judgeAbsence(service, review, evidence);
+    const bool isUp = review.trace.running > 0 || !review.symptoms.busy.isEmpty();
+    const Outcome outcome = isUp ? judgeLosses(service, review, evidence, clock)
+                                 : judgeAbsence(service, review, evidence);
+    service.failed = int(std::ranges::count(service.missing, Exit::Failed, &Lifetime::exit));
+    if (isUp)
+        return {.isUp = true, .outcome = outcome};
     const Stamp &last = service.lastDeparture;
     if (outcome == Outcome::Note) {
         service.missing.clear();

@@ -13,7 +13,7 @@ struct HistoryVerdict
 {
     QList<Cause> incidents{};
     ClusterPast cluster{};
-    bool isDevelopment = false; ///< then nothing is marked as trouble
+    bool isDevelopment = false; ///< then only a reported failure is marked as trouble
     QHash<ServiceId, Expectation> expectations{};
     QHash<ServiceId, ServiceState> alarms{}; ///< and questions
     Rows rows{};                             ///< that are registered

@@ -23,6 +23,11 @@ TimeBounds Stamp::bounds() const
     return {storedTime(earliest), storedTime(latest)};
 }
 
+static bool canExpire(const PackedInstance &instance)
+{
+    return instance.hasTtl || instance.api == Api::V2; // its TTL is not stored
+}
+
 Exit exitOf(Change::Kind kind, const PackedInstance &instance)
 {
     if (isExpectedToEnd(instance))
@@ -31,8 +36,7 @@ Exit exitOf(Change::Kind kind, const PackedInstance &instance)
         return Exit::Failed;
     if (kind == Change::Kind::Expired)
         return Exit::Expired;
-    const bool canExpire = instance.hasTtl || instance.api == Api::V2; // its TTL is not stored
-    return kind == Change::Kind::Gone && canExpire ? Exit::Unknown : Exit::Clean;
+    return kind == Change::Kind::Gone && canExpire(instance) ? Exit::Unknown : Exit::Clean;
 }
 
 Lifetime Lifetime::endedBy(Change::Kind kind, const PackedInstancePtr &last, Stamp began,
@@ -40,7 +44,19 @@ Lifetime Lifetime::endedBy(Change::Kind kind, const PackedInstancePtr &last, Sta
 {
     if (last->api == Api::V3) // in v2 each heartbeat may create the key again
         began.revision = last->createRevision;
-    return {last, began, ended, exitOf(kind, *last)};
+    return {.instance = last,
+            .began = began,
+            .ended = ended,
+            .exit = exitOf(kind, *last),
+            .isDeletedAfterDrain = isExpectedToEnd(*last)
+                                   && (kind == Change::Kind::Left
+                                       || (kind == Change::Kind::Gone && !canExpire(*last)))};
+}
+
+Exit Lifetime::keyExit() const
+{
+    return exit == Exit::Clean && !isDeletedAfterDrain && isExpectedToEnd(*instance) ? Exit::Unknown
+                                                                                     : exit;
 }
 
 EtcdOutage EtcdOutage::election(EpochMs time, std::optional<std::chrono::milliseconds> after)

@@ -55,12 +55,14 @@ struct Lifetime
     bool isPlaceUnknown = false;
     bool isAddressRegistered = false; ///< likewise: a present key of its service has its address
     bool isShared = false; ///< only the shared history knows of its end, or when that was
+    bool isDeletedAfterDrain = false; ///< as opposed to an expiry, which is clean too; not stored
 
     /// `last`: as it was before the event of this kind ended it.
     static Lifetime endedBy(Change::Kind kind, const PackedInstancePtr &last, Stamp began,
                             const Stamp &ended);
 
     bool hasFailed() const { return provesFailure(exit) || exit == Exit::Unknown; }
+    Exit keyExit() const; ///< `exit`, but Clean only if the key is known to have been deleted
     bool wasObservedHere() const { return ended.isExact() && !isShared; } ///< its end
     /// Identifies it in every program. Unlike a revision, a rebuilt cluster does not reuse it.
     QString fingerprint() const;

@@ -89,13 +89,15 @@ struct ServiceCounts
     bool isFinished = false;       ///< it is absent, and that is no outage
     bool isRolloutStalled = false;
     Reasons reasons{};
-    int expected = 0;           ///< the user's minimum, else the registered and lost processes
-    int restarts = 0;           ///< in its current crash loops
-    int unobservedRestarts = 0; ///< if they are as many as in a loop
-    Rule rule = Rule::None;     ///< the strongest of its departures that were not replaced
-    int departed = 0;           ///< how many those are, including clean exits
-    Stamp lastDeparture{};      ///< of those
-    bool isDevelopment = false; ///< only that makes it a question instead of an alarm
+    int expected = 0;            ///< the user's minimum, else the registered and lost processes
+    int restarts = 0;            ///< in its current crash loops
+    int unobservedRestarts = 0;  ///< if they are as many as in a loop
+    Rule rule = Rule::None;      ///< the strongest of its departures that were not replaced
+    int departed = 0;            ///< how many those are, including clean exits
+    Stamp lastDeparture{};       ///< of those
+    Exit lastExit = Exit::Clean; ///< its Lifetime::keyExit()
+    int failed = 0;              ///< of those, the ones with Exit::Failed that nobody has dismissed
+    bool isDevelopment = false;  ///< only that makes it a question instead of an alarm
     Expectation expectation{};
     QList<Lifetime> missing{}; ///< the departures behind `lost`
     ServiceStats stats{};

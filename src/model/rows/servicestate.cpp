@@ -54,6 +54,11 @@ bool isQuestion(const ServiceCounts &service)
     return releasedStateOf(service) != stateOf(service);
 }
 
+bool isDeregistered(const ServiceCounts &service)
+{
+    return service.reasons.testFlag(Reason::Stopped) && service.lastExit == Exit::Clean;
+}
+
 qint64 urgencyOf(const ServiceCounts &service)
 {
     using enum InstanceState;
@@ -145,24 +150,20 @@ QStringList namesakeNotes(const ServiceCounts &service)
     return {ServiceStateText::tr("Same name elsewhere: %1").arg(paths)};
 }
 
-int failedCount(const ServiceCounts &service)
-{
-    return int(std::ranges::count(service.missing, Exit::Failed, &Lifetime::exit));
-}
-
 QStringList noteTexts(const ServiceCounts &service, const QDateTime &now)
 {
     QStringList notes;
     if (service.isFinished || (service.rule == Rule::Job && service.inTraffic == 0))
-        notes += ServiceStateText::tr("Deregistered");
+        notes += service.lastExit == Exit::Clean ? ServiceStateText::tr("Deregistered")
+                                                 : lossText(service, service.departed);
     else if (service.rule == Rule::Moved)
         notes += ServiceStateText::tr("Moved to another host");
     else if (const int departed = std::max(service.lost, service.departed);
              departed > 0 && shortageTexts(service, now).isEmpty()
              && (service.inTraffic > 0 || !service.reasons || service.reasons == Reason::Absent))
         notes += lossText(service, departed);
-    if (const int failed = failedCount(service); failed > 0)
-        notes += ServiceStateText::tr("%L1 failed").arg(failed);
+    if (service.failed > 0)
+        notes += ServiceStateText::tr("%L1 failed").arg(service.failed);
     if (!service.answeredOn.isEmpty())
         notes += answerText(service);
     if (service.unobservedRestarts > 0)
@@ -219,9 +220,8 @@ QStringList shortageTexts(const ServiceCounts &service, const QDateTime &now)
                         .arg(recentTimeText(service.downSince), lost),
                     ServiceStateText::tr("Down, was %1").arg(lost), down};
         const QString time = wholeDurationText(std::chrono::seconds(service.downSince.secsTo(now)));
-        return {(service.reasons.testFlag(Reason::Stopped)
-                     ? ServiceStateText::tr("Deregistered %1 ago, was %2")
-                     : ServiceStateText::tr("Down for %1, was %2"))
+        return {(isDeregistered(service) ? ServiceStateText::tr("Deregistered %1 ago, was %2")
+                                         : ServiceStateText::tr("Down for %1, was %2"))
                     .arg(time, lost),
                 ServiceStateText::tr("Down %1").arg(time), down};
     }

@@ -17,8 +17,9 @@ enum class ServiceState {
 ServiceState stateOf(const ServiceCounts &service);
 /// For scripts, to which a question is down or degraded, but not confirmed.
 ServiceState releasedStateOf(const ServiceCounts &service);
-bool isQuestion(const ServiceCounts &service); ///< and no alarm
-InstanceState signOf(ServiceState state);      ///< the instance state whose sign and colour it has
+bool isQuestion(const ServiceCounts &service);     ///< and no alarm
+bool isDeregistered(const ServiceCounts &service); ///< it is down because its last key was deleted
+InstanceState signOf(ServiceState state); ///< the instance state whose sign and colour it has
 /// The sign of a service, or of a group with these counts. Its most notable instance counts too.
 InstanceState summarySignOf(const ServiceCounts &service);
 QString stateWord(ServiceState state); ///< for scripts, in every language: "healthy", ...
@@ -55,8 +56,6 @@ QString evidenceText(const ServiceCounts &service);
 
 /// The questions, then the notes about departures, the latest first.
 QList<ServiceCounts> changesOf(const RowsUpdate &update);
-
-int failedCount(const ServiceCounts &service); ///< the lost instances with Exit::Failed
 
 /// Whether HealthMonitor::dismiss() has anything to forget.
 bool canDismiss(const ServiceCounts &service);
