@@ -738,6 +738,10 @@
         <source>Make the server listen on PORT in its environment, or pass --port.</source>
         <translation>请让服务器监听其环境变量 PORT 指定的端口，或传入 --port。</translation>
     </message>
+    <message>
+        <source>%1 failed its check (%2). It stays drained.</source>
+        <translation>%1 未通过检查（%2），仍保持“已摘流”状态。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Cli::ChildProcess</name>
@@ -1627,6 +1631,10 @@
         <source>%1 is no longer registered. %2.</source>
         <translation>%1 已不再注册。%2。</translation>
     </message>
+    <message>
+        <source>Failed or expired, but not expected to keep running: %1.</source>
+        <translation>已失败或过期，但本就不要求持续运行：%1。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Cli::SurveyCommand</name>
@@ -1769,10 +1777,6 @@
         <translation>(back after %1 s)</translation>
     </message>
     <message>
-        <source>Nothing was recorded: the history could not be opened in time.</source>
-        <translation>未记录任何内容：未能及时打开历史。</translation>
-    </message>
-    <message>
         <source>Gap in the %1 registry, revisions %2 to %3: only the net changes were printed.</source>
         <translation>%1 注册中心在修订版本 %2 至 %3 之间存在缺口：仅输出了最终差异。</translation>
     </message>
@@ -1791,6 +1795,13 @@
     <message>
         <source>The registries are up to date again.</source>
         <translation>各注册中心已恢复为最新状态。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Cli::WatchOutputs</name>
+    <message>
+        <source>Nothing was recorded: the history could not be opened in time.</source>
+        <translation>未记录任何内容：未能及时打开历史。</translation>
     </message>
 </context>
 <context>

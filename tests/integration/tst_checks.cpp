@@ -76,6 +76,9 @@ private Q_SLOTS:
     void npmReadsOnlyUsableDocuments();
     void latestResultDecidesAfterAnOutage_data() { stores(); }
     void latestResultDecidesAfterAnOutage();
+    void drainOutlastsAFailedCheck_data();
+    void drainOutlastsAFailedCheck();
+    void optionalServiceKeepsItsFailure();
     void checksWithACommand();
     void portIsTakenOnlyAtItsAddress();
     void refusesWrongOptions_data();
@@ -413,6 +416,63 @@ void TestChecks::latestResultDecidesAfterAnOutage()
     QVERIFY(observer.output.contains(QByteArray::number(recovering.port)));
     if (api == Api::V3) // a v2 watch that has reconnected only lists the keys
         QTRY_VERIFY2(script.events().contains(u"left: check"_s), script.output());
+}
+
+void TestChecks::drainOutlastsAFailedCheck_data()
+{
+    QTest::addColumn<QString>("layout");
+    for (const char *layout : {"kratos", "skydns", "go-micro"})
+        QTest::newRow(layout) << layout;
+}
+
+void TestChecks::drainOutlastsAFailedCheck()
+{
+    QFETCH(QString, layout);
+    TeamMachine host = machine(u"?api=v3&layout="_s + layout);
+    TeamMachine operations = machine(u"?api=v3&layout="_s + layout);
+    CheckedServer server;
+    server.start();
+    const auto sidecar = join(host, server);
+    AWAIT_LOG(sidecar, " is registered.", 1);
+    const auto change = [&](const QString &command) {
+        return operations.run(command + u" orders --yes"_s) == 0;
+    };
+
+    QVERIFY2(change(u"drain"_s), operations.printed);
+    QVERIFY(server.setMode("500"));
+    AWAIT_LOG(sidecar, "(HTTP 500)", 1);
+    QVERIFY(server.setMode("200"));
+    AWAIT_LOG(sidecar, "passed its check", 2);
+    COMPARE_STATUS(operations, u"wait orders --for 1"_s, 1);
+
+    // Once undrained, it goes if it still fails.
+    QVERIFY(server.setMode("500"));
+    AWAIT_LOG(sidecar, "stays drained", 2);
+    change(u"undrain"_s); // the key may go before the command has confirmed it
+    AWAIT_LOG(sidecar, "Deregistering", 1);
+    QTRY_COMPARE(RawKeys::leaseCount(*m_etcd), 0);
+    QVERIFY(server.setMode("200"));
+    AWAIT_LOG(sidecar, " is registered.", 2);
+
+    // A server that has stopped goes, so that wait --gone passes.
+    QVERIFY2(change(u"drain"_s), operations.printed);
+    QVERIFY(server.send(SIGKILL));
+    QTRY_COMPARE(RawKeys::leaseCount(*m_etcd), 0);
+}
+
+void TestChecks::optionalServiceKeepsItsFailure()
+{
+    TeamMachine host = machine(suffixOf(Api::V3)), visitor = machine(suffixOf(Api::V3));
+    const CheckedServer server;
+    const auto wrapper = join(host, server);
+    AWAIT_LOG(wrapper, " is registered.", 1);
+    COMPARE_STATUS(visitor, u"expect orders --optional"_s, 0);
+    QVERIFY(server.send(SIGKILL));
+    wrapper->end();
+    visitor.run(u"status"_s);
+    QVERIFY2(visitor.printed.contains("Failed or expired, but not expected to keep running: orders")
+                 && !visitor.printed.contains("no sign of a failure"),
+             visitor.printed);
 }
 
 void TestChecks::checksWithACommand()

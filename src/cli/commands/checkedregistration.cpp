@@ -3,6 +3,8 @@
 
 #include "base/continuation.h"
 #include "cli/output/output.h"
+#include "cluster/connection.h"
+#include "layout/layouts.h"
 #include "registryaccess.h"
 
 #include <algorithm>
@@ -30,7 +32,10 @@ CheckedRegistration::CheckedRegistration(Registry &registry, Request request,
     connect(&m_slowStartTimer, &QTimer::timeout, this, &CheckedRegistration::logSlowStart);
     connect(&m_check, &HealthCheck::changed, this, [this] {
         m_slowStartTimer.stop();
-        m_request.check ? logChange() : m_check.stop();
+        if (!m_request.check)
+            m_check.stop();
+        else if (m_check.isHealthy())
+            complain(tr("%1 passed its check (%2).").arg(m_name, m_check.lastResult().detail));
         update();
     });
 }
@@ -39,14 +44,6 @@ void CheckedRegistration::start()
 {
     m_slowStartTimer.start(slowStartTime);
     m_check.start();
-}
-
-void CheckedRegistration::logChange()
-{
-    const QString &reason = m_check.lastResult().detail;
-    complain(m_check.isHealthy()
-                 ? tr("%1 passed its check (%2).").arg(m_name, reason)
-                 : tr("Deregistering %1: its check failed (%2).").arg(m_name, reason));
 }
 
 void CheckedRegistration::logSlowStart()
@@ -74,9 +71,48 @@ void CheckedRegistration::update()
     if (m_isLeaving || m_isShuttingDown)
         return;
     m_retryDelay = 0ms;
-    m_joining.reset();
-    if (m_check.isHealthy())
-        return join();
+    m_attempt = std::make_unique<QObject>();
+    if (!m_check.isHealthy())
+        leaveUnlessDrained(true);
+    else if (!m_hasJoined)
+        join();
+}
+
+/// Registering again would end a drain, so a drained instance stays until its server has stopped.
+void CheckedRegistration::leaveUnlessDrained(bool isFirstLook)
+{
+    const LayoutDescription *layout = descriptionOf(m_instance.registry);
+    if (!layout || !layout->drain.isSupported() || m_check.lastResult().isRefused || !m_hasJoined)
+        return leave();
+    RegistryAccess::connectionTo(m_registry, m_instance.registry).store().find(m_instance.key)
+        | then(m_attempt.get(), [=, this](const Result<std::optional<Entry>> &found) {
+              if (!found || !isDrained(*found))
+                  return leave();
+              if (isFirstLook)
+                  complain(tr("%1 failed its check (%2). It stays drained.")
+                               .arg(m_name, m_check.lastResult().detail));
+              QTimer::singleShot(m_request.check->interval, m_attempt.get(),
+                                 [this] { leaveUnlessDrained(false); });
+          });
+}
+
+/// `entry`: what is at our key.
+bool CheckedRegistration::isDrained(const std::optional<Entry> &entry) const
+{
+    const Registration own = m_registry.registrations().value(0);
+    if (!entry) // after a failed heartbeat, it may have expired instead
+        return descriptionOf(m_instance.registry)->drain.deletes
+               && own.state == Registration::State::Alive;
+    return entry->lease == own.lease
+           && RegistrationReporter::instanceOf({entry->key, entry->value}, m_registry.connection())
+                  .isDrained;
+}
+
+void CheckedRegistration::leave()
+{
+    complain(
+        tr("Deregistering %1: its check failed (%2).").arg(m_name, m_check.lastResult().detail));
+    m_hasJoined = false;
     m_isLeaving = true;
     RegistryAccess::leaveFailed(m_registry, FailureReason::Check)
         | then(this, [this](const Result<void> &) { // m_reporter logs errors
@@ -88,15 +124,14 @@ void CheckedRegistration::update()
 
 void CheckedRegistration::join()
 {
-    if (!m_joining)
-        m_joining = std::make_unique<QObject>();
-    QObject *context = m_joining.get();
+    QObject *context = m_attempt.get();
     m_registry.join(m_request.service)
         | then(context, [=, this](const Result<Registration> &joined) {
               if (joined) {
                   if (m_logsRegistration)
                       complain(tr("%1 is registered.").arg(m_name));
                   m_lastError.clear();
+                  m_hasJoined = true;
                   Q_EMIT registered();
                   return;
               }
@@ -118,7 +153,7 @@ QFuture<bool> CheckedRegistration::shutDown(FailureReason failure)
     m_isShuttingDown = true;
     m_check.stop();
     m_slowStartTimer.stop();
-    m_joining.reset();
+    m_attempt.reset();
     if (failure != FailureReason::None)
         RegistryAccess::leaveFailed(m_registry, failure);
     return m_reporter.shutDown(); // it also waits for a leave that is under way

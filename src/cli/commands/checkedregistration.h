@@ -3,6 +3,7 @@
 
 #include "cli/commands/healthcheck.h"
 #include "cli/output/registrationreporter.h"
+#include "etcd/values.h"
 
 namespace EtcdRegistry::Cli {
 
@@ -35,9 +36,11 @@ Q_SIGNALS:
     void registered();
 
 private:
-    void logChange();
     void logSlowStart();
     void update();
+    void leaveUnlessDrained(bool isFirstLook);
+    bool isDrained(const std::optional<Entry> &entry) const;
+    void leave();
     void join();
 
     Registry &m_registry;
@@ -46,7 +49,8 @@ private:
     const QString m_name; ///< the name and URL, for messages
     RegistrationReporter m_reporter{m_registry};
     HealthCheck m_check;
-    std::unique_ptr<QObject> m_joining; ///< the context of a join and of its retries
+    std::unique_ptr<QObject> m_attempt; ///< the context of the steps that follow the latest result
+    bool m_hasJoined = false;           ///< and has not begun to leave
     bool m_isLeaving = false;
     bool m_isShuttingDown = false;
     bool m_logsRegistration;
