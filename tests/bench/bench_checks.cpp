@@ -31,12 +31,16 @@ static bool measureIdleSidecars(const EtcdCluster &etcd)
     server.start();
     QList<std::tuple<Api, QString, std::shared_ptr<Held>>> sidecars;
     for (const Api api : {Api::V2, Api::V3}) {
-        for (const QString &check : {u"--check"_s, u"--check-path=/healthz"_s}) {
+        for (const QString &check : {u"--check"_s, u"--check-path=/healthz"_s, u"--check-grpc"_s,
+                                     u"--check-command=true"_s}) {
+            // etcd has a gRPC health service.
+            const int port =
+                check.endsWith(u"grpc") ? etcd.endpoints().constFirst().port() : server.port;
             sidecars.emplaceBack(
                 api, check,
                 std::make_shared<Held>(QStringList{u"-e"_s, connectionTo(etcd, api), u"join"_s,
                                                    u"idle%1"_s.arg(sidecars.size()), u"-h"_s,
-                                                   u"127.0.0.1:%1"_s.arg(server.port), check}));
+                                                   u"127.0.0.1:%1"_s.arg(port), check}));
         }
     }
     run(15s);
