@@ -14890,8 +14890,8 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>过期：心跳已停止。</translation>
     </message>
     <message>
-        <source>Stored: it has not run for 10 minutes since it went.</source>
-        <translation>已保存：它消失后还没有连续运行满 10 分钟。</translation>
+        <source>Stored: an earlier loss counts until the service has run for 10 minutes.</source>
+        <translation>已保存：在服务连续运行满 10 分钟之前，先前的丢失仍然计入。</translation>
     </message>
     <message>
         <source>%1 Last departure: %2.</source>

@@ -332,8 +332,9 @@ QString evidenceText(const ServiceCounts &service)
         QT_TRANSLATE_NOOP("EtcdRegistry::ServiceState", "Expired: heartbeats stopped."),
         QT_TRANSLATE_NOOP("EtcdRegistry::ServiceState",
                           "Failed: its health check or its command failed, as join has reported."),
-        QT_TRANSLATE_NOOP("EtcdRegistry::ServiceState",
-                          "Stored: it has not run for 10 minutes since it went."),
+        QT_TRANSLATE_NOOP(
+            "EtcdRegistry::ServiceState",
+            "Stored: an earlier loss counts until the service has run for 10 minutes."),
     };
     static_assert(texts.size() == size_t(Rule::Stored) + 1);
     QStringList parts;
