@@ -65,7 +65,8 @@ set(long_tst_carriers FIRST qtCarriesEveryRequest appliesARepeatedWriteOnce)
 set(long_tst_checks FIRST sidecarFollowsItsServer:v3 "failureShowsEverywhere:api=v2, check"
     "failureShowsEverywhere:api=v3, command" plannedStopIsClean:v3 smallLossAlarmsOnlyWithATime
     reportSparesAnotherOwner npmReadsOnlyUsableDocuments checksWithACommand portIsTakenOnlyAtItsAddress
-    refusesWrongOptions probesTheWholeCluster)
+    refusesWrongOptions probesTheWholeCluster "everyLayoutShowsAFailure:skydns, v2"
+    drainOutlastsAFailedCheck:kratos)
 set(long_tst_servingguide FIRST feedsNginx:v3 readmeWrapsAServer)
 set(long_tst_clistatus FIRST reportsAHealthyCluster includesStoredOutages)
 set(long_tst_comparewindow FIRST comparesNameSpacesAndFiles comparesAMomentWithNow)

@@ -84,7 +84,7 @@ void CheckedRegistration::leaveUnlessDrained(bool isFirstLook)
     const LayoutDescription *layout = descriptionOf(m_instance.registry);
     if (!layout || !layout->drain.isSupported() || m_check.lastResult().isRefused || !m_hasJoined)
         return leave();
-    RegistryAccess::connectionTo(m_registry, m_instance.registry).store().find(m_instance.key)
+    RegistryAccess::connectionTo(m_registry, {}).store().find(m_instance.key)
         | then(m_attempt.get(), [=, this](const Result<std::optional<Entry>> &found) {
               if (!found || !isDrained(*found))
                   return leave();
