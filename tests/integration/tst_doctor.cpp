@@ -6,7 +6,9 @@
 #include "etcdcluster.h"
 #include "fakeserver.h"
 #include "layout/nativelayout.h"
+#include "leasekeeper.h"
 #include "nginx.h"
+#include "rawkeys.h"
 #include "registry.h"
 #include "testmain.h"
 #include "waiting.h"
@@ -432,14 +434,23 @@ void TestDoctor::twoOwners()
     QFETCH(Api, api);
     const Layout::Record one = record(u"fight"_s, u"web"_s);
     const QByteArray other = one.value.chopped(1) + R"(,"owner":"b"})";
-    QVERIFY(registered(m_cluster, api, one, 10));
-    QVERIFY(registered(m_cluster, api, {one.key, other}, 10));
+    // Owners keep their leases alive. Abandoned ones would be a restart loop.
+    LeaseKeeper keeper(m_cluster.endpoints(), {}, {}, {});
+    const std::array leases{RawKeys::grant(m_cluster, 10), RawKeys::grant(m_cluster, 10)};
+    for (const qint64 lease : leases)
+        keeper.keep(lease, std::chrono::seconds(10));
     bool isOther = false;
-    QTimer flip;
-    connect(&flip, &QTimer::timeout, this, [&] {
-        QVERIFY(registered(m_cluster, api, {one.key, isOther ? other : one.value}, 10));
+    const auto takeTurn = [&] {
+        const QByteArray &value = isOther ? other : one.value;
+        QVERIFY(api == Api::V2
+                    ? registered(m_cluster, api, {one.key, value}, 10)
+                    : RawKeys::put(m_cluster, one.key.toUtf8(), value, leases.at(isOther ? 1 : 0)));
         isOther = !isOther;
-    });
+    };
+    takeTurn();
+    takeTurn();
+    QTimer flip;
+    connect(&flip, &QTimer::timeout, this, takeTurn);
     flip.start(1000);
     const Visit visit(m_cluster.connectionString(u"/fight"_s + option(api)));
     flip.stop();
