@@ -159,7 +159,11 @@ void WatchCommand::start()
     if (m_request.outputs.records)
         connect(&m_session->history(), &History::statusChanged, this, &WatchCommand::reportGaps);
     m_outputs = std::make_unique<WatchOutputs>(*m_session, m_options, m_request.outputs);
-    connect(m_outputs.get(), &WatchOutputs::finished, this, &WatchCommand::finish);
+    connect(m_outputs.get(), &WatchOutputs::finished, this, [this](ExitStatus status) {
+        if (m_request.outputs.records)
+            reportGaps();
+        finish(status);
+    });
     connect(m_session.get(), &Session::freshnessChanged, this, &WatchCommand::reportGaps);
     if (!m_options.expectations.path.isEmpty())
         connect(m_session.get(), &Session::ticked, this, &WatchCommand::reportStates);
