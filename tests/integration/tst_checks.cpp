@@ -78,6 +78,8 @@ private Q_SLOTS:
     void latestResultDecidesAfterAnOutage();
     void drainOutlastsAFailedCheck_data();
     void drainOutlastsAFailedCheck();
+    void failedCheckEndsHeartbeatsInV2_data() { onlyV2(); }
+    void failedCheckEndsHeartbeatsInV2();
     void optionalServiceKeepsItsFailure();
     void checksWithACommand();
     void portIsTakenOnlyAtItsAddress();
@@ -458,6 +460,22 @@ void TestChecks::drainOutlastsAFailedCheck()
     QVERIFY2(change(u"drain"_s), operations.printed);
     QVERIFY(server.send(SIGKILL));
     QTRY_COMPARE(RawKeys::leaseCount(*m_etcd), 0);
+}
+
+/// A heartbeat would overwrite the drain, and so put the failing instance back into traffic.
+void TestChecks::failedCheckEndsHeartbeatsInV2()
+{
+    const QString suffix = u"?api=v2&layout=skydns"_s;
+    TeamMachine host = machine(suffix + u"&ttl=600&heartbeat=300"_s), operations = machine(suffix);
+    CheckedServer server;
+    server.start();
+    const auto sidecar = join(host, server);
+    AWAIT_LOG(sidecar, " is registered.", 1);
+    COMPARE_STATUS(operations, u"drain orders --yes"_s, 0);
+    QVERIFY(server.setMode("500"));
+    AWAIT_LOG(sidecar, "(HTTP 500)", 1);
+    QVERIFY2(sidecar->errorSoFar().contains("Deregistering"), sidecar->errorSoFar());
+    COMPARE_STATUS(operations, u"wait orders --for 1"_s, 1);
 }
 
 void TestChecks::optionalServiceKeepsItsFailure()

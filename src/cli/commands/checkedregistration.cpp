@@ -84,7 +84,10 @@ void CheckedRegistration::leaveUnlessDrained(bool isFirstLook)
     const LayoutDescription *layout = descriptionOf(m_instance.registry);
     if (!layout || !layout->drain.isSupported() || m_check.lastResult().isRefused || !m_hasJoined)
         return leave();
-    RegistryAccess::connectionTo(m_registry, {}).store().find(m_instance.key)
+    Store &store = RegistryAccess::connectionTo(m_registry, {}).store();
+    if (store.api() == Api::V2) // the next heartbeat would overwrite the drain
+        return leave();
+    store.find(m_instance.key)
         | then(m_attempt.get(), [=, this](const Result<std::optional<Entry>> &found) {
               if (!found || !isDrained(*found))
                   return leave();
