@@ -94,6 +94,7 @@ etcd_registry_library(model
         history/database.cpp history/database.h
         history/eventtrace.cpp history/eventtrace.h
         history/feed.cpp history/feed.h
+        history/feedpast.cpp history/feedpast.h
         history/feedsuccession.cpp history/feedsuccession.h
         history/feedwriter.cpp history/feedwriter.h
         history/gapsampler.cpp history/gapsampler.h
@@ -126,6 +127,7 @@ etcd_registry_library(model
         history/summarytexts.cpp history/summarytexts.h
         history/thinning.cpp history/thinning.h
         history/timeline.cpp history/timeline.h
+        history/valuemark.cpp history/valuemark.h
         history/versionchanges.cpp history/versionchanges.h
         items/columnmodel.h
         items/instanceexport.cpp items/instanceexport.h

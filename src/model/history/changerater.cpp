@@ -6,7 +6,7 @@
 #include "layout/semantics.h"
 #include "model/base/documentdifference.h"
 #include "model/health/review.h"
-#include "model/history/sharedversion.h"
+#include "model/history/valuemark.h"
 
 namespace EtcdRegistry {
 

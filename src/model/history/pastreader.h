@@ -11,10 +11,6 @@ namespace EtcdRegistry {
 /// The arrivals and departures that may have happened in the last day.
 RecentPast readRecentPast(Database &database, const QList<HistorySource> &sources, EpochMs now);
 
-/// The same for one feed. `services`: by their row IDs.
-RegistryPast readRegistryPast(const Feed &feed, const QHash<qint64, ServiceId> &services,
-                              EpochMs since);
-
 /// Copies what a recorder needs to go on from where a history ends into an empty one.
 void copyLastState(Database &from, Database &to);
 

@@ -5,7 +5,7 @@
 #include "live/changekinds.h"
 #include "model/health/rules.h"
 #include "model/history/clusternotes.h"
-#include "model/history/pastreader.h"
+#include "model/history/feedpast.h"
 #include "model/history/storedevents.h"
 
 namespace EtcdRegistry {

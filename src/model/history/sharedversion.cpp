@@ -7,10 +7,6 @@
 
 namespace EtcdRegistry {
 
-// Marks are letters, as ChangeRater would take a digit for a part of the document's numbers.
-constexpr char wholeMark = 'W';
-constexpr char firstStrippedMark = 'a';
-
 QByteArray strippedKey(RegistryId registry, const QByteArray &key, qint64 created)
 {
     return GatewayJson::bytesOf(publicKey(GatewayJson::keyFrom(key), registry.api(), created));
@@ -68,25 +64,7 @@ SharedBatch BatchStripper::stripped(SharedBatch batch)
 
 QByteArray markedValue(const SharedEvent &version)
 {
-    const int state = 2 * int(version.problem) + int(version.isDrained);
-    return (version.isStripped ? char(firstStrippedMark + state) : wholeMark) + version.value;
-}
-
-Instance decodeMarked(RegistryId registry, Entry entry)
-{
-    const char mark = entry.value.front();
-    entry.value.remove(0, 1);
-    Instance instance = layoutOf(registry).decode(entry, registry.api(), {});
-    if (mark == wholeMark)
-        return instance;
-    // What is left may lack required fields and contradict its key, so the recorder's finding
-    // counts. But no forgery may pass other text off as JSON.
-    if (instance.problem != Instance::Problem::NotAnObject)
-        instance.problem = Instance::Problem((mark - firstStrippedMark) / 2);
-    instance.isDrained = (mark - firstStrippedMark) % 2 != 0;
-    instance.isStripped = true;
-    instance.url = publicAddress(instance.url); // see publicKey()
-    return instance;
+    return valueMark(version.isStripped, version.problem, version.isDrained) + version.value;
 }
 
 } // namespace EtcdRegistry

@@ -4,6 +4,7 @@
 #include "etcd/values.h"
 #include "layout/allowlist.h"
 #include "model/history/sharedbatch.h"
+#include "model/history/valuemark.h"
 
 namespace EtcdRegistry {
 
@@ -32,6 +33,5 @@ private:
 
 /// What a shared feed stores as its value: the mark of a stripped document, and the document.
 QByteArray markedValue(const SharedEvent &version);
-Instance decodeMarked(RegistryId registry, Entry entry); ///< whose value is a markedValue()
 
 } // namespace EtcdRegistry

@@ -5,7 +5,7 @@
 #include "layout/layouts.h"
 #include "layout/snapshot.h"
 #include "live/changekinds.h"
-#include "model/history/sharedversion.h"
+#include "model/history/valuemark.h"
 
 namespace EtcdRegistry {
 
