@@ -89,32 +89,19 @@ etcd_registry_library(model
         health/traits.cpp health/traits.h
         history/backfill.cpp history/backfill.h
         history/batchreader.cpp history/batchreader.h
-        history/changerater.cpp history/changerater.h
         history/clusternotes.cpp history/clusternotes.h
-        history/database.cpp history/database.h
         history/eventtrace.cpp history/eventtrace.h
-        history/feed.cpp history/feed.h
-        history/feedpast.cpp history/feedpast.h
-        history/feedsuccession.cpp history/feedsuccession.h
-        history/feedwriter.cpp history/feedwriter.h
         history/gapsampler.cpp history/gapsampler.h
         history/history.cpp history/history.h
-        history/historyevent.cpp history/historyevent.h
-        history/historyfile.cpp history/historyfile.h
         history/historyreader.cpp history/historyreader.h
         history/historystore.cpp history/historystore.h
         history/incidentlog.cpp history/incidentlog.h
         history/incidentreplay.cpp history/incidentreplay.h
         history/incidentreport.cpp history/incidentreport.h
-        history/journalfiles.cpp history/journalfiles.h
-        history/journaltable.cpp history/journaltable.h
-        history/moment.cpp history/moment.h
         history/ordinarychanges.cpp history/ordinarychanges.h
         history/pastreader.cpp history/pastreader.h
         history/recorder.cpp history/recorder.h
         history/report.cpp history/report.h
-        history/retention.cpp history/retention.h
-        history/retentionloss.cpp history/retentionloss.h
         history/segments.cpp history/segments.h
         history/sharedbatch.cpp history/sharedbatch.h
         history/sharedfeed.cpp history/sharedfeed.h
@@ -122,12 +109,25 @@ etcd_registry_library(model
         history/sharedjoin.cpp history/sharedjoin.h
         history/sharedversion.cpp history/sharedversion.h
         history/spanreader.cpp
-        history/storedevents.cpp history/storedevents.h
+        history/store/changerater.cpp history/store/changerater.h
+        history/store/database.cpp history/store/database.h
+        history/store/feed.cpp history/store/feed.h
+        history/store/feedpast.cpp history/store/feedpast.h
+        history/store/feedsuccession.cpp history/store/feedsuccession.h
+        history/store/feedwriter.cpp history/store/feedwriter.h
+        history/store/historyevent.cpp history/store/historyevent.h
+        history/store/historyfile.cpp history/store/historyfile.h
+        history/store/journalfiles.cpp history/store/journalfiles.h
+        history/store/journaltable.cpp history/store/journaltable.h
+        history/store/moment.cpp history/store/moment.h
+        history/store/retention.cpp history/store/retention.h
+        history/store/retentionloss.cpp history/store/retentionloss.h
+        history/store/storedevents.cpp history/store/storedevents.h
+        history/store/thinning.cpp history/store/thinning.h
+        history/store/valuemark.cpp history/store/valuemark.h
         history/summaries.cpp history/summaries.h
         history/summarytexts.cpp history/summarytexts.h
-        history/thinning.cpp history/thinning.h
         history/timeline.cpp history/timeline.h
-        history/valuemark.cpp history/valuemark.h
         history/versionchanges.cpp history/versionchanges.h
         items/columnmodel.h
         items/instanceexport.cpp items/instanceexport.h

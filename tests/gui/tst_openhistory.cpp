@@ -2,7 +2,7 @@
 #include "gui/compare/comparewindow.h"
 #include "gui/settings/settingsdialog.h"
 #include "model/connections/profiles.h"
-#include "model/history/historyfile.h"
+#include "model/history/store/historyfile.h"
 
 #include "cli.h"
 #include "etcdcluster.h"

@@ -17,7 +17,7 @@
 
 #include "isolatedtest.h"
 #include "model/base/translation.h"
-#include "model/history/historyfile.h"
+#include "model/history/store/historyfile.h"
 #include "testmain.h"
 #include "waiting.h"
 #include "widgets.h"

@@ -3,7 +3,7 @@
 #include "commandfixture.h"
 #include "files.h"
 #include "model/base/savefile.h"
-#include "model/history/journalfiles.h"
+#include "model/history/store/journalfiles.h"
 #include "model/session/settingsfile.h"
 #include "testmain.h"
 #include "waiting.h"

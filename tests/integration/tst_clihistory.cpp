@@ -5,7 +5,7 @@
 #include "historyrecords.h"
 #include "isolatedtest.h"
 #include "model/base/savefile.h"
-#include "model/history/historyfile.h"
+#include "model/history/store/historyfile.h"
 #include "model/session/servicefile.h"
 #include "model/session/settings.h"
 #include "model/session/settingsfile.h"

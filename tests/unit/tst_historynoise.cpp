@@ -2,7 +2,7 @@
 #include "historyrecords.h"
 #include "layout/layouts.h"
 #include "model/history/incidentreport.h"
-#include "model/history/retention.h"
+#include "model/history/store/retention.h"
 #include "testmain.h"
 #include "volume.h"
 

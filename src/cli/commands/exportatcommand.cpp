@@ -5,7 +5,7 @@
 #include "cli/commands/transfercommands.h"
 #include "cli/output/output.h"
 #include "cluster/connection.h"
-#include "model/history/historyevent.h"
+#include "model/history/store/historyevent.h"
 #include "registryaccess.h"
 
 namespace EtcdRegistry::Cli {

@@ -3,7 +3,7 @@
 
 #include "cli/commands/survey.h"
 #include "cli/output/servicestatus.h"
-#include "model/history/historyevent.h"
+#include "model/history/store/historyevent.h"
 
 namespace EtcdRegistry::Cli {
 

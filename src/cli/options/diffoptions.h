@@ -3,7 +3,7 @@
 
 #include "base/connectionstring.h"
 #include "model/compare/comparison.h"
-#include "model/history/moment.h"
+#include "model/history/store/moment.h"
 
 class QCommandLineParser;
 

@@ -4,7 +4,7 @@
 #include "base/connectionstring.h"
 #include "base/secrets.h"
 #include "cli/options/commandscope.h"
-#include "model/history/moment.h"
+#include "model/history/store/moment.h"
 #include "model/rows/instancefilter.h"
 #include "model/rows/namefit.h"
 #include "model/session/expectationsfile.h"

@@ -5,7 +5,7 @@
 #include "etcd/leaseid.h"
 #include "layout/failuremark.h"
 #include "model/base/documentdifference.h"
-#include "model/history/historyevent.h"
+#include "model/history/store/historyevent.h"
 #include "model/rows/registrytitles.h"
 
 using namespace Qt::StringLiterals;

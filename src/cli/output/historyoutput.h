@@ -2,7 +2,7 @@
 #pragma once
 
 #include "cli/options/options.h"
-#include "model/history/historyevent.h"
+#include "model/history/store/historyevent.h"
 
 namespace EtcdRegistry::Cli {
 

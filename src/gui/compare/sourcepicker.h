@@ -2,7 +2,7 @@
 #pragma once
 
 #include "model/compare/sources.h"
-#include "model/history/moment.h"
+#include "model/history/store/moment.h"
 
 #include <QPointer>
 #include <QWidget>

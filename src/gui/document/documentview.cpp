@@ -8,7 +8,7 @@
 #include "gui/style/measures.h"
 #include "gui/widgets/elidedlabel.h"
 #include "gui/widgets/writeguards.h"
-#include "model/history/historyevent.h"
+#include "model/history/store/historyevent.h"
 
 #include <QAbstractTextDocumentLayout>
 #include <QBoxLayout>

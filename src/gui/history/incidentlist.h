@@ -2,7 +2,7 @@
 #pragma once
 
 #include "gui/widgets/tableview.h"
-#include "model/history/historyevent.h"
+#include "model/history/store/historyevent.h"
 #include "model/items/columnmodel.h"
 
 #include <memory>

@@ -11,7 +11,7 @@
 #include "gui/widgets/scrollview.h"
 #include "gui/widgets/writeguards.h"
 #include "model/base/translation.h"
-#include "model/history/retentionloss.h"
+#include "model/history/store/retentionloss.h"
 #include "model/session/settings.h"
 #include "ui_settingsdialog.h"
 

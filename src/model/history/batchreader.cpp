@@ -4,8 +4,8 @@
 #include "base/secrets.h"
 #include "etcd/gatewayjson.h"
 #include "live/observation.h"
-#include "model/history/journaltable.h"
 #include "model/history/sharedversion.h"
+#include "model/history/store/journaltable.h"
 
 namespace EtcdRegistry {
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "model/history/changerater.h"
 #include "model/history/sharedbatch.h"
+#include "model/history/store/changerater.h"
 #include "model/journal/journalentry.h"
 
 namespace EtcdRegistry {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "model/history/historyevent.h"
+#include "model/history/store/historyevent.h"
 
 namespace EtcdRegistry {
 

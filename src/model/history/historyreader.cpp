@@ -5,10 +5,10 @@
 #include "layout/layouts.h"
 #include "layout/succession.h"
 #include "live/changekinds.h"
-#include "model/history/feedsuccession.h"
-#include "model/history/feedwriter.h"
-#include "model/history/journaltable.h"
 #include "model/history/sharedjoin.h"
+#include "model/history/store/feedsuccession.h"
+#include "model/history/store/feedwriter.h"
+#include "model/history/store/journaltable.h"
 #include "model/rows/registrytitles.h"
 
 #include <QCoreApplication>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "model/history/sharedhistory.h"
-#include "model/history/storedevents.h"
+#include "model/history/store/storedevents.h"
 #include "model/history/summaries.h"
 
 namespace EtcdRegistry {

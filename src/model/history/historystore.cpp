@@ -2,11 +2,11 @@
 #include "model/history/historystore.h"
 
 #include "layout/layouts.h"
-#include "model/history/feedsuccession.h"
-#include "model/history/historyfile.h"
 #include "model/history/pastreader.h"
-#include "model/history/retention.h"
 #include "model/history/sharedjoin.h"
+#include "model/history/store/feedsuccession.h"
+#include "model/history/store/historyfile.h"
+#include "model/history/store/retention.h"
 
 #include <QDir>
 

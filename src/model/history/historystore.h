@@ -2,9 +2,9 @@
 #pragma once
 
 #include "model/base/callin.h"
-#include "model/history/feedwriter.h"
-#include "model/history/journaltable.h"
 #include "model/history/sharedhistory.h"
+#include "model/history/store/feedwriter.h"
+#include "model/history/store/journaltable.h"
 #include "model/rows/past.h"
 
 #include <QFuture>

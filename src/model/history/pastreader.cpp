@@ -3,9 +3,9 @@
 
 #include "model/health/rules.h"
 #include "model/history/clusternotes.h"
-#include "model/history/feedpast.h"
 #include "model/history/historyreader.h"
-#include "model/history/journaltable.h"
+#include "model/history/store/feedpast.h"
+#include "model/history/store/journaltable.h"
 
 namespace EtcdRegistry {
 

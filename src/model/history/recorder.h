@@ -2,7 +2,7 @@
 #pragma once
 
 #include "model/history/backfill.h"
-#include "model/history/historyevent.h"
+#include "model/history/store/historyevent.h"
 
 #include <QDeadlineTimer>
 

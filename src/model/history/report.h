@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/secrets.h"
-#include "model/history/historyevent.h"
+#include "model/history/store/historyevent.h"
 
 namespace EtcdRegistry {
 

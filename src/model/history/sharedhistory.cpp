@@ -3,7 +3,7 @@
 
 #include "base/audience.h"
 #include "base/plaintext.h"
-#include "model/history/historyfile.h"
+#include "model/history/store/historyfile.h"
 
 #include <QCoreApplication>
 

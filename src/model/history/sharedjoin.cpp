@@ -5,8 +5,8 @@
 #include "live/changekinds.h"
 #include "model/health/rules.h"
 #include "model/history/clusternotes.h"
-#include "model/history/feedpast.h"
-#include "model/history/storedevents.h"
+#include "model/history/store/feedpast.h"
+#include "model/history/store/storedevents.h"
 
 namespace EtcdRegistry {
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "model/history/historyevent.h"
 #include "model/history/sharedhistory.h"
+#include "model/history/store/historyevent.h"
 
 namespace EtcdRegistry {
 

@@ -4,7 +4,7 @@
 #include "etcd/values.h"
 #include "layout/allowlist.h"
 #include "model/history/sharedbatch.h"
-#include "model/history/valuemark.h"
+#include "model/history/store/valuemark.h"
 
 namespace EtcdRegistry {
 

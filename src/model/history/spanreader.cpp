@@ -2,7 +2,7 @@
 // How HistoryReader answers a HistoryQuery.
 #include "model/history/clusternotes.h"
 #include "model/history/historyreader.h"
-#include "model/history/journaltable.h"
+#include "model/history/store/journaltable.h"
 
 namespace EtcdRegistry {
 

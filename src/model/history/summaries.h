@@ -2,7 +2,7 @@
 #pragma once
 
 #include "model/health/rules.h"
-#include "model/history/storedevents.h"
+#include "model/history/store/storedevents.h"
 #include "model/rows/registrytitles.h"
 #include "model/rows/servicestate.h"
 

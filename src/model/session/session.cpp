@@ -7,7 +7,7 @@
 #include "live/livecluster.h"
 #include "model/health/rowkeeper.h"
 #include "model/history/history.h"
-#include "model/history/journalfiles.h"
+#include "model/history/store/journalfiles.h"
 #include "model/journal/journal.h"
 #include "model/session/ownrecords.h"
 #include "model/session/sessionedits.h"

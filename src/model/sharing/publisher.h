@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "model/history/changerater.h"
+#include "model/history/store/changerater.h"
 #include "model/rows/row.h"
 #include "model/sharing/segmentchain.h"
 

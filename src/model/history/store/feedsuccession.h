@@ -2,7 +2,7 @@
 #pragma once
 
 #include "etcd/values.h"
-#include "model/history/feed.h"
+#include "model/history/store/feed.h"
 #include "model/rows/serviceid.h"
 
 namespace EtcdRegistry {

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "live/liveinstance.h"
-#include "model/history/changerater.h"
-#include "model/history/feed.h"
+#include "model/history/store/changerater.h"
+#include "model/history/store/feed.h"
 #include "model/journal/journalentry.h"
 #include "model/rows/verdict.h"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/history/database.h"
+#include "model/history/store/database.h"
 
 #include <QCoreApplication>
 #include <QDir>

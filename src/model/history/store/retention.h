@@ -2,7 +2,7 @@
 #pragma once
 
 #include "live/observation.h"
-#include "model/history/feed.h"
+#include "model/history/store/feed.h"
 
 namespace EtcdRegistry {
 

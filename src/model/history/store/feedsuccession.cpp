@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/history/feedsuccession.h"
+#include "model/history/store/feedsuccession.h"
 
 #include "base/keyvalues.h"
 #include "etcd/gatewayjson.h"

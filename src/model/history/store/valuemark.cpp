@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/history/valuemark.h"
+#include "model/history/store/valuemark.h"
 
 #include "layout/allowlist.h"
 #include "layout/layouts.h"

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: MIT
-#include "model/history/changerater.h"
+#include "model/history/store/changerater.h"
 
 #include "etcd/gatewayjson.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
 #include "model/base/documentdifference.h"
 #include "model/health/review.h"
-#include "model/history/valuemark.h"
+#include "model/history/store/valuemark.h"
 
 namespace EtcdRegistry {
 

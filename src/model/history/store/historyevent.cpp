@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/history/historyevent.h"
+#include "model/history/store/historyevent.h"
 
 #include "base/plaintext.h"
 #include "layout/semantics.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "model/history/feed.h"
+#include "model/history/store/feed.h"
 #include "model/rows/past.h"
 
 namespace EtcdRegistry {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
-#include "model/history/historyfile.h"
+#include "model/history/store/historyfile.h"
 
 #include "model/base/clusterfile.h"
 #include "model/base/savefile.h"
-#include "model/history/journalfiles.h"
+#include "model/history/store/journalfiles.h"
 #include "platform/files.h"
 
 #include <QCoreApplication>

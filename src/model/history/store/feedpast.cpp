@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
-#include "model/history/feedpast.h"
+#include "model/history/store/feedpast.h"
 
 #include "base/keyvalues.h"
 #include "etcd/gatewayjson.h"
 #include "layout/layouts.h"
 #include "model/health/review.h"
-#include "model/history/storedevents.h"
+#include "model/history/store/storedevents.h"
 
 namespace EtcdRegistry {
 

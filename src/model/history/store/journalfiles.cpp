@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/history/journalfiles.h"
+#include "model/history/store/journalfiles.h"
 
 #include "base/percent.h"
 #include "model/journal/journalentry.h"

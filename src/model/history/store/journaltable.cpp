@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/history/journaltable.h"
+#include "model/history/store/journaltable.h"
 
 #include "base/sentence.h"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/history/moment.h"
+#include "model/history/store/moment.h"
 
 #include "base/plaintext.h"
 #include "base/typedtext.h"

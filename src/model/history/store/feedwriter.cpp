@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/history/feedwriter.h"
+#include "model/history/store/feedwriter.h"
 
 #include "cluster/keyscope.h"
 #include "etcd/gatewayjson.h"

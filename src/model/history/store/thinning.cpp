@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
-#include "model/history/thinning.h"
+#include "model/history/store/thinning.h"
 
 #include "base/keyvalues.h"
-#include "model/history/changerater.h"
+#include "model/history/store/changerater.h"
 
 #include <QSet>
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
-#include "model/history/storedevents.h"
+#include "model/history/store/storedevents.h"
 
 #include "etcd/gatewayjson.h"
 #include "layout/layouts.h"
 #include "layout/snapshot.h"
 #include "live/changekinds.h"
-#include "model/history/valuemark.h"
+#include "model/history/store/valuemark.h"
 
 namespace EtcdRegistry {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
-#include "model/history/retention.h"
+#include "model/history/store/retention.h"
 
-#include "model/history/thinning.h"
+#include "model/history/store/thinning.h"
 
 namespace EtcdRegistry {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/history/feed.h"
+#include "model/history/store/feed.h"
 
 #include <algorithm>
 

@@ -3,8 +3,8 @@
 
 #include "layout/registryid.h"
 #include "model/base/timetext.h"
-#include "model/history/database.h"
-#include "model/history/moment.h"
+#include "model/history/store/database.h"
+#include "model/history/store/moment.h"
 
 #include <limits>
 #include <memory>

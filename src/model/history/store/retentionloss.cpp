@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
-#include "model/history/retentionloss.h"
+#include "model/history/store/retentionloss.h"
 
-#include "model/history/historyfile.h"
+#include "model/history/store/historyfile.h"
 
 #include <QCoreApplication>
 #include <QLocale>

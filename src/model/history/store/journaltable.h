@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "model/history/database.h"
+#include "model/history/store/database.h"
 #include "model/journal/journalentry.h"
 #include "model/rows/past.h"
 
