@@ -77,7 +77,6 @@ etcd_registry_library(model
         health/healthmonitor.cpp health/healthmonitor.h
         health/healthsuccession.cpp
         health/incidents.cpp health/incidents.h
-        health/incidenttracker.cpp health/incidenttracker.h
         health/judgement.cpp health/judgement.h
         health/loopcauses.cpp health/loopcauses.h
         health/ownership.cpp health/ownership.h
@@ -89,16 +88,20 @@ etcd_registry_library(model
         health/traits.cpp health/traits.h
         history/backfill.cpp history/backfill.h
         history/batchreader.cpp history/batchreader.h
-        history/clusternotes.cpp history/clusternotes.h
-        history/eventtrace.cpp history/eventtrace.h
         history/gapsampler.cpp history/gapsampler.h
         history/history.cpp history/history.h
         history/historyreader.cpp history/historyreader.h
         history/historystore.cpp history/historystore.h
-        history/incidentlog.cpp history/incidentlog.h
-        history/incidentreplay.cpp history/incidentreplay.h
         history/incidentreport.cpp history/incidentreport.h
-        history/ordinarychanges.cpp history/ordinarychanges.h
+        history/incidents/clusternotes.cpp history/incidents/clusternotes.h
+        history/incidents/eventtrace.cpp history/incidents/eventtrace.h
+        history/incidents/incidentlog.cpp history/incidents/incidentlog.h
+        history/incidents/incidentreplay.cpp history/incidents/incidentreplay.h
+        history/incidents/incidenttracker.cpp history/incidents/incidenttracker.h
+        history/incidents/ordinarychanges.cpp history/incidents/ordinarychanges.h
+        history/incidents/summaries.cpp history/incidents/summaries.h
+        history/incidents/summarytexts.cpp history/incidents/summarytexts.h
+        history/incidents/versionchanges.cpp history/incidents/versionchanges.h
         history/pastreader.cpp history/pastreader.h
         history/recorder.cpp history/recorder.h
         history/report.cpp history/report.h
@@ -125,10 +128,7 @@ etcd_registry_library(model
         history/store/storedevents.cpp history/store/storedevents.h
         history/store/thinning.cpp history/store/thinning.h
         history/store/valuemark.cpp history/store/valuemark.h
-        history/summaries.cpp history/summaries.h
-        history/summarytexts.cpp history/summarytexts.h
         history/timeline.cpp history/timeline.h
-        history/versionchanges.cpp history/versionchanges.h
         items/columnmodel.h
         items/instanceexport.cpp items/instanceexport.h
         items/instancemodel.cpp items/instancemodel.h items/instancemodeltexts.cpp

@@ -3,7 +3,7 @@
 
 #include "layout/nativelayout.h"
 #include "live/changekinds.h"
-#include "model/history/summaries.h"
+#include "model/history/incidents/summaries.h"
 
 namespace EtcdRegistry {
 

@@ -3,7 +3,7 @@
 #include "hanglimit.h"
 #include "model/edit/editlog.h"
 #include "model/edit/editplan.h"
-#include "model/history/clusternotes.h"
+#include "model/history/incidents/clusternotes.h"
 #include "model/journal/journal.h"
 #include "testmain.h"
 

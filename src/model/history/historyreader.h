@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "model/history/incidents/summaries.h"
 #include "model/history/sharedhistory.h"
 #include "model/history/store/storedevents.h"
-#include "model/history/summaries.h"
 
 namespace EtcdRegistry {
 

@@ -2,8 +2,8 @@
 #include "model/history/pastreader.h"
 
 #include "model/health/rules.h"
-#include "model/history/clusternotes.h"
 #include "model/history/historyreader.h"
+#include "model/history/incidents/clusternotes.h"
 #include "model/history/store/feedpast.h"
 #include "model/history/store/journaltable.h"
 

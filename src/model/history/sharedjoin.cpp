@@ -4,7 +4,7 @@
 #include "etcd/gatewayjson.h"
 #include "live/changekinds.h"
 #include "model/health/rules.h"
-#include "model/history/clusternotes.h"
+#include "model/history/incidents/clusternotes.h"
 #include "model/history/store/feedpast.h"
 #include "model/history/store/storedevents.h"
 

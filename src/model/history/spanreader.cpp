@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // How HistoryReader answers a HistoryQuery.
-#include "model/history/clusternotes.h"
 #include "model/history/historyreader.h"
+#include "model/history/incidents/clusternotes.h"
 #include "model/history/store/journaltable.h"
 
 namespace EtcdRegistry {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "model/history/incidentlog.h"
-#include "model/history/ordinarychanges.h"
+#include "model/history/incidents/incidentlog.h"
+#include "model/history/incidents/ordinarychanges.h"
 
 #include <QCoreApplication>
 

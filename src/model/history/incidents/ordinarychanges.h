@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "model/history/eventtrace.h"
+#include "model/history/incidents/eventtrace.h"
 
 namespace EtcdRegistry {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/health/incidenttracker.h"
+#include "model/history/incidents/incidenttracker.h"
 
 namespace EtcdRegistry {
 #include "base/keyvalues.h"

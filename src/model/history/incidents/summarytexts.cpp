@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/history/summarytexts.h"
+#include "model/history/incidents/summarytexts.h"
 
 #include "base/keyvalues.h"
 #include "base/plaintext.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
-#include "model/history/summaries.h"
+#include "model/history/incidents/summaries.h"
 
-#include "model/history/incidentreplay.h"
-#include "model/history/summarytexts.h"
+#include "model/history/incidents/incidentreplay.h"
+#include "model/history/incidents/summarytexts.h"
 
 namespace EtcdRegistry {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/history/versionchanges.h"
+#include "model/history/incidents/versionchanges.h"
 
 #include "layout/semantics.h"
 #include "live/changekinds.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/history/incidentreplay.h"
+#include "model/history/incidents/incidentreplay.h"
 
 #include "layout/layouts.h"
 #include "live/changekinds.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/history/eventtrace.h"
+#include "model/history/incidents/eventtrace.h"
 
 #include "layout/semantics.h"
 #include "live/changekinds.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "model/history/incidentlog.h"
+#include "model/history/incidents/incidentlog.h"
 
 namespace EtcdRegistry {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/history/incidentlog.h"
+#include "model/history/incidents/incidentlog.h"
 
 #include "layout/processidentity.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "model/history/summaries.h"
+#include "model/history/incidents/summaries.h"
 
 namespace EtcdRegistry {
 

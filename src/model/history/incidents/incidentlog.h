@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "model/health/incidenttracker.h"
-#include "model/history/eventtrace.h"
+#include "model/history/incidents/eventtrace.h"
+#include "model/history/incidents/incidenttracker.h"
 
 namespace EtcdRegistry {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/history/clusternotes.h"
+#include "model/history/incidents/clusternotes.h"
 
 #include "base/errordetails.h"
 #include "base/plaintext.h"

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
-#include "model/history/ordinarychanges.h"
+#include "model/history/incidents/ordinarychanges.h"
 
 #include "layout/semantics.h"
 #include "live/changekinds.h"
-#include "model/history/versionchanges.h"
+#include "model/history/incidents/versionchanges.h"
 
 namespace EtcdRegistry {
 
