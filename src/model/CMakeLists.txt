@@ -87,7 +87,6 @@ etcd_registry_library(model
         health/samples.cpp health/samples.h
         health/traits.cpp health/traits.h
         history/backfill.cpp history/backfill.h
-        history/batchreader.cpp history/batchreader.h
         history/gapsampler.cpp history/gapsampler.h
         history/history.cpp history/history.h
         history/historyreader.cpp history/historyreader.h
@@ -105,12 +104,13 @@ etcd_registry_library(model
         history/pastreader.cpp history/pastreader.h
         history/recorder.cpp history/recorder.h
         history/report.cpp history/report.h
-        history/segments.cpp history/segments.h
-        history/sharedbatch.cpp history/sharedbatch.h
-        history/sharedfeed.cpp history/sharedfeed.h
-        history/sharedhistory.cpp history/sharedhistory.h
-        history/sharedjoin.cpp history/sharedjoin.h
-        history/sharedversion.cpp history/sharedversion.h
+        history/shared/batchreader.cpp history/shared/batchreader.h
+        history/shared/segments.cpp history/shared/segments.h
+        history/shared/sharedbatch.cpp history/shared/sharedbatch.h
+        history/shared/sharedfeed.cpp history/shared/sharedfeed.h
+        history/shared/sharedhistory.cpp history/shared/sharedhistory.h
+        history/shared/sharedjoin.cpp history/shared/sharedjoin.h
+        history/shared/sharedversion.cpp history/shared/sharedversion.h
         history/spanreader.cpp
         history/store/changerater.cpp history/store/changerater.h
         history/store/database.cpp history/store/database.h

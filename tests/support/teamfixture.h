@@ -3,7 +3,7 @@
 
 #include "cli.h"
 #include "layout/nativelayout.h"
-#include "model/history/segments.h"
+#include "model/history/shared/segments.h"
 #include "rawkeys.h"
 #include "waiting.h"
 

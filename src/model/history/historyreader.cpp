@@ -5,7 +5,7 @@
 #include "layout/layouts.h"
 #include "layout/succession.h"
 #include "live/changekinds.h"
-#include "model/history/sharedjoin.h"
+#include "model/history/shared/sharedjoin.h"
 #include "model/history/store/feedsuccession.h"
 #include "model/history/store/feedwriter.h"
 #include "model/history/store/journaltable.h"

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "model/history/incidents/summaries.h"
-#include "model/history/sharedhistory.h"
+#include "model/history/shared/sharedhistory.h"
 #include "model/history/store/storedevents.h"
 
 namespace EtcdRegistry {

@@ -3,7 +3,7 @@
 
 #include "layout/layouts.h"
 #include "model/history/pastreader.h"
-#include "model/history/sharedjoin.h"
+#include "model/history/shared/sharedjoin.h"
 #include "model/history/store/feedsuccession.h"
 #include "model/history/store/historyfile.h"
 #include "model/history/store/retention.h"

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "model/base/callin.h"
-#include "model/history/sharedhistory.h"
+#include "model/history/shared/sharedhistory.h"
 #include "model/history/store/feedwriter.h"
 #include "model/history/store/journaltable.h"
 #include "model/rows/past.h"

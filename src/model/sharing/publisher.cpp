@@ -4,8 +4,8 @@
 #include "etcd/gatewayjson.h"
 #include "etcd/keyranges.h"
 #include "model/health/ownership.h"
-#include "model/history/batchreader.h"
-#include "model/history/sharedversion.h"
+#include "model/history/shared/batchreader.h"
+#include "model/history/shared/sharedversion.h"
 #include "model/rows/registrytitles.h"
 
 #include <QCoreApplication>

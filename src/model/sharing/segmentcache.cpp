@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/sharing/segmentcache.h"
 
-#include "model/history/segments.h"
+#include "model/history/shared/segments.h"
 #include "model/sharing/sharedkeys.h"
 #include "platform/files.h"
 

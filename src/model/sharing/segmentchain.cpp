@@ -3,7 +3,7 @@
 
 #include "etcd/gatewayjson.h"
 #include "etcd/keyranges.h"
-#include "model/history/sharedversion.h"
+#include "model/history/shared/sharedversion.h"
 
 namespace EtcdRegistry {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "model/history/segments.h"
+#include "model/history/shared/segments.h"
 
 namespace EtcdRegistry {
 

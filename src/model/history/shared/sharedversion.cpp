@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/history/sharedversion.h"
+#include "model/history/shared/sharedversion.h"
 
 #include "base/secrets.h"
 #include "etcd/gatewayjson.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "model/history/segments.h"
-#include "model/history/sharedfeed.h"
+#include "model/history/shared/segments.h"
+#include "model/history/shared/sharedfeed.h"
 
 namespace EtcdRegistry {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/history/sharedbatch.h"
+#include "model/history/shared/sharedbatch.h"
 
 #include "live/observation.h"
 

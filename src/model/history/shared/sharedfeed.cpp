@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
-#include "model/history/sharedfeed.h"
+#include "model/history/shared/sharedfeed.h"
 
 #include "etcd/gatewayjson.h"
 #include "etcd/keyranges.h"
 #include "layout/layouts.h"
-#include "model/history/batchreader.h"
-#include "model/history/sharedversion.h"
+#include "model/history/shared/batchreader.h"
+#include "model/history/shared/sharedversion.h"
 
 namespace EtcdRegistry {
 

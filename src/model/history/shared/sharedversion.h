@@ -3,7 +3,7 @@
 
 #include "etcd/values.h"
 #include "layout/allowlist.h"
-#include "model/history/sharedbatch.h"
+#include "model/history/shared/sharedbatch.h"
 #include "model/history/store/valuemark.h"
 
 namespace EtcdRegistry {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/history/sharedhistory.h"
+#include "model/history/shared/sharedhistory.h"
 
 #include "base/audience.h"
 #include "base/plaintext.h"

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "etcd/values.h"
-#include "model/history/sharedbatch.h"
+#include "model/history/shared/sharedbatch.h"
 #include "model/journal/journalentry.h"
 
 namespace EtcdRegistry {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/history/segments.h"
+#include "model/history/shared/segments.h"
 
 #include "base/percent.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "model/history/sharedbatch.h"
+#include "model/history/shared/sharedbatch.h"
 #include "model/history/store/changerater.h"
 #include "model/journal/journalentry.h"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/history/sharedjoin.h"
+#include "model/history/shared/sharedjoin.h"
 
 #include "etcd/gatewayjson.h"
 #include "live/changekinds.h"

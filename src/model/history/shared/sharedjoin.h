@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "model/history/sharedhistory.h"
+#include "model/history/shared/sharedhistory.h"
 #include "model/history/store/historyevent.h"
 
 namespace EtcdRegistry {

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
-#include "model/history/batchreader.h"
+#include "model/history/shared/batchreader.h"
 
 #include "base/secrets.h"
 #include "etcd/gatewayjson.h"
 #include "live/observation.h"
-#include "model/history/sharedversion.h"
+#include "model/history/shared/sharedversion.h"
 #include "model/history/store/journaltable.h"
 
 namespace EtcdRegistry {
