@@ -126,6 +126,7 @@ etcd_registry_library(model
         history/store/retention.cpp history/store/retention.h
         history/store/retentionloss.cpp history/store/retentionloss.h
         history/store/storedevents.cpp history/store/storedevents.h
+        history/store/storednumbers.cpp history/store/storednumbers.h
         history/store/thinning.cpp history/store/thinning.h
         history/store/valuemark.cpp history/store/valuemark.h
         history/timeline.cpp history/timeline.h

@@ -296,9 +296,9 @@ HistoryReader::locate(const HistorySource &source, const Moment &moment, QString
         const bool hasChanged =
             feed.database->integer(
                 "SELECT EXISTS (SELECT 1 FROM versions WHERE feed = ? AND revision "
-                "> ? AND revision <= ? AND beginning != 3)"
+                "> ? AND revision <= ? AND beginning != Beginning::Renewed)"
                 " OR EXISTS (SELECT 1 FROM versions WHERE feed = ? AND until > ? "
-                "AND until <= ? AND ending != 2)",
+                "AND until <= ? AND ending != Ending::Replaced)",
                 {feed.id, low, high, feed.id, low, high})
             != 0;
         if (!hasChanged && feed.covers(low, high))

@@ -119,7 +119,8 @@ private:
                 : m_database.integer(
                     "SELECT revision FROM versions INDEXED BY versions_by_beginning WHERE feed = ? "
                     "AND "
-                    "revision > ? AND beginning = 1 ORDER BY revision DESC LIMIT 1 OFFSET ?",
+                    "revision > ? AND beginning = Beginning::Joined ORDER BY revision DESC LIMIT 1 "
+                    "OFFSET ?",
                     {m_feed.id, reached, maxBacklogJoins});
         const qint64 wanted = std::max(
             {reached, m_feed.floor, crowded, m_feed.boundsAt({storedTime(oldest)}).low, qint64(1)});
@@ -185,7 +186,8 @@ private:
         for (auto row = m_database.query(
                  "SELECT ending, until, ended, created, lease, (SELECT ttl FROM services JOIN ttls "
                  "USING (feed, namespace, name) WHERE id = service), key FROM versions INDEXED BY "
-                 "versions_by_end WHERE feed = ? AND until > ? AND until <= ? AND ending != 2",
+                 "versions_by_end WHERE feed = ? AND until > ? AND until <= ? AND ending != "
+                 "Ending::Replaced",
                  {m_feed.id, m_batch.from, m_batch.to});
              row.next();) {
             SharedEvent end{.ending = Ending(row.integer(0)),
@@ -212,11 +214,12 @@ private:
     {
         for (auto row = m_database.query(
                  "SELECT beginning, revision, began, created, lease, key, value, CASE WHEN "
-                 "beginning IN (2, 5) THEN (SELECT p.value FROM versions p INDEXED BY "
+                 "beginning IN (Beginning::Changed, Beginning::ChangedUnseen) THEN (SELECT p.value "
+                 "FROM versions p INDEXED BY "
                  "versions_by_key WHERE p.hash = v.hash AND p.revision < v.revision AND p.key = "
                  "v.key ORDER BY p.revision DESC LIMIT 1) END FROM versions v INDEXED BY "
                  "versions_by_beginning WHERE feed = ? AND revision > ? AND revision <= ? AND "
-                 "beginning != 3 ORDER BY revision",
+                 "beginning != Beginning::Renewed ORDER BY revision",
                  {m_feed.id, m_batch.from, m_batch.to});
              row.next();) {
             SharedEvent version{.beginning = Beginning(row.integer(0)),

@@ -55,7 +55,7 @@ void SharedFeed::begin(const SharedEvent &event, bool mayAddService)
         m_database->run("UPDATE versions SET until = ?, ending = ? WHERE id = ?",
                         {event.revision, int(Ending::Replaced), former.row});
     const qint64 row = m_database->insert(
-        "INSERT INTO versions VALUES (NULL, ?, ?, ?, ?, ?, ?, ?, 0, 0, ?, ?, ?, ?)",
+        "INSERT INTO versions VALUES (NULL, ?, ?, ?, ?, ?, ?, ?, Ending::Open, 0, ?, ?, ?, ?)",
         {m_id, service, storedKeyHash(m_id, event.key), event.revision, openEnd,
          int(event.beginning), event.time, event.created, event.lease, event.key,
          markedValue(event)});

@@ -60,7 +60,8 @@ void findTrueEvent(HistoryEvent &event, const Feed &feed)
         auto row = feed.database->query(
             "SELECT revision, began FROM versions INDEXED BY versions_by_key WHERE hash = ? AND "
             "key "
-            "= ? AND revision > ? AND revision <= ? AND beginning IN (1, 4) ORDER BY revision DESC",
+            "= ? AND revision > ? AND revision <= ? AND beginning IN (Beginning::Joined, "
+            "Beginning::JoinedUnseen) ORDER BY revision DESC",
             {hash, key, after, until});
         if (row.next()) {
             event.revision = row.integer(0);
@@ -70,7 +71,7 @@ void findTrueEvent(HistoryEvent &event, const Feed &feed)
                    "SELECT key, value, created, revision, lease, ending, ended, until FROM "
                    "versions "
                    "INDEXED BY versions_by_key WHERE hash = ? AND key = ? AND until > ? AND until "
-                   "<= ? AND ending >= 3 ORDER BY until",
+                   "<= ? AND ending >= Ending::Left ORDER BY until",
                    {hash, key, after, until});
                row.next()) {
         const HistoryEvent found = storedEnding(feed, row);

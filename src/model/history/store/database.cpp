@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "model/history/store/database.h"
 
+#include "model/history/store/storednumbers.h"
+
 #include <QCoreApplication>
 #include <QDir>
 #include <QFileInfo>
@@ -153,7 +155,7 @@ QSqlQuery *Database::execute(const char *sql, Values values)
     QSqlQuery &query = statement->second;
     if (isNew) {
         query.setForwardOnly(true);
-        if (!query.prepare(withPlaceholders(QLatin1StringView(sql)))) {
+        if (!query.prepare(withPlaceholders(withStoredNumbers(QLatin1StringView(sql))))) {
             fail(query.lastError());
             m_statements.erase(statement);
             return nullptr;

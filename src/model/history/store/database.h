@@ -66,7 +66,8 @@ public:
     /// Whether any process has such a lock file. It deletes those that killed processes have left.
     static bool hasPresence(const QString &path);
 
-    // `sql` must be a string literal: its address identifies the prepared statement.
+    // `sql` must be a string literal: its address identifies the prepared statement. It may name
+    // stored numbers; see withStoredNumbers().
     Cursor query(const char *sql, Values values = {});
     void run(const char *sql, Values values = {}) { execute(sql, values); }
     qint64 integer(const char *sql, Values values = {}); ///< of the first row; 0: none

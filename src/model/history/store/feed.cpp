@@ -68,8 +68,10 @@ static void extendQuietSpans(Database &database, Feed &feed)
         const bool hasMissedEvents =
             database.integer(
                 "SELECT EXISTS (SELECT 1 FROM versions WHERE feed = ? AND revision > ? AND "
-                "revision <= ? AND beginning IN (0, 4, 5)) OR EXISTS (SELECT 1 FROM versions WHERE "
-                "feed = ? AND until > ? AND until <= ? AND ending IN (1, 6))",
+                "revision <= ? AND beginning IN (Beginning::Listed, Beginning::JoinedUnseen, "
+                "Beginning::ChangedUnseen)) OR EXISTS (SELECT 1 FROM versions WHERE "
+                "feed = ? AND until > ? AND until <= ? AND ending IN (Ending::Unknown, "
+                "Ending::Vanished))",
                 {feed.id, span.last, reached, feed.id, span.last, reached})
             != 0;
         if (!hasMissedEvents)

@@ -5,6 +5,7 @@
 #include "model/base/timetext.h"
 #include "model/history/store/database.h"
 #include "model/history/store/moment.h"
+#include "model/history/store/storednumbers.h"
 
 #include <limits>
 #include <memory>
@@ -19,37 +20,6 @@ struct HistorySource
     QString prefix{};
     /// Empty if the user may read all keys. Else it names the user, whose history is kept apart.
     QString viewer{};
-};
-
-// The values of these three are stored.
-/// Why the revisions before a span are missing, if they are.
-enum class GapReason {
-    Pending,
-    Compacted,
-    Restored,
-    NotReplayable,
-    TooOld,
-    Unreadable,
-    Deleted,
-    Thinned, ///< only changes of documents are missing; see Feed::thinned
-    // The last two are never in a history file.
-    Unshared,        ///< the shared history lacks them
-    UnsharedChanges, ///< like Thinned
-};
-/// How a version began. Only a listing showed the last two, and Listed is no event.
-enum class Beginning { Listed, Joined, Changed, Renewed, JoinedUnseen, ChangedUnseen };
-/// How it ended. Unknown: its end is only an upper bound. Vanished: only a listing showed it.
-/// The last two: it left, with that FailureReason.
-enum class Ending {
-    Open,
-    Unknown,
-    Replaced,
-    Left,
-    Expired,
-    Gone,
-    Vanished,
-    CheckFailed,
-    CommandFailed,
 };
 
 constexpr qint64 openEnd = std::numeric_limits<qint64>::max();

@@ -19,7 +19,8 @@ static Stamp storedStart(const Feed &feed, qint64 version)
         "FROM versions last, "
         "versions first INDEXED BY versions_by_key WHERE last.id = ? AND first.hash "
         "= last.hash AND first.revision <= last.revision AND first.key = last.key "
-        "AND first.beginning IN (0, 1, 4) ORDER BY first.revision DESC LIMIT 1",
+        "AND first.beginning IN (Beginning::Listed, Beginning::Joined, Beginning::JoinedUnseen) "
+        "ORDER BY first.revision DESC LIMIT 1",
         {version});
     if (!row.next()
         || (Beginning(row.integer(2)) == Beginning::Listed
@@ -55,7 +56,8 @@ static void addOverwrittenAddresses(RegistryPast &past, const Feed &feed,
              "SELECT new.key, new.value, new.created, new.revision, new.lease, old.ending, "
              "old.ended, old.until, old.id, old.service FROM versions old INDEXED BY "
              "versions_by_end CROSS JOIN versions new INDEXED BY versions_by_key WHERE old.feed = "
-             "? AND old.until > ? AND old.until < ? AND old.ending < 3 AND new.hash = old.hash AND "
+             "? AND old.until > ? AND old.until < ? AND old.ending < Ending::Left AND new.hash = "
+             "old.hash AND "
              "new.revision = (SELECT max(revision) FROM versions WHERE hash = old.hash) AND "
              "new.key = old.key ORDER BY old.until DESC LIMIT ?",
              {feed.id, past.firstRevision, openEnd, maxPastKeys});
@@ -87,7 +89,7 @@ RegistryPast readRegistryPast(const Feed &feed, const QHash<qint64, ServiceId> &
              "SELECT id, service FROM (SELECT id, service, until, row_number() OVER "
              "(PARTITION BY service ORDER BY until DESC) AS place FROM versions "
              "INDEXED BY versions_by_end WHERE feed = ? AND until > ? AND until < ? "
-             "AND ending >= 3) WHERE place <= ? ORDER BY until DESC LIMIT ?",
+             "AND ending >= Ending::Left) WHERE place <= ? ORDER BY until DESC LIMIT ?",
              {feed.id, first, openEnd, maxPastKeysPerService, maxPastKeys});
          row.next();) {
         if (const Lifetime gone = storedDeparture(feed, gaps, row.integer(0));
@@ -114,7 +116,7 @@ RegistryPast readRegistryPast(const Feed &feed, const QHash<qint64, ServiceId> &
         known.ttl = ttls.value(id);
         if (auto row = feed.database->query(
                 "SELECT revision, began FROM versions INDEXED BY versions_by_service WHERE service "
-                "= ? AND beginning != 3 ORDER BY revision DESC LIMIT 1",
+                "= ? AND beginning != Beginning::Renewed ORDER BY revision DESC LIMIT 1",
                 {service});
             row.next())
             known.lastChange =
@@ -128,8 +130,8 @@ RegistryPast readRegistryPast(const Feed &feed, const QHash<qint64, ServiceId> &
     return past;
 }
 
-void addLastKeys(RegistryPast &past, const Feed &feed,
-                        const QHash<qint64, ServiceId> &services, EpochMs now)
+void addLastKeys(RegistryPast &past, const Feed &feed, const QHash<qint64, ServiceId> &services,
+                 EpochMs now)
 {
     for (auto row =
              feed.database->query("SELECT id, service FROM versions INDEXED BY versions_by_end "

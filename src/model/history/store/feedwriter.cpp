@@ -219,10 +219,11 @@ void FeedWriter::put(const Instance &instance, Beginning beginning, qint64 time,
     const bool isEvent = beginning == Beginning::Joined;
     // Most of a replay only shows that listed keys were created as they are.
     if (isEvent && time == 0 && !isV2() && instance.createRevision == revision
-        && m_database.update(
-               "UPDATE versions INDEXED BY versions_by_key SET beginning = 1 WHERE hash "
-               "= ? AND revision = ? AND feed = ? AND key = ? AND beginning = 0 AND until > ?",
-               {storedKeyHash(m_feed.id, key), revision, m_feed.id, key, aliveAt})
+        && m_database.update("UPDATE versions INDEXED BY versions_by_key SET beginning = "
+                             "Beginning::Joined WHERE hash "
+                             "= ? AND revision = ? AND feed = ? AND key = ? AND beginning = "
+                             "Beginning::Listed AND until > ?",
+                             {storedKeyHash(m_feed.id, key), revision, m_feed.id, key, aliveAt})
                > 0)
         return;
     Version before = m_isEmpty ? Version() : latest(key, revision);
@@ -234,8 +235,9 @@ void FeedWriter::put(const Instance &instance, Beginning beginning, qint64 time,
                               || (same.beginning == Beginning::Renewed && same.began != 0);
         // With other permissions a key can come into view again.
         if (same.until <= aliveAt)
-            m_database.run("UPDATE versions SET until = ?, ending = 0, ended = 0 WHERE id = ?",
-                           {openEnd, same.id});
+            m_database.run(
+                "UPDATE versions SET until = ?, ending = Ending::Open, ended = 0 WHERE id = ?",
+                {openEnd, same.id});
         if (!isEvent || (wasEvent && (same.began != 0 || time == 0)))
             return;
         before = latest(key, revision - 1);
@@ -430,15 +432,17 @@ void FeedWriter::addSpan(const CoveredSpan &span)
 
 void FeedWriter::setGaps(qint64 from, qint64 to, GapReason reason)
 {
-    m_database.run(
-        "UPDATE spans SET gap = ? WHERE feed = ? AND first > ? AND first <= ? AND gap IN (0, 4, 5)",
-        {int(reason), m_feed.id, from, to});
+    m_database.run("UPDATE spans SET gap = ? WHERE feed = ? AND first > ? AND first <= ? AND gap "
+                   "IN (GapReason::Pending, GapReason::TooOld, GapReason::Unreadable)",
+                   {int(reason), m_feed.id, from, to});
     if (!m_feed.covers(from, from)) // there is no earlier state to differ from
         return;
-    m_database.run("UPDATE versions SET beginning = 4 WHERE feed = ? AND revision > ? AND revision "
-                   "<= ? AND beginning = 0 AND created = revision",
+    m_database.run("UPDATE versions SET beginning = Beginning::JoinedUnseen WHERE feed = ? AND "
+                   "revision > ? AND revision "
+                   "<= ? AND beginning = Beginning::Listed AND created = revision",
                    {m_feed.id, from, to});
-    m_database.run("UPDATE versions SET ending = 6 WHERE feed = ? AND until = ? AND ending = 1 AND "
+    m_database.run("UPDATE versions SET ending = Ending::Vanished WHERE feed = ? AND until = ? AND "
+                   "ending = Ending::Unknown AND "
                    "NOT EXISTS (SELECT 1 FROM versions later WHERE later.hash = versions.hash AND "
                    "later.revision = versions.until)",
                    {m_feed.id, to});
@@ -448,9 +452,10 @@ bool FeedWriter::isExplained(qint64 from, qint64 to)
 {
     const QByteArray prefix = bytesOf(m_feed.source.prefix);
     auto row = m_database.query("SELECT key FROM versions WHERE feed = ? AND revision > ? AND "
-                                "revision <= ? AND beginning IN (0, 4, 5)"
+                                "revision <= ? AND beginning IN (Beginning::Listed, "
+                                "Beginning::JoinedUnseen, Beginning::ChangedUnseen)"
                                 " UNION ALL SELECT key FROM versions WHERE feed = ? AND until > ? "
-                                "AND until <= ? AND ending IN (1, 6)",
+                                "AND until <= ? AND ending IN (Ending::Unknown, Ending::Vanished)",
                                 {m_feed.id, from, to, m_feed.id, from, to});
     while (row.next()) {
         if (row.bytes(0).startsWith(prefix))

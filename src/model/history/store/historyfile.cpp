@@ -26,7 +26,7 @@ struct HistoryFileText
 constexpr qint32 historyApplicationId = 0x45524248; // "ERBH"
 constexpr auto privateFile = QFile::ReadOwner | QFile::WriteOwner;
 
-// Times are milliseconds since the epoch, and 0 means unknown. feed.h has the enumerations.
+// Times are milliseconds since the epoch, and 0 means unknown. See also storednumbers.h.
 //   addresses  of the cluster
 //   eras       a row for each life of the etcd store; restoring a backup starts a new one
 //   feeds      a row for each registry in an era, and for each user who may read only some keys

@@ -14,15 +14,18 @@ namespace {
 // Queries select these columns first, for storedEntry().
 #define ENTRY_COLUMNS "SELECT key, value, created, revision, lease"
 #define BEGINNINGS                                                                                 \
-    ENTRY_COLUMNS ", beginning, began, CASE WHEN beginning IN (2, 5) THEN (SELECT p.value FROM "   \
+    ENTRY_COLUMNS ", beginning, began, CASE WHEN beginning IN (Beginning::Changed, "               \
+                  "Beginning::ChangedUnseen) THEN (SELECT p.value FROM "                           \
                   "versions p INDEXED BY versions_by_key"                                          \
                   " WHERE p.hash = v.hash AND p.revision < v.revision AND p.key = v.key ORDER BY " \
                   "p.revision DESC LIMIT 1) END, service FROM versions v"
 #define ENDINGS ENTRY_COLUMNS ", ending, ended, until, service FROM versions"
 #define BEGAN_BETWEEN                                                                              \
-    " AND revision > ? AND revision <= ? AND (beginning IN (1, 4) OR (? AND beginning IN (2, "     \
-    "5))) ORDER BY revision DESC, id DESC"
-#define ENDED_BETWEEN " AND until > ? AND until <= ? AND ending >= 3 ORDER BY until DESC"
+    " AND revision > ? AND revision <= ? AND (beginning IN (Beginning::Joined, "                   \
+    "Beginning::JoinedUnseen) OR (? AND beginning IN (Beginning::Changed, "                        \
+    "Beginning::ChangedUnseen)"                                                                    \
+    ")) ORDER BY revision DESC, id DESC"
+#define ENDED_BETWEEN " AND until > ? AND until <= ? AND ending >= Ending::Left ORDER BY until DESC"
 
 Entry storedEntry(const Database::Cursor &row)
 {
@@ -292,7 +295,8 @@ ServicesByRow servicesOnHost(const Feed &feed, const ServicesByRow &services, co
     const QString name = text.section(u':', 0, 0).toLower(); // documents may have the port apart
     for (auto row = feed.database->query(
              ENTRY_COLUMNS ", service FROM versions WHERE feed = ? AND beginning NOT IN "
-                           "(2, 3, 5) AND (instr(lower(value), ?) OR instr(lower(key), ?))",
+                           "(Beginning::Changed, Beginning::Renewed, Beginning::ChangedUnseen)"
+                           " AND (instr(lower(value), ?) OR instr(lower(key), ?))",
              {feed.id, notNull(name), notNull(name)});
          row.next();) {
         const qint64 service = row.integer(5);

@@ -42,7 +42,8 @@ Thinning planThinning(Database &database, qint64 era, qint64 end, qint64 count)
         "NOT INDEXED "
         "CROSS JOIN versions p ON p.id = (SELECT id FROM versions INDEXED BY versions_by_key WHERE "
         "hash = v.hash AND revision < v.revision AND key = v.key ORDER BY revision DESC LIMIT 1) "
-        "WHERE v.beginning IN (2, 3, 5) AND v.ending = 2 AND p.ending = 2 AND p.until = v.revision "
+        "WHERE v.beginning IN (Beginning::Changed, Beginning::Renewed, Beginning::ChangedUnseen) "
+        "AND v.ending = Ending::Replaced AND p.ending = Ending::Replaced AND p.until = v.revision "
         "AND v.until <= ? AND v.feed IN (SELECT id FROM feeds WHERE era = ?) ORDER BY v.id",
         {end, era});
     while (plan.deleted.size() < count && row.next()) {
