@@ -55,6 +55,7 @@ etcd_registry_library(cli
         output/editoutput.cpp output/editoutput.h
         output/eventoutput.cpp output/eventoutput.h
         output/historyoutput.cpp output/historyoutput.h
+        output/incidentoutput.cpp output/incidentoutput.h
         output/listtext.cpp output/listtext.h
         output/output.cpp output/output.h
         output/prometheus.cpp output/prometheus.h

@@ -3,8 +3,10 @@
 
 #include "base/plaintext.h"
 #include "base/ready.h"
+#include "base/sentence.h"
 #include "cli/options/selection.h"
 #include "cli/output/historyoutput.h"
+#include "cli/output/incidentoutput.h"
 #include "cli/output/output.h"
 #include "cli/output/resulttable.h"
 #include "layout/layouts.h"
@@ -12,6 +14,7 @@
 #include "layout/succession.h"
 #include "model/base/translation.h"
 #include "model/history/history.h"
+#include "model/history/incidentreport.h"
 #include "model/history/incidents/clusternotes.h"
 #include "model/history/report.h"
 #include "model/history/store/historyfile.h"
@@ -67,12 +70,13 @@ CommandFactory HistoryCommand::parse(CommandLine &line)
 {
     line.readMoment(u"since"_s);
     line.options.scope.showsNamesakes = true;
-    return factoryOf<HistoryCommand>(line.isSet(u"full"_s));
+    return factoryOf<HistoryCommand>(line.isSet(u"full"_s), line.isSet(u"incidents"_s));
 }
 
-HistoryCommand::HistoryCommand(const Options &options, bool replaysAll)
+HistoryCommand::HistoryCommand(const Options &options, bool replaysAll, bool printsIncidents)
     : SurveyCommand(options)
     , m_replaysAll(replaysAll)
+    , m_printsIncidents(printsIncidents)
 {
     recordHistory(m_session);
 }
@@ -164,7 +168,15 @@ HistoryQuery HistoryCommand::query() const
     constexpr qsizetype maxPrinted = 200'000;
     HistoryQuery query{.from = m_options.moment,
                        .maxEvents = maxPrinted,
-                       .withSummaries = m_options.output == Options::Output::Default};
+                       .withSummaries =
+                           m_printsIncidents || m_options.output == Options::Output::Default};
+    if (m_printsIncidents) { // as in the window
+        query.maxEvents =
+            m_options.output == Options::Output::Markdown ? HistoryQuery::defaultMaxEvents : 1;
+        query.maxSummarized = maxPrinted;
+        query.foldsChanges = true;
+        query.isEnglish = !isForPeople(m_options) && m_options.output != Options::Output::Markdown;
+    }
     if (!m_options.name().isEmpty() || m_options.coversOthers())
         query.isWanted = [options = m_options, namesakes = m_namesakes](const ServiceId &service) {
             if (nameFit(options.name(), service, options.context) == NameFit::Namesake)
@@ -221,8 +233,58 @@ static QStringList summaryLines(const HistorySpan &span)
     return texts;
 }
 
+void HistoryCommand::reportMissing(const HistorySpan &span)
+{
+    for (const HistoryGap &gap : span.gaps)
+        complain(tr("Gap %1. %2").arg(gap.when.text(dateTimeText), gap.text()));
+    if (const QString warning = m_session.history().fullReplayWarning();
+        !span.gaps.isEmpty() && !warning.isEmpty() && !m_replaysAll)
+        complain(tr("Add --full to read all events that etcd still has. %1").arg(warning));
+}
+
+ExitStatus HistoryCommand::reportIncidents(HistorySpan span)
+{
+    const auto isAtUrl = [this](const Lifetime &each) { return hasUrl(*each.instance, m_options); };
+    span.summaries.removeIf([&](const HistorySummary &each) {
+        return !m_options.url.isEmpty() && std::ranges::none_of(each.cause.members, isAtUrl);
+    });
+    span.events.removeIf(
+        [this](const HistoryEvent &each) { return !hasUrl(*each.instance, m_options); });
+    const QString name = m_options.name();
+    if (!name.isEmpty() && span.events.isEmpty() && span.summaries.isEmpty()
+        && selectedRows().isEmpty()) {
+        complain(tr("The history has no events of %1 for this period.").arg(name));
+        return NothingFound;
+    }
+    if (m_options.output == Options::Output::Markdown) {
+        const QString now = dateTimeText(QDateTime::currentDateTime());
+        QString period = m_options.moment.isNull()
+                             ? tr("Up to %1").arg(now)
+                             : tr("From %1 to %2").arg(m_options.moment.toString(), now);
+        if (!name.isEmpty())
+            period = tr("%1, only for %2").arg(period, name);
+        return print(markdownReport(span, m_options.connection.toString(), period).toUtf8())
+                   ? Done
+                   : Failed;
+    }
+    reportMissing(span);
+    if (span.cutAt)
+        complain(span.cutText());
+    if (std::ranges::none_of(std::as_const(span.summaries), &HistorySummary::isIncident))
+        complain(withFullStop(span.calmText()));
+    std::optional<InEnglish> english;
+    if (!isForPeople(m_options))
+        english.emplace();
+    return (span.summaries.isEmpty() && !m_options.isJson())
+                   || print(incidentsText(span, m_options))
+               ? Done
+               : Failed;
+}
+
 ExitStatus HistoryCommand::report(HistorySpan span)
 {
+    if (m_printsIncidents)
+        return reportIncidents(std::move(span));
     const QStringList remarks = summaryLines(span);
     if (span.omittedChanges > 0)
         complain(tr("%1 earlier changes of documents are not printed. Select fewer with NAME or "
@@ -231,11 +293,7 @@ ExitStatus HistoryCommand::report(HistorySpan span)
     if (span.hasMore)
         complain(tr("Only the last %1 events are printed. Select fewer with NAME or --since.")
                      .arg(span.events.size()));
-    for (const HistoryGap &gap : std::as_const(span.gaps))
-        complain(tr("Gap %1. %2").arg(gap.when.text(dateTimeText), gap.text()));
-    if (const QString warning = m_session.history().fullReplayWarning();
-        !span.gaps.isEmpty() && !warning.isEmpty() && !m_replaysAll)
-        complain(tr("Add --full to read all events that etcd still has. %1").arg(warning));
+    reportMissing(span);
     span.events.removeIf(
         [this](const HistoryEvent &each) { return !hasUrl(*each.instance, m_options); });
     span.notes.removeIf([this](const JournalEntry &each) {

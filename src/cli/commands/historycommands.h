@@ -18,13 +18,13 @@ void readHistory(Session &session);   ///< it writes nothing
 void readPast(Session &session, ServiceFile::Access services = ServiceFile::Access::ReadOnly);
 void replayPast(Session &session); ///< the same without the stored answers and drains
 
-/// The command `history [NAME] [--since TIME]`.
+/// The command `history [NAME] [--since TIME] [--incidents]`.
 class HistoryCommand : public SurveyCommand
 {
     Q_OBJECT
 public:
     static CommandFactory parse(CommandLine &line);
-    HistoryCommand(const Options &options, bool replaysAll);
+    HistoryCommand(const Options &options, bool replaysAll, bool printsIncidents);
 
 private:
     void surveyed() override;
@@ -34,8 +34,11 @@ private:
     /// Prints the history file as it is, if there is one.
     bool reportStored();
     ExitStatus report(HistorySpan span);
+    ExitStatus reportIncidents(HistorySpan span);
+    void reportMissing(const HistorySpan &span);
 
     const bool m_replaysAll;
+    const bool m_printsIncidents;
     /// In the history. A query adds to them in its own thread, before it finishes.
     const std::shared_ptr<QSet<ServiceId>> m_namesakes = std::make_shared<QSet<ServiceId>>();
 };

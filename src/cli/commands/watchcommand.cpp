@@ -451,14 +451,15 @@ void WatchCommand::tell(const QString &event, const Instance &instance, const Ch
     if (isFinishing())
         return;
     using Output = Options::Output;
-    const QString time = QDateTime::currentDateTime().toString(Qt::ISODateWithMs);
+    const QDateTime now = QDateTime::currentDateTime();
+    const QString time = now.toString(Qt::ISODateWithMs);
     const Instance *before =
         change && change->kind == Change::Kind::Changed ? change->before.get() : nullptr;
     const OwnChange ownChange = change ? m_ownChanges.match(*change) : OwnChange::None;
     QByteArray line;
     if (m_options.isJson()) {
         Json::Fields fields = eventFields(event, instance, before, ownChange, m_options);
-        fields.prepend({u"time"_s, Json::quoted(time)});
+        fields.prepend({u"time"_s, timeJson(now)});
         if (change && change->away)
             fields.append({u"awayMs"_s, QByteArray::number(qint64(change->away->count()))});
         line = plainJson(Json::object(fields));
@@ -491,7 +492,8 @@ void WatchCommand::reportStates()
     };
     if (m_session->status().error || std::ranges::none_of(m_session->services(), hasChanged))
         return;
-    const QString time = QDateTime::currentDateTime().toString(Qt::ISODateWithMs);
+    const QDateTime now = QDateTime::currentDateTime();
+    const QString time = now.toString(Qt::ISODateWithMs);
     for (const ServiceStatus &each : serviceStatuses(*m_session, m_options)) {
         if (!hasChanged(each.service))
             continue;
@@ -499,8 +501,7 @@ void WatchCommand::reportStates()
         if (isAdvisory(each.service.id(), *m_session, m_options))
             continue;
         const QString event = stateWord(each.state);
-        const Json::Fields fields{{u"time"_s, Json::quoted(time)},
-                                  {u"event"_s, Json::quoted(event)}};
+        const Json::Fields fields{{u"time"_s, timeJson(now)}, {u"event"_s, Json::quoted(event)}};
         const QStringList columns =
             m_options.output == Options::Output::Names
                 ? QStringList{each.service.service}

@@ -28,7 +28,7 @@ enum ExitStatus : int {
 /// What several commands have in common. Each command keeps its other options itself.
 struct Options
 {
-    enum class Output { Default, Names, Table, Json, JsonLines, Prometheus, Url };
+    enum class Output { Default, Names, Table, Json, JsonLines, Prometheus, Url, Markdown };
     enum class Coverage : std::uint8_t {
         Own,     ///< the connection's registry, and the detected ones if detectsRegistries()
         Widened, ///< all registries, as the native one does not have NAME

@@ -33,6 +33,11 @@ static QString failureOf(const QString &event, const Instance &instance)
     return isDeletion(event) ? QString::fromLatin1(failureWord(instance.failure)) : QString();
 }
 
+QByteArray timeJson(const QDateTime &time)
+{
+    return time.isValid() ? Json::quoted(isoTimeText(time)) : "null"_ba;
+}
+
 QString eventWord(Change::Kind kind)
 {
     switch (kind) {

@@ -17,4 +17,6 @@ Json::Fields eventFields(const QString &event, const Instance &instance, const I
 QStringList eventColumns(const QString &event, const Instance &instance, const Instance *before,
                          OwnChange ownChange, const Options &options);
 
+QByteArray timeJson(const QDateTime &time); ///< local, with its offset; null if it is invalid
+
 } // namespace EtcdRegistry::Cli

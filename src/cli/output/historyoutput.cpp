@@ -11,14 +11,11 @@ using namespace Qt::StringLiterals;
 
 namespace EtcdRegistry::Cli {
 
+/// In local time, without its offset.
 static QString eventTimeText(const QDateTime &time)
 {
-    return time.toLocalTime().toString(Qt::ISODateWithMs);
-}
-
-static QByteArray eventTimeJson(const QDateTime &time)
-{
-    return time.isValid() ? Json::quoted(eventTimeText(time)) : "null"_ba;
+    constexpr qsizetype length = QLatin1StringView("2026-01-31T13:20:41.000").size();
+    return isoTimeText(time).left(length);
 }
 
 static QByteArray eventJson(const HistoryEvent &event, const Options &options)
@@ -26,12 +23,12 @@ static QByteArray eventJson(const HistoryEvent &event, const Options &options)
     const TimeBounds &when = event.when;
     Json::Fields fields = eventFields(eventWord(event.kind), *event.instance, event.before.get(),
                                       event.ownChange, options);
-    fields.prepend({u"time"_s, eventTimeJson(when.isExact() ? when.latest : QDateTime())});
+    fields.prepend({u"time"_s, timeJson(when.isExact() ? when.latest : QDateTime())});
     fields.append(
         {u"revision"_s, event.isRevisionExact ? QByteArray::number(event.revision) : "null"_ba});
     if (!when.isExact())
-        fields += Json::Fields{{u"earliest"_s, eventTimeJson(when.earliest)},
-                               {u"latest"_s, eventTimeJson(when.latest)}};
+        fields += Json::Fields{{u"earliest"_s, timeJson(when.earliest)},
+                               {u"latest"_s, timeJson(when.latest)}};
     if (event.isShared)
         fields.append({u"shared"_s, "true"});
     if (event.instance->isStripped)
@@ -57,7 +54,7 @@ static QStringList eventCells(const HistoryEvent &event, const Options &options)
 /// The old journal has no documents and no revisions.
 static QByteArray importedJson(const JournalEntry &entry)
 {
-    return Json::object({{u"time"_s, eventTimeJson(entry.time)},
+    return Json::object({{u"time"_s, timeJson(entry.time)},
                          {u"event"_s, Json::quoted(kindWord(entry.kind))},
                          {u"namespace"_s, Json::quoted(entry.nameSpace)},
                          {u"name"_s, Json::quoted(entry.service)},

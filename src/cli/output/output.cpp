@@ -268,6 +268,7 @@ QByteArray text(const QList<Instance> &instances, const Options &options, Option
         return jsonLines(instances);
     case Output::Default:
     case Output::Prometheus:
+    case Output::Markdown:
     case Output::Url:
         break;
     }

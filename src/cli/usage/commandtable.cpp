@@ -393,18 +393,25 @@ QList<CommandInfo> CommandTable::commands()
          .traits = CommandInfo::RunsProgram},
         {.name = u"history"_s,
          .arguments = u"[NAME]"_s,
-         .summary = tr("print past registry events"),
+         .summary = tr("print past events or incidents"),
          .text = tr(
              "First adds to the history what happened since the last recording, as far as etcd can "
              "replay it without a long delay to writes. Then prints one line per event, the oldest "
-             "first, from all detected registries. Incidents, deploys and gaps are reported on "
+             "first, from all detected registries. Incidents, changes and gaps are reported on "
              "stderr. The exit status is 1 if there is no event.\n"
              "JSON fields: those of watch, and revision. etcd stores no times, so time is null for "
              "an event that was not observed; earliest and latest then give its bounds, if known. "
              "Inside a gap, the revision of a departure is null too. An event that only the shared "
-             "history has adds shared, and stripped if its document has only the allowed fields."),
+             "history has adds shared, and stripped if its document has only the allowed fields.\n"
+             "With --incidents, it prints the incidents and changes instead, and a calm period "
+             "exits with 0. "
+             "--output markdown prints the report of the window.\n"
+             "JSON fields: type (incident, change, or gap if etcd could not be observed), began, "
+             "ended, lastHeartbeat, ongoing, confirmed, title, effect, text, "
+             "background, cause, services and instances. A time that was not observed is null, and "
+             "has bounds such as beganEarliest and beganLatest."),
          .most = 1,
-         .options = QStringList{u"since"_s, u"url"_s, u"full"_s, u"yes"_s} + output,
+         .options = QStringList{u"since"_s, u"incidents"_s, u"url"_s, u"full"_s, u"yes"_s} + output,
          .handler = HistoryCommand::parse,
          .scope = Scopes::survey},
         {.name = u"members"_s,

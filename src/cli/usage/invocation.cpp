@@ -197,10 +197,10 @@ private:
     {
         using Output = Options::Output;
         static const QHash<QString, Output> outputs{
-            {u"table"_s, Output::Table},          {u"json"_s, Output::Json},
-            {u"jsonl"_s, Output::JsonLines},      {u"names"_s, Output::Names},
-            {u"names0"_s, Output::Names},         {u"url"_s, Output::Url},
-            {u"prometheus"_s, Output::Prometheus}};
+            {u"table"_s, Output::Table},           {u"json"_s, Output::Json},
+            {u"jsonl"_s, Output::JsonLines},       {u"names"_s, Output::Names},
+            {u"names0"_s, Output::Names},          {u"url"_s, Output::Url},
+            {u"prometheus"_s, Output::Prometheus}, {u"markdown"_s, Output::Markdown}};
         const QString output = value(u"output"_s);
         options.output = outputs.value(
             output, output.isEmpty() && isSet(u"json"_s) ? Output::Json : Output::Default);
@@ -209,6 +209,9 @@ private:
             return fail(tr("--output prometheus is only for status. watch has --metrics FILE."));
         if (options.output == Output::Url && !row.traits.testFlag(CommandInfo::PrintsUrl))
             return fail(tr("--output url is only for lookup."));
+        if (options.output == Output::Markdown
+            && !(row.options.contains(u"incidents") && isSet(u"incidents"_s)))
+            return fail(tr("--output markdown is only for history --incidents."));
         options.forShells = output == "names0"_L1;
         // https://no-color.org: NO_COLOR counts whatever its value, unless it is empty
         const bool automatic = isTerminal(stdout) && qEnvironmentVariableIsEmpty("NO_COLOR")

@@ -138,11 +138,10 @@ QList<OptionInfo> CommandTable::options()
         {.name = u"output"_s,
          .value = u"FORMAT"_s,
          .text = tr("Output format: table, json, jsonl (one value per line), names, or names0 "
-                    "(NUL-terminated; omits unprintable names). status also has prometheus, and "
-                    "lookup has "
-                    "url."),
+                    "(NUL-terminated; omits unprintable names). status also has prometheus, "
+                    "lookup has url, and history --incidents has markdown."),
          .choices = {u"table"_s, u"json"_s, u"jsonl"_s, u"names"_s, u"names0"_s, u"prometheus"_s,
-                     u"url"_s}},
+                     u"url"_s, u"markdown"_s}},
         {.name = u"for"_s,
          .value = u"TIME"_s,
          .text = tr("Exit after TIME, such as 500ms, 30s, 1h30m or 1d (default unit: seconds).")},
@@ -224,6 +223,8 @@ QList<OptionInfo> CommandTable::options()
              "without a TTL are still reported.")},
         {.name = u"undo"_s, .text = tr("Take back all dismissals of NAME.")},
         {.name = u"clear"_s, .text = tr("Remove the minimum and the mark as optional.")},
+        {.name = u"incidents"_s,
+         .text = tr("Print the incidents and changes instead of the events.")},
         {.name = u"full"_s,
          .text = tr("Replay all events that etcd still has. This can block its writes for seconds. "
                     "history "

@@ -62,6 +62,8 @@ private:
     }
     QDateTime inZone(qint64 ms) const { return m_now.addMSecs(ms - m_now.toMSecsSinceEpoch()); }
 
+    QDateTime startOf(QDate date) const { return date.startOfDay(m_now.timeZone()); }
+
     Result<QDateTime> dateAndTime()
     {
         take(uR"( m=[+-][\d.]+$)"_s); // Go's monotonic clock
@@ -78,6 +80,8 @@ private:
         if (!m_rest.trimmed().isEmpty() || (!date && (!time || hasWeekday))
             || (date && !date->isValid()) || (time && !time->isValid()))
             return refusal();
+        if (date && !time && !m_offset && m_zone.isEmpty()) // it may skip or repeat midnight
+            return startOf(*date);
         if (date)
             return resolved(date->addDays(m_endsDay ? 1 : 0), time.value_or(QTime(0, 0)));
         if (m_offset.value_or(0) < 0 && m_zone.isEmpty()) // 4:00-5:00 is more likely a range

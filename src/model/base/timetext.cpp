@@ -20,6 +20,20 @@ void showTimesInUtc(bool utc)
     isUtc = utc;
 }
 
+/// Qt examines the zone's file for each local time, so an offset is kept for its minute.
+static int localOffsetAt(const QDateTime &time)
+{
+    constinit thread_local std::pair<qint64, int> known{-1, 0};
+    if (const qint64 minute = time.toSecsSinceEpoch() / 60; minute != known.first)
+        known = {minute, time.toLocalTime().offsetFromUtc()};
+    return known.second;
+}
+
+QString isoTimeText(const QDateTime &time)
+{
+    return time.toOffsetFromUtc(localOffsetAt(time)).toString(Qt::ISODateWithMs);
+}
+
 QDateTime shownTime(const QDateTime &time)
 {
     return isUtc ? time.toUTC() : time.toLocalTime();

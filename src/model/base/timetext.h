@@ -13,6 +13,8 @@ void showTimesInUtc(bool utc);
 /// The same point in time, local or in UTC, for a text that is made of it.
 QDateTime shownTime(const QDateTime &time);
 
+/// For scripts: "2026-01-31T13:20:41.000+01:00", which is unique also in a repeated hour.
+QString isoTimeText(const QDateTime &time);
 QString clockText(const QDateTime &time);      ///< "13:20:41"
 QString dateTimeText(const QDateTime &time);   ///< "2026-01-31 13:20:41"
 QString recentTimeText(const QDateTime &time); ///< the same, without the date if it is today

@@ -23,6 +23,7 @@ struct HistoryQuery
     bool foldsChanges = false;
     bool omitsOtherGaps = false; ///< those of registries without a wanted service, if any has one
     bool withSummaries = true;
+    bool isEnglish = false; ///< the summaries are for scripts
     /// To be returned instead of new ones, as those of a longer period know how incidents ended.
     std::optional<QList<HistorySummary>> summaries{};
     HistoryVerdict verdict{};           ///< History supplies it

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 // How HistoryReader answers a HistoryQuery.
+#include "model/base/translation.h"
 #include "model/history/historyreader.h"
 #include "model/history/incidents/clusternotes.h"
 #include "model/history/store/journaltable.h"
@@ -261,6 +262,9 @@ private:
 
 HistorySpan HistoryReader::span(const HistoryQuery &query) const
 {
+    std::optional<InEnglish> english;
+    if (query.isEnglish)
+        english.emplace();
     return SpanReader(*this, query).run();
 }
 
