@@ -557,18 +557,6 @@
         <translation>%1，均为 %2</translation>
     </message>
     <message>
-        <source>All %1 instances on %2</source>
-        <translation>%2 上的全部 %1 个实例</translation>
-    </message>
-    <message>
-        <source>All %1 instances in %2</source>
-        <translation>%2 中的全部 %1 个实例</translation>
-    </message>
-    <message>
-        <source>All %1 instances with %2</source>
-        <translation>%2 的全部 %1 个实例</translation>
-    </message>
-    <message>
         <source>%1 of the %2 instances in etcd</source>
         <translation>etcd 的 %2 个实例中有 %1 个</translation>
     </message>
@@ -675,6 +663,34 @@
     <message>
         <source>%1 failed, left or expired</source>
         <translation>%1已失败、注销或过期</translation>
+    </message>
+    <message>
+        <source>%1 of %2 instances</source>
+        <translation>%2 个实例中的 %1 个</translation>
+    </message>
+    <message>
+        <source>All %1 instances</source>
+        <translation>全部 %1 个实例</translation>
+    </message>
+    <message>
+        <source>%1 on %2</source>
+        <translation>%2 上的%1</translation>
+    </message>
+    <message>
+        <source>%1 in %2</source>
+        <translation>%2 中的%1</translation>
+    </message>
+    <message>
+        <source>%1 with %2</source>
+        <translation>%2 的%1</translation>
+    </message>
+    <message>
+        <source>%1 and %2 more on their hosts</source>
+        <translation>%1及其主机上的另外 %2 个实例</translation>
+    </message>
+    <message>
+        <source>%1 is restarting: %2. It is down now.</source>
+        <translation>%1 正在反复重启：%2。目前已宕机。</translation>
     </message>
 </context>
 <context>
@@ -1324,6 +1340,18 @@
     <message>
         <source>Events from the shared history have only some fields of a document. The other fields are not shared.</source>
         <translation>来自共享历史的事件只包含文档的部分字段，其他字段未共享。</translation>
+    </message>
+    <message>
+        <source>Up to %1</source>
+        <translation>截至 %1</translation>
+    </message>
+    <message>
+        <source>From %1 to %2</source>
+        <translation>从 %1 到 %2</translation>
+    </message>
+    <message>
+        <source>%1, only for %2</source>
+        <translation>%1，仅限 %2</translation>
     </message>
 </context>
 <context>
@@ -2002,20 +2030,48 @@
         <translation>无法观察服务</translation>
     </message>
     <message>
-        <source>etcd node %1 was elected leader</source>
-        <translation>etcd 节点 %1 当选为 Leader</translation>
-    </message>
-    <message>
-        <source>etcd node %1 became unreachable</source>
-        <translation>etcd 节点 %1 变得不可达</translation>
-    </message>
-    <message>
         <source>At %1, %2.</source>
         <translation>%1，%2。</translation>
     </message>
     <message>
         <source>etcd was unreachable from the recorder</source>
         <translation>记录程序无法连接 etcd</translation>
+    </message>
+    <message>
+        <source>The recording was interrupted, as by a sleep</source>
+        <translation>记录曾中断，例如因为休眠</translation>
+    </message>
+    <message>
+        <source>etcd member %1 was unreachable</source>
+        <translation>etcd 成员 %1 曾不可达</translation>
+    </message>
+    <message>
+        <source>One member fewer for etcd&apos;s quorum</source>
+        <translation>etcd 的法定人数少了一个成员</translation>
+    </message>
+    <message>
+        <source>etcd member %1 is unreachable</source>
+        <translation>etcd 成员 %1 不可达</translation>
+    </message>
+    <message>
+        <source>%1 had no leader</source>
+        <translation>%1 曾没有 Leader</translation>
+    </message>
+    <message>
+        <source>%1 had an instance without its heartbeat key</source>
+        <translation>%1 曾有实例缺少心跳键</translation>
+    </message>
+    <message>
+        <source>%1 is degraded</source>
+        <translation>%1 降级</translation>
+    </message>
+    <message>
+        <source>%1 was degraded</source>
+        <translation>%1 曾降级</translation>
+    </message>
+    <message>
+        <source>etcd member %1 was elected leader</source>
+        <translation>etcd 成员 %1 当选为 Leader</translation>
     </message>
 </context>
 <context>
@@ -2515,6 +2571,10 @@
         <source>Unexpected argument %1. Quote a name that contains spaces, and put a command after --.</source>
         <translation>多余的参数 %1。名称含空格时请加引号，命令请放在 -- 之后。</translation>
     </message>
+    <message>
+        <source>--output markdown is only for history --incidents.</source>
+        <translation>--output markdown 仅适用于 history --incidents。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::CommandTable</name>
@@ -2825,10 +2885,6 @@ With --at, prints the instances of a past moment, without states. A revision is 
 使用 --at 时，输出过去某一时刻的实例，不含状态。修订版本从 etcd 读取；若已被压缩，则从历史记录读取。时间则必须曾被记录。若某个注册中心在该时刻的实例未知，退出状态为 3。</translation>
     </message>
     <message>
-        <source>print past registry events</source>
-        <translation>输出注册中心过去的事件</translation>
-    </message>
-    <message>
         <source>Print only events that may have happened after an age (90m), a time (18:02, 2026-01-31T18:02) or a revision (rev:1234).</source>
         <translation>只输出可能发生在此之后的事件：距今时长（90m）、时间（18:02、2026-01-31T18:02）或修订版本（rev:1234）。</translation>
     </message>
@@ -3007,10 +3063,6 @@ JSON 字段：layout、namespace、name、url、key、action、result、message�
         <translation>实例的主机、HOST:PORT 或 URL（默认：本机地址）。</translation>
     </message>
     <message>
-        <source>Output format: table, json, jsonl (one value per line), names, or names0 (NUL-terminated; omits unprintable names). status also has prometheus, and lookup has url.</source>
-        <translation>输出格式：table、json、jsonl（每行一个值）、names 或 names0（以 NUL 结尾；省略无法打印的名称）。status 还支持 prometheus，lookup 还支持 url。</translation>
-    </message>
-    <message>
         <source>Samples keys from across the cluster. With --json, prints the values to pass to --layout and --root.
 --print and --save make a layout file for the inferred registry, or for the keys under PREFIX.
 With PREFIX, you can correct the guess. A SOURCE is the number of a key segment, from 1, or the dotted path of a field, such as ports.tcp.0.</source>
@@ -3061,12 +3113,6 @@ With PREFIX, you can correct the guess. A SOURCE is the number of a key segment,
     <message>
         <source>Also label the targets with this field, such as metadata.team, unless it is an object; may be repeated.</source>
         <translation>同时将此字段（如 metadata.team）用作目标的标签，对象除外；可重复指定。</translation>
-    </message>
-    <message>
-        <source>First adds to the history what happened since the last recording, as far as etcd can replay it without a long delay to writes. Then prints one line per event, the oldest first, from all detected registries. Incidents, deploys and gaps are reported on stderr. The exit status is 1 if there is no event.
-JSON fields: those of watch, and revision. etcd stores no times, so time is null for an event that was not observed; earliest and latest then give its bounds, if known. Inside a gap, the revision of a departure is null too. An event that only the shared history has adds shared, and stripped if its document has only the allowed fields.</source>
-        <translation>先在不长时间延迟 etcd 写入的限度内，把自上次记录以来的事件补入历史记录，然后按从旧到新的顺序，为所有检测到的注册中心的每个事件输出一行。故障、部署和缺口在 stderr 上报告。没有事件时退出状态为 1。
-JSON 字段：watch 的各字段，以及 revision。etcd 不存储时间，因此未被观察到的事件的 time 为 null；若已知其范围，则由 earliest 和 latest 给出。在缺口之内，实例消失事件的 revision 也为 null。仅共享历史中才有的事件会增加 shared 字段；如果其文档只包含允许的字段，还会增加 stripped 字段。</translation>
     </message>
     <message>
         <source>Looks in the native registry, and then in the others.
@@ -3201,6 +3247,28 @@ JSON 字段：time、event、namespace、name、url、key 和 document。变更�
     <message>
         <source>Count an instance only once it has renewed its TTL. A key without a TTL never counts. After a restart with the wanted version, or three in a row before the wait, it must first run for two minutes.</source>
         <translation>实例续期 TTL 之后才计入。没有 TTL 的键始终不计入。若实例以目标版本重启过，或在等待开始前连续重启三次，则须先运行两分钟。</translation>
+    </message>
+    <message>
+        <source>print past events or incidents</source>
+        <translation>输出过去的事件或故障</translation>
+    </message>
+    <message>
+        <source>First adds to the history what happened since the last recording, as far as etcd can replay it without a long delay to writes. Then prints one line per event, the oldest first, from all detected registries. Incidents, changes and gaps are reported on stderr. The exit status is 1 if there is no event.
+JSON fields: those of watch, and revision. etcd stores no times, so time is null for an event that was not observed; earliest and latest then give its bounds, if known. Inside a gap, the revision of a departure is null too. An event that only the shared history has adds shared, and stripped if its document has only the allowed fields.
+With --incidents, it prints the incidents and changes instead, and a calm period exits with 0. --output markdown prints the report of the window.
+JSON fields: type (incident, change, or gap if etcd could not be observed), began, ended, lastHeartbeat, ongoing, confirmed, title, effect, text, background, cause, services and instances. A time that was not observed is null, and has bounds such as beganEarliest and beganLatest.</source>
+        <translation>先在不长时间延迟 etcd 写入的限度内，把自上次记录以来的事件补入历史记录，然后按从旧到新的顺序，为所有检测到的注册中心的每个事件输出一行。故障、变更和缺口在 stderr 上报告。没有事件时退出状态为 1。
+JSON 字段：watch 的各字段，以及 revision。etcd 不存储时间，因此未被观察到的事件的 time 为 null；若已知其范围，则由 earliest 和 latest 给出。在缺口之内，实例消失事件的 revision 也为 null。仅共享历史中才有的事件会增加 shared 字段；如果其文档只包含允许的字段，还会增加 stripped 字段。
+使用 --incidents 时改为输出故障和变更，平静的时段以状态 0 退出。--output markdown 输出窗口中的报告。
+JSON 字段：type（incident、change，无法观察 etcd 时为 gap）、began、ended、lastHeartbeat、ongoing、confirmed、title、effect、text、background、cause、services 和 instances。未被观察到的时间为 null，其范围由 beganEarliest 和 beganLatest 等字段给出。</translation>
+    </message>
+    <message>
+        <source>Output format: table, json, jsonl (one value per line), names, or names0 (NUL-terminated; omits unprintable names). status also has prometheus, lookup has url, and history --incidents has markdown.</source>
+        <translation>输出格式：table、json、jsonl（每行一个值）、names 或 names0（以 NUL 结尾；省略无法打印的名称）。status 还支持 prometheus，lookup 还支持 url，history --incidents 还支持 markdown。</translation>
+    </message>
+    <message>
+        <source>Print the incidents and changes instead of the events.</source>
+        <translation>输出故障和变更，而不是事件。</translation>
     </message>
 </context>
 <context>
@@ -6780,6 +6848,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>%1 changed: %2</source>
         <translation>%1 已变更：%2</translation>
     </message>
+    <message>
+        <source>The first key to expire had its last heartbeat at %1, one TTL earlier.</source>
+        <translation>最先过期的键的最后一次心跳在 %1，即一个 TTL 之前。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::HistoryFile</name>
@@ -6995,6 +7067,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>%1, only for %2</source>
         <translation>%1，仅限 %2</translation>
     </message>
+    <message>
+        <source>HTML (*.html)</source>
+        <translation>HTML (*.html)</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Holding</name>
@@ -7067,6 +7143,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Reason: %1</source>
         <translation>原因：%1</translation>
+    </message>
+    <message>
+        <source>%L1 times, etcd could not be observed</source>
+        <translation>%L1 次无法观察 etcd</translation>
     </message>
 </context>
 <context>
@@ -8561,6 +8641,22 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>%1 failed: its command ended with an error</source>
         <translation>%1 已失败：其命令因错误而结束</translation>
+    </message>
+    <message>
+        <source>no member is the leader</source>
+        <translation>没有成员是 Leader</translation>
+    </message>
+    <message>
+        <source>a member is the leader again</source>
+        <translation>又有成员成为 Leader</translation>
+    </message>
+    <message>
+        <source>an instance has no heartbeat key</source>
+        <translation>有实例缺少心跳键</translation>
+    </message>
+    <message>
+        <source>every instance has its heartbeat key again</source>
+        <translation>所有实例的心跳键均已恢复</translation>
     </message>
 </context>
 <context>
@@ -14000,6 +14096,18 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Brief losses</source>
         <translation>短暂丢失</translation>
     </message>
+    <message>
+        <source>Last heartbeat</source>
+        <translation>上次心跳</translation>
+    </message>
+    <message>
+        <source>%1; %2 since the last heartbeat</source>
+        <translation>%1；自最后一次心跳起 %2</translation>
+    </message>
+    <message>
+        <source>%1, but observed only since %2</source>
+        <translation>%1，但仅从 %2 起有观察记录</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Resolver</name>
@@ -14955,10 +15063,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>该服务同时也进行了部署，因此无法确定丢失的地址。</translation>
     </message>
     <message>
-        <source>Rollback: an extra process ended within 10 minutes, and the earlier ones still run.</source>
-        <translation>回滚：额外的进程在 10 分钟内结束，原有进程仍在运行。</translation>
-    </message>
-    <message>
         <source>Usual: it was not observed, and the service has often been this small, or comes and goes.</source>
         <translation>常见：未被观察到，且该服务经常是这个规模，或时有时无。</translation>
     </message>
@@ -15061,6 +15165,18 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Failed: its command crashed, or exited with an error.</source>
         <translation>失败：其命令崩溃或因错误退出。</translation>
+    </message>
+    <message>
+        <source>Expired on %1 after others had started</source>
+        <translation>在其他实例启动后于 %1 过期</translation>
+    </message>
+    <message>
+        <source>Rollback: an extra process ended within 10 minutes, and the service is as large as before it.</source>
+        <translation>回滚：额外的进程在 10 分钟内结束，服务规模与之前相同。</translation>
+    </message>
+    <message>
+        <source>Moved: it expired on %1 after an extra process had started. A deploy and a crash after a scale-up look alike.</source>
+        <translation>迁移：它在额外的进程启动后于 %1 过期。部署与扩容后的崩溃看起来相同。</translation>
     </message>
 </context>
 <context>
@@ -16101,14 +16217,6 @@ To choose permanently, add api=v3 or api=v2 to the connection.</source>
 <context>
     <name>EtcdRegistry::Summaries</name>
     <message>
-        <source>%1 began to go from %2 to %3: %4 of %5 instances</source>
-        <translation>%1 开始从 %2 变为 %3：%5 个实例中的 %4 个</translation>
-    </message>
-    <message>
-        <source>%1 went from %2 to %3 in %4</source>
-        <translation>%1 从 %2 变为 %3，用时 %4</translation>
-    </message>
-    <message>
         <source>%1 went from %2 to %3</source>
         <translation>%1 从 %2 变为 %3</translation>
     </message>
@@ -16291,6 +16399,114 @@ To choose permanently, add api=v3 or api=v2 to the connection.</source>
     <message>
         <source>No restart since %1; the alarm ends within %2</source>
         <translation>自 %1 起未再重启；告警将在 %2内结束</translation>
+    </message>
+    <message>
+        <source>1 instance</source>
+        <translation>1 个实例</translation>
+    </message>
+    <message>
+        <source>%1 instances</source>
+        <translation>%1 个实例</translation>
+    </message>
+    <message>
+        <source>%1 deregistered</source>
+        <translation>%1 已注销</translation>
+    </message>
+    <message>
+        <source>%1 on %2</source>
+        <translation>%1（位于 %2）</translation>
+    </message>
+    <message>
+        <source>%1: %2 started, on %3</source>
+        <translation>%1：%2 已启动，共 %3</translation>
+    </message>
+    <message>
+        <source>%1 went from %2 to %3, on %4</source>
+        <translation>%1 从 %2 变为 %3，共 %4</translation>
+    </message>
+    <message>
+        <source>%1: %2 started beside %3, on %4 of %5 instances</source>
+        <translation>%1：%2 与 %3 并行启动，占 %5 个实例中的 %4 个</translation>
+    </message>
+    <message>
+        <source>%1: %2 ran for a time, on at most %3</source>
+        <translation>%1：%2 运行了一段时间，最多 %3</translation>
+    </message>
+    <message>
+        <source>%1: %2 ran for %3, on at most %4</source>
+        <translation>%1：%2 运行了 %3，最多 %4</translation>
+    </message>
+    <message>
+        <source>%1; %2 remains</source>
+        <translation>%1；%2 仍在运行</translation>
+    </message>
+    <message>
+        <source>%1; %2 remain</source>
+        <translation>%1；%2 仍在运行</translation>
+    </message>
+    <message>
+        <source>%1; %2 ended</source>
+        <translation>%1；%2 已结束</translation>
+    </message>
+    <message>
+        <source>%1 went from %2 to %3 and back</source>
+        <translation>%1 从 %2 变为 %3，随后恢复原状</translation>
+    </message>
+    <message>
+        <source>%1: 1 instance was replaced</source>
+        <translation>%1：1 个实例被替换</translation>
+    </message>
+    <message>
+        <source>%1: %2 instances were replaced</source>
+        <translation>%1：%2 个实例被替换</translation>
+    </message>
+    <message>
+        <source>the former one</source>
+        <translation>原实例</translation>
+    </message>
+    <message>
+        <source>the former ones</source>
+        <translation>原实例</translation>
+    </message>
+    <message>
+        <source>%1 reported: %2</source>
+        <translation>%1 报告：%2</translation>
+    </message>
+    <message>
+        <source>%1 was broken</source>
+        <translation>%1 曾损坏</translation>
+    </message>
+    <message>
+        <source>%1 were broken</source>
+        <translation>%1 曾损坏</translation>
+    </message>
+    <message>
+        <source>%1 was not usable</source>
+        <translation>%1 曾不可用</translation>
+    </message>
+    <message>
+        <source>%1 were not usable</source>
+        <translation>%1 曾不可用</translation>
+    </message>
+    <message>
+        <source>%1, by the health check</source>
+        <translation>%1，依据健康检查</translation>
+    </message>
+    <message>
+        <source>%1 missed heartbeats or lost their keys</source>
+        <translation>%1 错过心跳或丢失了键</translation>
+    </message>
+    <message>
+        <source>The other keys there had longer TTLs, so it is not known whether their processes ran.</source>
+        <translation>那里的其他键 TTL 更长，因此无法得知其进程是否在运行。</translation>
+    </message>
+    <message>
+        <source>%1, after %2 without a heartbeat</source>
+        <translation>%1，此前已有 %2 没有心跳</translation>
+    </message>
+    <message>
+        <source>%1, the first after %2 without a heartbeat</source>
+        <translation>%1，其中第一个此前已有 %2 没有心跳</translation>
     </message>
 </context>
 <context>

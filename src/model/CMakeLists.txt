@@ -79,12 +79,14 @@ etcd_registry_library(model
         health/incidents.cpp health/incidents.h
         health/judgement.cpp health/judgement.h
         health/loopcauses.cpp health/loopcauses.h
+        health/outages.cpp health/outages.h
         health/ownership.cpp health/ownership.h
         health/processes.cpp health/processes.h
         health/review.cpp health/review.h
         health/rowkeeper.cpp health/rowkeeper.h
         health/rules.h
         health/samples.cpp health/samples.h
+        health/signsoflife.cpp health/signsoflife.h
         health/traits.cpp health/traits.h
         history/backfill.cpp history/backfill.h
         history/gapsampler.cpp history/gapsampler.h
@@ -92,15 +94,15 @@ etcd_registry_library(model
         history/historyreader.cpp history/historyreader.h
         history/historystore.cpp history/historystore.h
         history/incidentreport.cpp history/incidentreport.h
+        history/incidents/changes.cpp history/incidents/changes.h
         history/incidents/clusternotes.cpp history/incidents/clusternotes.h
+        history/incidents/conditions.cpp history/incidents/conditions.h
         history/incidents/eventtrace.cpp history/incidents/eventtrace.h
         history/incidents/incidentlog.cpp history/incidents/incidentlog.h
         history/incidents/incidentreplay.cpp history/incidents/incidentreplay.h
         history/incidents/incidenttracker.cpp history/incidents/incidenttracker.h
-        history/incidents/ordinarychanges.cpp history/incidents/ordinarychanges.h
         history/incidents/summaries.cpp history/incidents/summaries.h
         history/incidents/summarytexts.cpp history/incidents/summarytexts.h
-        history/incidents/versionchanges.cpp history/incidents/versionchanges.h
         history/pastreader.cpp history/pastreader.h
         history/recorder.cpp history/recorder.h
         history/report.cpp history/report.h
@@ -125,6 +127,7 @@ etcd_registry_library(model
         history/store/moment.cpp history/store/moment.h
         history/store/retention.cpp history/store/retention.h
         history/store/retentionloss.cpp history/store/retentionloss.h
+        history/store/spans.cpp history/store/spans.h
         history/store/storedevents.cpp history/store/storedevents.h
         history/store/storednumbers.cpp history/store/storednumbers.h
         history/store/thinning.cpp history/store/thinning.h
@@ -142,6 +145,7 @@ etcd_registry_library(model
         join/copyas.cpp join/copyas.h
         join/joinlike.cpp join/joinlike.h
         join/joinplan.cpp join/joinplan.h
+        journal/etcdoutages.cpp journal/etcdoutages.h
         journal/eventcolumns.h
         journal/journal.cpp journal/journal.h
         journal/journalentry.cpp journal/journalentry.h

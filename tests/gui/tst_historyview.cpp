@@ -106,7 +106,7 @@ private Q_SLOTS:
         window.trigger("showHistory");
         HistoryView &view = window.page().browser()->historyView();
         auto *incidents = child<QTreeView>(view, u"historyIncidents"_s);
-        QTRY_COMPARE(columnOf(incidents, 3).value(0), u"1 instance of mail expired"_s);
+        QTRY_COMPARE(columnOf(incidents, 3).value(0), u"1 instance of mail expired on 10.4.7.2"_s);
         const auto *recorder = child<QLabel>(view, u"historyRecorder"_s);
         QVERIFY(recorder->isVisible() && recorder->text().contains(u" since "));
         incidents->setCurrentIndex(incidents->model()->index(0, 0));
@@ -145,7 +145,7 @@ private Q_SLOTS:
         HistoryView &view = window.page().browser()->historyView();
         const auto *events = child<QTreeView>(view, u"historyEvents"_s);
         auto *incidents = child<QTreeView>(view, u"historyIncidents"_s);
-        const QString loss = u"1 instance of <b>mail left or expired"_s;
+        const QString loss = u"1 instance of <b>mail left or expired on a"_s;
         QTRY_COMPARE(columnOf(incidents, 3), (QStringList{loss, u"1 deploy"_s}));
         QCOMPARE(lastColumnOf(incidents).constFirst(), u"<b>mail is gone"_s);
         incidents->setCurrentIndex(incidents->model()->index(1, 0));

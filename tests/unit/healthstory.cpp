@@ -52,7 +52,13 @@ void HealthStory::play(const QString &words)
             tracker.dismiss(serviceId(n, api));
             break;
         case 'h':
-            tracker.setHeard(n == 1, now.toMSecsSinceEpoch());
+        case 'q':
+            if (const EpochMs time = now.toMSecsSinceEpoch(); n == 0)
+                m_silentSince = time;
+            else if (m_silentSince != 0)
+                tracker.recordOutage({.began = std::exchange(m_silentSince, 0),
+                                      .ended = time,
+                                      .lackedLeader = letter == 'h'});
             break;
         case 'a':
             change('j', n + 5);

@@ -16,8 +16,9 @@ namespace EtcdRegistry {
 /// 200 to service 1, and so on.
 ///
 /// n seconds pass (t); other programs write n times (r); new instances have version n (v); we watch
-/// or not (w); etcd responds or not (h); our program restarts, with its history or without
-/// (z). The user sets web's minimum (m), dismisses service n (k) or makes web optional (p).
+/// or not (w); etcd has a leader or not (h), and responds or not (q); our program restarts, with
+/// its history or without (z). The user sets web's minimum (m), dismisses service n (k) or makes
+/// web optional (p).
 struct HealthStory
 {
     explicit HealthStory(const QString &words, Api api = Api::V3);
@@ -52,6 +53,7 @@ private:
     void assess();
     void noteExit(char letter, const PackedInstance &instance, const QString &movedTo);
 
+    EpochMs m_silentSince = 0;
     qint64 m_keptLease = 0; ///< for the next instance; 0: it gets a new one
 };
 

@@ -97,7 +97,8 @@ private Q_SLOTS:
         row("optional", "j1 p0 t700 x1 t60", "finished");
         row("quick restart", "j1 j2 t60 j11 s1", "healthy");
         row("quick restart, expired", "j1 j2 t60 j11 t9 x1", "healthy");
-        row("replaced before the expiry", "j1 j2 t60 j3 t9 x1", "healthy");
+        row("replaced before the expiry", "j1 j2 t60 j3 t9 x1",
+            "healthy: Expired on h after others had started");
         row("scaled up long before", "j1 j2 t600 j3 t600 x1", "degraded: 2 up, was 3", 1);
         row("crash loop", "j1 t9 j11 x1 t9 j21 x11 t9 j31", "degraded: Restarting, 3 times");
         row("interval above the TTL", "j1 t2 x1 t2 j1 t2 x1 t2 j1 t2 x1 t2 j1",
@@ -148,7 +149,8 @@ private Q_SLOTS:
             1);
         row("failed deploy, restarted", "j1 t700 x1 t50 j2 z0 t60 l2 t60",
             "down: Deregistered 1 min ago, was 1", 1);
-        row("overlapping deploy without leave", "j1 t60 j2 t42 x1", "healthy");
+        row("overlapping deploy without leave", "j1 t60 j2 t42 x1",
+            "healthy: Expired on h after others had started");
         row("a deploy repays no loss", "j1 j2 t700 x1 t180 j3 t9 l2", "degraded: 1 up, was 2", 1);
         row("nor does an unseen one", "j1 j2 t700 x1 w0 t180 j3 t9 l2 w1", "degraded: 1 up, was 2",
             1);
@@ -298,7 +300,11 @@ private Q_SLOTS:
 
     void blamesAStall()
     {
-        Story story(u"h1 j1 j101 j201 t700 w0 t8 h0 t10 g1 g101 g201 h1 w1"_s);
+        // Our own silence proves nothing, unless most keys have gone meanwhile.
+        Story story(u"j1 j2 j3 j101 j102 j103 t700 w0 t8 q0 t30 g1 g101 q1 w1"_s);
+        QVERIFY(story.update.causes.isEmpty());
+        QCOMPARE(stateOf(*story.verdict()), ServiceState::Healthy);
+        story = Story(u"j1 j101 j201 t700 w0 t8 q0 t10 g1 g101 g201 q1 w1"_s);
         QCOMPARE(story.update.counts.downServices, 3);
         QCOMPARE(story.update.causes.value(0).kind, Cause::Kind::Etcd);
         story = Story(u"h1 j1 j101 j201 t700 w0 t9000 h0 t10 g1 g101 g201 h1 w1"_s);

@@ -153,7 +153,7 @@ private:
     QList<RecordedChange> m_changes;
 };
 
-constexpr auto outage = "1 instance of Patroni/orders expired"_L1;
+constexpr auto outage = "1 instance of Patroni/orders expired on orders"_L1;
 
 /// Changed documents never displace an incident.
 class TestHistoryNoise : public QObject
@@ -199,14 +199,15 @@ private Q_SLOTS:
         QCOMPARE(span.summaries.size(), 2);
         QCOMPARE(
             span.summaries.last().text,
-            u"1 instance of Patroni/busy went out of traffic; Patroni/busy went down and came back after 50 s"_s);
+            u"1 instance of Patroni/busy reported: state is crashed; Patroni/busy went down and came back after 50 s"_s);
     }
 
     void aPeriodThatIsCutShortIsNotCalm()
     {
         NoisyHistory history;
         const HistorySpan span = history.span({.maxEvents = 1});
-        QVERIFY(span.summaries.isEmpty() && span.isIncomplete());
+        QVERIFY(std::ranges::none_of(span.summaries, &HistorySummary::isIncident)
+                && span.isIncomplete());
         const QString report = markdownReport(span, {}, {});
         QVERIFY2(!report.contains("No incidents"_L1) && report.contains("too many events"_L1),
                  qPrintable(report));

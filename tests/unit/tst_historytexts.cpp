@@ -5,6 +5,8 @@
 #include "model/history/timeline.h"
 #include "testmain.h"
 
+#include <QTimeZone>
+
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
@@ -73,9 +75,9 @@ Layout::Record checkout(int host, const QByteArray &version)
     return record(u"checkout"_s, u"10.0.0.%1"_s.arg(host), version);
 }
 
-/// The rollouts of a service that begins with two instances of v1. In `changes`, +2 adds an
-/// instance of v2, -2 removes one, !2 crashes one, and ~ is a long pause.
-QStringList rolloutsAfter(const QString &changes)
+/// The summaries of a service that begins with two instances of v1. In `changes`, +2 adds an
+/// instance of v2, -2 removes one, !2 crashes one, and ~ is an hour. Others are 5 s apart.
+QStringList summariesAfter(const QString &changes, bool isObserved = true)
 {
     const QList<Layout::Record> first{checkout(0, "v1"), checkout(1, "v1")};
     Story story(first);
@@ -88,15 +90,21 @@ QStringList rolloutsAfter(const QString &changes)
             pause = 1h;
         else if (change.startsWith(u'+'))
             story.happen(joined, running[version].emplaceBack(checkout(host++, version)),
-                         std::exchange(pause, 5s));
+                         std::exchange(pause, 5s), isObserved);
         else
             story.happen(change.startsWith(u'!') ? expired : left, running[version].takeFirst(),
-                         std::exchange(pause, 5s));
+                         std::exchange(pause, 5s), isObserved);
     }
-    static const QRegularExpression versions(u"v\\d to v\\d"_s);
+    return story.summaries();
+}
+
+QStringList rolloutsAfter(const QString &changes)
+{
+    static const QRegularExpression versions(uR"(went from (v\d)[v\d, ]*( to v\d))"_s);
     QStringList found;
-    for (const QStringList texts = story.summaries().filter(versions); const QString &text : texts)
-        found += versions.match(text).captured();
+    for (const QStringList texts = summariesAfter(changes).filter(versions);
+         const QString &text : texts)
+        found += versions.match(text).capturedTexts().sliced(1).join(QString());
     return found;
 }
 
@@ -185,7 +193,7 @@ private Q_SLOTS:
             story.summaries(),
             (QStringList{
                 u"All 3 instances on 10.4.2.7 expired within 3 s; pay went down; 2 services lost instances"_s,
-                u"1 instance of cart expired; cart went down"_s}));
+                u"1 instance of cart expired on b; cart went down"_s}));
         // The loss of pay was dismissed, so it has no alarm.
         const Timeline timeline =
             story.timeline({{{source().registry, {}, u"cart"_s}, ServiceState::Down},
@@ -222,7 +230,7 @@ private Q_SLOTS:
             QCOMPARE(series.states[i] == ServiceState::Degraded, series.counts[i] == 1);
     }
 
-    void keepsACrashBeforeALoopOutOfRollouts()
+    void aLoopNamesTheVersionThatBeganIt()
     {
         Story story({checkout(1, "v1"), checkout(2, "v1")});
         story.happen(expired, checkout(1, "v1"), 20min);
@@ -232,73 +240,90 @@ private Q_SLOTS:
         }
         story.happen(joined, checkout(4, "v3"), 1min);
         const HistorySpan span = spanOf(story.store);
-        QVERIFY(std::ranges::none_of(span.summaries, [](const HistorySummary &each) {
-            return each.kind == HistorySummary::Kind::Rollout;
-        }));
-        QVERIFY2(span.summaries.last().title.endsWith("times after going to v2"_L1),
+        const auto isLoop = [](const HistorySummary &each) {
+            return each.title.endsWith("times after going to v2"_L1);
+        };
+        QVERIFY2(std::ranges::any_of(span.summaries, isLoop),
                  qPrintable(story.summaries().join(u'|')));
+        QCOMPARE(story.summaries().filter(u" went from "_s), QStringList());
     }
 
-    void summarizesRollouts_data()
+    void describesChangesByTheirCounts_data()
     {
-        QTest::addColumn<bool>("isObserved");
-        QTest::addColumn<bool>("joinsFirst");
-        QTest::addColumn<int>("replaced");
-        QTest::addColumn<QString>("text");
-        QTest::newRow("surge") << true << true << 3
-                               << "checkout went from v1.41.3 to v1.42.0 in 5 min";
-        QTest::newRow("stop first")
-            << true << false << 3 << "checkout went from v1.41.3 to v1.42.0 in 5 min";
-        QTest::newRow("unobserved")
-            << false << true << 3 << "checkout went from v1.41.3 to v1.42.0";
-        QTest::newRow("unfinished")
-            << true << true << 2
-            << "checkout began to go from v1.41.3 to v1.42.0: 2 of 3 instances";
+        QTest::addColumn<QString>("changes");
+        QTest::addColumn<QString>("rows");
+        const auto row = [](const char *name, const char *changes, const QStringList &rows) {
+            QTest::newRow(name) << changes << rows.join(u'|');
+        };
+        const QString deploy = u"checkout went from v1 to v2, on 2 instances"_s;
+        row("surge", "+2 -1 +2 -1", {deploy});
+        row("stop first", "-1 +2 -1 +2", {deploy});
+        row("recreate", "-1 -1 +2 +2", {deploy});
+        row("slow blue/green", "+2 +2 ~ -1 -1", {deploy});
+        row("promoted canary", "+2 ~ +2 -1 -1", {deploy});
+        row("unfinished", "+2 -1", {u"checkout: v2 started beside v1, on 1 of 2 instances"_s});
+        row("aborted canary", "+2 ~ -2",
+            {u"checkout: v2 ran for 1 h, on at most 1 instance; v1 remains"_s});
+        row("canary beside an autoscaler", "+2 +1 -1 +1 -2 -1",
+            {u"checkout: v2 ran for 20 s, on at most 1 instance; v1 remains"_s});
+        row("quick rollback", "+2 -1 +2 -1 +1 -2 +1 -2",
+            {u"checkout: v2 ran for 35 s, on at most 2 instances; v1 remains"_s});
+        row("late rollback", "+2 -1 +2 -1 ~ +1 -2 +1 -2",
+            {deploy, u"checkout went from v2 to v1, on 2 instances"_s});
+        row("the next canary", "+2 ~ +3 +3 -2",
+            {u"checkout: v2 started beside v1, on 1 of 3 instances"_s,
+             u"checkout: v3 started beside v1, on 2 of 4 instances; v2 ended"_s});
+        row("two deploys in a minute", "+2 -1 +2 -1 -2 -2 +3 +3",
+            {deploy, u"checkout went from v2 to v3, on 2 instances"_s});
+        row("restart", "+1 -1 +1 -1", {u"checkout: 2 instances were replaced"_s});
+        row("scaling", "+1 +1 +1 ~ -1 -1 -1",
+            {u"checkout went from 2 to 5 instances"_s, u"checkout went from 5 to 2 instances"_s});
+        row("no versions", "+ + - -", {u"checkout went from 2 to 4 instances and back"_s});
+        row("scaling after a deploy", "+2 -1 +2 -1 ~ +2",
+            {deploy, u"checkout went from 2 to 3 instances"_s});
     }
 
-    void summarizesRollouts()
+    void describesChangesByTheirCounts()
     {
-        QFETCH(bool, isObserved);
-        QFETCH(bool, joinsFirst);
-        QFETCH(int, replaced);
-        Story story({checkout(0, "v1.41.3"), checkout(1, "v1.41.3"), checkout(2, "v1.41.3")});
-        for (int i = 0; i < 2 * replaced; ++i) {
-            const bool joins = (i % 2 == 0) == joinsFirst;
-            story.happen(joins        ? joined
-                         : joinsFirst ? expired
-                                      : left,
-                         joins ? checkout(10 + i, "v1.42.0") : checkout(i / 2, "v1.41.3"), 1min,
-                         isObserved);
-        }
-        QTEST(story.summaries().join(u'|'), "text");
+        QFETCH(QString, changes);
+        QTEST(summariesAfter(changes).join(u'|'), "rows");
     }
 
-    void aDeployWhoseKeysExpireFirstIsNoIncident()
+    void groupsUnobservedChangesByTheirOrder()
     {
-        QList<Layout::Record> former;
-        for (int i = 0; i < 6; ++i)
-            former += checkout(i, "v1");
-        Story story(former);
-        for (int i = 0; i < former.size(); ++i) {
-            story.happen(expired, former.at(i), 15s);
-            story.happen(joined, checkout(10 + i, "v2"), 5s);
-        }
-        QCOMPARE(story.summaries(), QStringList{u"checkout went from v1 to v2 in 1 min"_s});
+        QCOMPARE(summariesAfter(u"+2 -1 +2 -1 ~ +3 -2 +3 -2"_s, false),
+                 (QStringList{u"checkout went from v1 to v2, on 2 instances"_s,
+                              u"checkout went from v2 to v3, on 2 instances"_s}));
     }
 
-    void namesAnOutageInARollout()
+    void aVersionThatReturnsHadNotEnded()
+    {
+        const QStringList rows = summariesAfter(u"+2 -1 +2 -1 !2 !2 ~ +2 +2"_s);
+        QCOMPARE(rows.size(), 2);
+        QCOMPARE(rows.first(), u"checkout went from v1 to v2, on 2 instances"_s);
+    }
+
+    void observedChangesKeepTheirTimes()
     {
         Story story({});
-        story.happen(joined, checkout(0, "1"), 1s);
-        story.happen(joined, checkout(1, "1"), 1s);
-        story.happen(expired, checkout(0, "1"), 1s);
-        story.happen(expired, checkout(1, "1"), 1s);
-        story.happen(joined, checkout(2, "2"), 20s);
+        story.happen(joined, checkout(0, "v1"), 1s, false);
+        story.store.write(source(), Baseline{2, {instance(checkout(0, "v1"), 2)}}, story.time,
+                          GapReason::Pending);
+        story.happen(joined, checkout(1, "v1"), 5s);
+        QCOMPARE(story.summaries(), (QStringList{u"checkout: v1 started, on 1 instance"_s,
+                                                 u"checkout went from 1 to 2 instances"_s}));
+    }
+
+    void aRollbackIsNotBlamedForTheCrash()
+    {
         QCOMPARE(
-            story.summaries(),
-            QStringList{
-                u"checkout went from version 1 to 2 in 20 s; checkout went down and came back after 20 s"_s});
-        QVERIFY(spanOf(story.store).summaries.first().isTrouble);
+            summariesAfter(u"!1 !1 +0 +0"_s),
+            (QStringList{
+                u"2 instances of checkout expired on 10.0.0.0, 10.0.0.1 within 5 s; checkout went down and came back after 5 s"_s,
+                u"checkout went from v1 to v0, on 2 instances"_s}));
+        QCOMPARE(summariesAfter(u"!1 +2"_s),
+                 (QStringList{u"1 instance of checkout expired on 10.0.0.0; recovered after 5 s"_s,
+                              u"checkout: v2 started beside v1, on 1 of 2 instances"_s}));
     }
 
     void aLaterDeployKeepsAnIncident()
@@ -316,7 +341,8 @@ private Q_SLOTS:
         story.happen(joined, record(u"cart"_s, u"c"_s, "v2"), 3min);
         story.happen(left, survivor, 5s);
         story.happen(joined, record(u"cart"_s, u"d"_s, "v2"), 1min);
-        QCOMPARE(story.summaries(), (QStringList{incident, u"cart went from v1 to v2 in 5 s"_s}));
+        QCOMPARE(story.summaries(),
+                 (QStringList{incident, u"cart went from v1 to v2, on 2 instances"_s}));
 
         // While mail is still short, the current cause has the same counts.
         const QList<HistoryEvent> events = spanOf(story.store).events;
@@ -341,8 +367,8 @@ private Q_SLOTS:
         story.happen(expired, mail, 1s, false);
         story.happen(joined, cart, 1s, false);
         QCOMPARE(story.summaries(),
-                 (QStringList{u"1 instance of cart expired; cart went down and came back"_s,
-                              u"1 instance of mail expired; mail went down"_s}));
+                 (QStringList{u"1 instance of cart expired on a; cart went down and came back"_s,
+                              u"1 instance of mail expired on b; mail went down"_s}));
     }
 
     void namesTheNearestRecordedRevisions()
@@ -395,108 +421,53 @@ private Q_SLOTS:
         QCOMPARE(gaps.first().when.earliest, storedTime(earliest));
     }
 
-    void restartsAreNoRollout()
+    void saysWhereAReplacedInstanceExpired()
     {
-        Story story({checkout(0, "v1"), checkout(1, "v1")});
-        story.happen(expired, checkout(0, "v1"), 1min);
-        story.happen(joined, checkout(2, "v1"), 1min);
-        story.happen(joined, checkout(3, "v1"), 1min);
-        story.happen(expired, checkout(1, "v1"), 1min);
-        QCOMPARE(story.summaries(),
-                 QStringList{u"1 instance of checkout expired; recovered after 1 min"_s});
+        QCOMPARE(summariesAfter(u"~ +1 !1"_s),
+                 QStringList{
+                     u"checkout: 1 instance was replaced; the former one expired on 10.0.0.0"_s});
     }
 
-    void aWithdrawnCanaryIsNoRollout_data()
+    void joinsTheGapsBetweenBriefLooks()
     {
-        QTest::addColumn<bool>("isObserved");
-        QTest::addColumn<bool>("crashes");
-        QTest::addColumn<bool>("joinsFirst");
-        for (const bool isObserved : {true, false}) {
-            for (const bool crashes : {false, true}) {
-                for (const bool joinsFirst : {false, true}) {
-                    QTest::addRow("%s, %s, %s", isObserved ? "observed" : "unobserved",
-                                  crashes ? "crashes" : "leaves",
-                                  joinsFirst ? "surge" : "stop first")
-                        << isObserved << crashes << joinsFirst;
-                }
-            }
-        }
-    }
-
-    /// The restart after it has nothing to do with it, and a real deploy is still found.
-    void aWithdrawnCanaryIsNoRollout()
-    {
-        QFETCH(bool, isObserved);
-        QFETCH(bool, crashes);
-        QFETCH(bool, joinsFirst);
-        Story story({checkout(0, "v1"), checkout(1, "v1")});
-        const auto replace = [&](const Layout::Record &old, const Layout::Record &successor) {
-            story.happen(joinsFirst ? joined : left, joinsFirst ? successor : old, 1min,
-                         isObserved);
-            story.happen(joinsFirst ? left : joined, joinsFirst ? old : successor, 1s, isObserved);
+        const HistorySource polled{nativeLayout().id(Api::V2), nativeLayout().prefix({})};
+        HistoryStore store;
+        store.open({}, {});
+        constexpr qint64 runs = 1000;
+        for (qint64 run = 1; run <= runs; ++run)
+            store.write(polled, Baseline{10 * run}, inMs(run * 1min), GapReason::NotReplayable);
+        const auto gapsSince = [&](const Moment &from) {
+            const auto read = [&](Database &database) {
+                return HistoryReader(database, {polled}, {}, from).span({.from = from}).gaps;
+            };
+            return store.read(read).value();
         };
-        const auto rollouts = [&story] { return story.summaries().filter(u" to v"_s); };
-        story.happen(joined, checkout(9, "v2"), 1min, isObserved);
-        story.happen(crashes ? expired : left, checkout(9, "v2"), 4s, isObserved);
-        replace(checkout(0, "v1"), checkout(2, "v1"));
-        QCOMPARE(rollouts(), QStringList());
-
-        replace(checkout(1, "v1"), checkout(3, "v3"));
-        replace(checkout(2, "v1"), checkout(4, "v3"));
-        const QStringList found = rollouts();
-        QCOMPARE(found.size(), 1);
-        QVERIFY2(found.first().startsWith(u"checkout went from v1 to v3"),
-                 qPrintable(found.first()));
+        const QList<HistoryGap> all = gapsSince({});
+        QCOMPARE(all.size(), 2); // with the time before the first run
+        QCOMPARE(all.last().when,
+                 (TimeBounds{storedTime(inMs(1min)), storedTime(inMs(runs * 1min))}));
+        const QList<HistoryGap> recent = gapsSince({storedTime(inMs(990min))});
+        QCOMPARE(recent.size(), 1);
+        QCOMPARE(recent.first().revisions.from, 9900);
+        const auto loaded = [&](Database &database) {
+            return Feed::current(database, polled, inMs(990min)).spans.size();
+        };
+        QVERIFY(store.read(loaded).value() < runs / 2);
     }
 
-    void tellsCanariesFromRollbacks_data()
+    void aGapIsNotReversedByTheClock()
     {
-        QTest::addColumn<QString>("changes");
-        QTest::addColumn<QStringList>("rollouts");
-        const QStringList none;
-        const QStringList rollback{u"v1 to v2"_s, u"v2 to v1"_s};
-        QTest::newRow("after a restart") << "+1 -1 +2 -2" << none;
-        QTest::newRow("between restarts") << "+1 -1 +2 -2 +1 -1" << none;
-        QTest::newRow("two in turn") << "+2 -2 +3 -3 +1 -1" << none;
-        QTest::newRow("two at once") << "+2 +3 -2 -3 -1 +1" << none;
-        QTest::newRow("around a restart") << "+2 +1 -1 -2" << none;
-        QTest::newRow("ends amid restarts") << "+2 +1 -1 -2 +1 -1" << none;
-        QTest::newRow("ends before a restart") << "+2 +1 -2 -1" << none;
-        QTest::newRow("outlives a restart, and is promoted")
-            << "+2 +1 -1 +2 -1 -1" << QStringList{u"v1 to v2"_s};
-        QTest::newRow("runs alone for a moment, and is promoted")
-            << "+2 ~ -1 -1 +1 +1 ~ +2 -1 -1" << QStringList{u"v1 to v2"_s};
-        QTest::newRow("around a restart, then a deploy")
-            << "+2 +1 -1 -2 +1 +3 -1 +3 -1 -1" << QStringList{u"v1 to v3"_s};
-        QTest::newRow("after a deploy")
-            << "+2 -1 +2 -1 +2 -2 +3 -3 +2 -2" << QStringList{u"v1 to v2"_s};
-        QTest::newRow("a deploy, then no version")
-            << "+2 -1 +2 -1 + -2 + -2" << QStringList{u"v1 to v2"_s};
-        QTest::newRow("after a restart of two at once") << "+1 +1 -1 +1 -1 -1 +2 -2" << none;
-        QTest::newRow("still running after a restart") << "+1 -1 +2" << none;
-        QTest::newRow("ends much later, before a restart") << "+2 ~ -2 +1 -1" << none;
-        QTest::newRow("first step of a deploy") << "-1 +2" << QStringList{u"v1 to v2"_s};
-        QTest::newRow("deploys beside an instance that stays")
-            << "+2 -1 ~ +3 -2 ~ +4 -3" << QStringList{u"v1 to v2"_s, u"v2 to v3"_s, u"v3 to v4"_s};
-        QTest::newRow("deploy after the first version crashed")
-            << "+2 +2 ~ !1 !1 ~ +3 -2 +3 -2" << QStringList{u"v2 to v3"_s};
-        QTest::newRow("deploy of a service that has just started")
-            << "-1 -1 ~ +2 +2 +3 -2 +3 -2" << QStringList{u"v2 to v3"_s};
-        QTest::newRow("rollback, surge") << "+2 -1 +1 -2" << rollback;
-        QTest::newRow("rollback, stop first") << "-1 +2 -2 +1" << rollback;
-        QTest::newRow("rollback after a restart") << "+1 -1 -1 +2 -2 +1" << rollback;
-        QTest::newRow("rollback after growth") << "+1 ~ +1 -1 +1 -1 -1 +2 -2 +1" << rollback;
-        QTest::newRow("rollback after an overlap") << "+2 +2 -1 -1 +1 +1 -2 -2" << rollback;
-        QTest::newRow("rollback of a slow deploy")
-            << "+2 +2 ~ -1 -1 ~ +1 +1 -2 -2" << QStringList{u"v2 to v1"_s};
-        QTest::newRow("rollback of two versions")
-            << "-1 +2 -2 +3 -3 +1" << QStringList{u"v1 to v2"_s, u"v2 to v3"_s, u"v3 to v1"_s};
+        Story story({checkout(0, "v1")});
+        story.store.write(source(), Baseline{9}, story.time - 600'000, GapReason::Compacted);
+        QCOMPARE(spanOf(story.store).gaps.value(0).when,
+                 TimeBounds{.latest = storedTime(story.time - 600'000)});
     }
 
-    void tellsCanariesFromRollbacks()
+    void namesADayWhoseMidnightIsSkipped()
     {
-        QFETCH(QString, changes);
-        QTEST(rolloutsAfter(changes), "rollouts");
+        const QDateTime noon(QDate(2026, 9, 6), QTime(12, 0), QTimeZone("America/Santiago"));
+        QCOMPARE(Moment::parse(u"today"_s, noon).value().time.toUTC().toString(Qt::ISODate),
+                 u"2026-09-06T04:00:00Z"_s);
     }
 
     void canariesAndRestartsInAnyOrderAreNoRollout()
@@ -531,6 +502,8 @@ private Q_SLOTS:
         for (const HistorySpan span = spanOf(story.store);
              const HistorySummary &each : span.summaries)
             rows += each.title + u'|' + each.lastedText();
+        QCOMPARE(SummaryGroups(spanOf(story.store)).countsText(),
+                 u"1 incident"_s); // our own silence is a gap
         QCOMPARE(rows, (QStringList{u"etcd had no leader|"_s, u"etcd had no leader|2 min"_s,
                                     u"etcd was unreachable from this machine|at most 10 min"_s}));
     }

@@ -58,18 +58,18 @@ bool hasEvenTables(const QString &report)
            == lines.end();
 }
 
-enum class Agreement : quint8 { Same, StartOfLoop, AsLater, Deployed, Differs };
+enum class Agreement : quint8 { Same, StartOfLoop, AsLater, Differs };
 
 /// `index`: of the banner's state just before a recovery.
 Agreement agreementOf(const QList<Named> &banner, qsizetype index, const HistorySpan &span)
 {
     const Cause &named = banner[index].cause;
     std::set<QString> names = IncidentStory::namesOf(named);
-    bool isInIncident = false;
+
     for (const HistorySummary &incident : span.summaries) {
         if (!incident.isIncident || !shareALoss(named, incident.cause))
             continue;
-        isInIncident = true;
+
         const std::set<QString> members = IncidentStory::namesOf(incident.cause);
         if (isSameCause(named, incident.cause) && members == names)
             return Agreement::Same;
@@ -87,13 +87,7 @@ Agreement agreementOf(const QList<Named> &banner, qsizetype index, const History
                                                                   : Agreement::AsLater;
         }
     }
-    const auto isItsDeploy = [&named](const HistorySummary &each) {
-        return each.kind == HistorySummary::Kind::Rollout && shareALoss(named, each.cause);
-    };
-    return !isInIncident && named.kind == Cause::Kind::Service && named.down.isEmpty()
-                   && std::ranges::any_of(span.summaries, isItsDeploy)
-               ? Agreement::Deployed
-               : Agreement::Differs;
+    return Agreement::Differs;
 }
 
 /// The incidents of the past are those that the banner named at the time.
@@ -139,11 +133,10 @@ private Q_SLOTS:
             }
         }
         qInfo("%d incidents: %d the same, %d the first crashes of a loop, %d as the banner named "
-              "them after further losses, %d part of a deploy, %d different in %d stories",
+              "them after further losses,  %d different in %d stories",
               std::accumulate(counts.cbegin(), counts.cend(), 0), counts[Agreement::Same],
               counts[Agreement::StartOfLoop], counts[Agreement::AsLater],
-              counts[Agreement::Deployed], counts[Agreement::Differs],
-              int(differingStories.size()));
+              counts[Agreement::Differs], int(differingStories.size()));
         QVERIFY(counts[Agreement::Same] > stories);
         // The banner can regroup faults that overlap while they recover, and History must not.
         QVERIFY(differingStories.size() <= 3 + stories / 10);
@@ -217,10 +210,11 @@ private Q_SLOTS:
         story.run();
         QVERIFY(std::ranges::any_of(story.banner(), &Cause::isConfirmed, &Named::cause));
         const HistorySpan span = story.span();
-        QCOMPARE(span.summaries.size(), 1);
-        const HistorySummary &loss = span.summaries.constFirst();
+        QCOMPARE(incidentsOf(span).size(), 1);
+        const HistorySummary &loss = span.summaries.constLast();
         QVERIFY(loss.isIncident && loss.isTrouble);
-        QCOMPARE(loss.title, u"1 instance of s5 expired"_s);
+        QCOMPARE(loss.title, "1 instance of s5 expired on "_L1
+                                 + loss.cause.members.first().instance->hostname());
         QCOMPARE(loss.effect, u"s5 was degraded"_s);
     }
 
@@ -240,7 +234,7 @@ private Q_SLOTS:
         const QString report = markdownReport(span, {}, {});
         QVERIFY2(report.contains("\n\n6 brief losses, each replaced within 30 s"_L1),
                  qPrintable(report));
-        QCOMPARE(report.count("1 instance of s5 expired; recovered after"_L1), 6);
+        QCOMPARE(report.count(", after 15 s without a heartbeat; recovered after"_L1), 6);
     }
 
     void namesEachElection()
@@ -253,7 +247,7 @@ private Q_SLOTS:
         const HistorySpan span = story.span();
         const SummaryGroups groups(span);
         QCOMPARE(groups.incidents.size(), 10);
-        QCOMPARE(groups.changes.size(), 0);
+        QCOMPARE(groups.changes.size(), IncidentStory::services); // their starts
         qsizetype members = 0;
         for (const HistorySummary *each : groups.incidents) {
             QVERIFY2(each->title.startsWith("After etcd elected a new leader, "_L1),

@@ -211,7 +211,7 @@ void TestJournal::endsAnOutageInEitherApi()
     record(CutOff, Api::V2,
            Error{.code = Error::Code::NotServed, .detail = ErrorDetail::v2IsOffOnNode});
     fixture.journal.flush();
-    const QList<HistorySummary> outages = clusterSummaries(fixture.recorded);
+    const QList<HistorySummary> outages = notedSummaries(fixture.recorded, {}, {});
     QCOMPARE(outages.size(), 1);
     QVERIFY(!outages.constFirst().isOngoing);
 }

@@ -151,7 +151,7 @@ bool HistoryCommand::reportStored()
         std::ranges::transform(sources, std::back_inserter(registries), &HistorySource::registry);
         m_options.context.learn({}, registries);
         stored.isWanted = query().isWanted;
-        span = HistoryReader(**file, sources).span(stored);
+        span = HistoryReader(**file, sources, {}, stored.firstNeeded()).span(stored);
     };
     if (!file || !(*file)->read(read))
         return false;
@@ -186,8 +186,11 @@ HistoryQuery HistoryCommand::query() const
     return query;
 }
 
+/// The TTLs of the running instances decide which of them show that their host is alive.
 void HistoryCommand::readSpan()
 {
+    if (m_printsIncidents && !std::exchange(m_hasCheckedLeases, true))
+        return checkLeases([this] { readSpan(); });
     m_session.history().span(query()) | then(this, [this](const Result<HistorySpan> &span) {
         if (!span)
             complain(span.error().message());
@@ -206,13 +209,14 @@ static QStringList summaryLines(const HistorySpan &span)
     using Line = std::pair<QDateTime, QString>;
     const auto isChange = [](const HistorySummary &each) {
         return each.isBriefLoss()
-               || (!each.isIncident && each.kind != HistorySummary::Kind::Cluster);
+               || (!each.isIncident && each.kind < HistorySummary::Kind::Cluster);
     };
     qsizetype skipped = std::ranges::count_if(span.summaries, isChange) - maxChanges;
     QList<Line> current;
     QList<Line> past;
     for (const HistorySummary &each : span.summaries) {
-        if (each.kind != HistorySummary::Kind::Cluster && !(isChange(each) && skipped-- > 0))
+        const bool isInNotes = each.kind >= HistorySummary::Kind::Cluster && !each.isIncident;
+        if (!isInNotes && !(isChange(each) && skipped-- > 0))
             (each.isCurrentCause ? current : past) += Line(
                 each.when.latest,
                 HistoryCommand::tr("Summary, %1: %2").arg(each.when.text(dateTimeText), each.text));
@@ -220,7 +224,11 @@ static QStringList summaryLines(const HistorySpan &span)
     QList<Line> noted;
     const HistorySpan notes{.notes = span.notes};
     for (const auto all = HistoryLine::eventsOf(notes); const HistoryLine &line : all) {
-        if (line.entry().key.isEmpty())
+        if (line.entry().isAboutSiblings())
+            noted += Line(
+                line.when().latest,
+                u"%1, %2: %3"_s.arg(line.subject(), line.when().text(dateTimeText), line.text()));
+        else if (line.entry().key.isEmpty())
             noted +=
                 Line(line.when().latest, HistoryCommand::tr("Cluster, %1: %2")
                                              .arg(line.when().text(dateTimeText), line.text()));

@@ -39,6 +39,7 @@ private:
 
     const bool m_replaysAll;
     const bool m_printsIncidents;
+    bool m_hasCheckedLeases = false;
     /// In the history. A query adds to them in its own thread, before it finishes.
     const std::shared_ptr<QSet<ServiceId>> m_namesakes = std::make_shared<QSet<ServiceId>>();
 };

@@ -84,7 +84,7 @@ std::optional<QByteArray> historyText(const HistorySpan &span, Options options)
             table.add(name, cells.mid(0, details) << cells.mid(details).join(u"  "_s), json);
     };
     for (const JournalEntry &entry : span.notes) {
-        if (entry.key.isEmpty() || entry.kind > JournalEntry::Kind::Late)
+        if (entry.isNote() || entry.kind > JournalEntry::Kind::Late)
             continue;
         QStringList cells{eventTimeText(entry.time), u"-"_s, kindWord(entry.kind).leftJustified(7),
                           subjectText(entry), entry.instance};

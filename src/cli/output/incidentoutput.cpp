@@ -38,7 +38,8 @@ static QByteArray affectedJson(const AffectedService &each)
     return Json::object(Json::Fields{{u"layout"_s, Json::quoted(each.service.registry.layout())},
                                      {u"namespace"_s, Json::quoted(each.service.nameSpace)},
                                      {u"name"_s, Json::quoted(each.service.name)},
-                                     {u"down"_s, flagJson(each.wasDown)}}
+                                     {u"down"_s, flagJson(each.wasDown)},
+                                     {u"lastHeartbeat"_s, timeJson(storedTime(each.lastHeartbeat))}}
                         + momentFields(u"wentDown"_s, each.wentDown.bounds())
                         + momentFields(u"cameBack"_s, each.cameBack.bounds()));
 }
@@ -57,7 +58,9 @@ static QByteArray memberJson(const Lifetime &each)
 
 static QString typeWord(const HistorySummary &summary)
 {
-    return summary.isIncident ? u"incident"_s : u"change"_s;
+    return summary.isIncident                              ? u"incident"_s
+           : summary.kind == HistorySummary::Kind::Silence ? u"gap"_s
+                                                           : u"change"_s;
 }
 
 static QByteArray causeJson(const HistorySummary &summary)
@@ -74,12 +77,13 @@ static QByteArray summaryJson(const HistorySummary &summary)
     return Json::object(
         Json::Fields{{u"type"_s, Json::quoted(typeWord(summary))}}
         + momentFields(u"began"_s, summary.when) + momentFields(u"ended"_s, summary.ended)
-        + Json::Fields{{u"ongoing"_s, flagJson(summary.isOngoing)},
+        + Json::Fields{{u"lastHeartbeat"_s, timeJson(summary.lastHeartbeat())},
+                       {u"ongoing"_s, flagJson(summary.isOngoing)},
                        {u"confirmed"_s, flagJson(summary.isTrouble)},
                        {u"title"_s, Json::quoted(summary.title)},
                        {u"effect"_s, Json::quoted(summary.effect)},
                        {u"text"_s, Json::quoted(summary.text)},
-                       {u"background"_s, listJson(summary.background, Json::quoted)},
+                       {u"background"_s, listJson(summary.story(), Json::quoted)},
                        {u"cause"_s, causeJson(summary)},
                        {u"services"_s, listJson(summary.services, affectedJson)},
                        {u"instances"_s, listJson(summary.cause.members, memberJson)}});

@@ -14,6 +14,7 @@ namespace EtcdRegistry {
 using std::chrono::milliseconds;
 
 constexpr auto longestWait = 1000ms; ///< until the next try, while nodes answer but have no leader
+constexpr auto catchingUpTime = 2s;  ///< after a pause, unless the watch is replaced
 constexpr auto calmBeforeStream = 10s;
 constexpr int changesFewAgain = 10; ///< a second; with more of them no stream is tried
 
@@ -123,7 +124,17 @@ void LiveSync::tell(const QList<Change> &changes)
 
 bool LiveSync::isCurrent() const
 {
-    return m_report.isLive() && !m_report.status().isSilent(Clock::now());
+    return m_report.isLive() && !m_behindSince && !m_report.status().isSilent(Clock::now());
+}
+
+/// Call it before a sign of life is noted. What arrives after a pause has waited in the sockets.
+void LiveSync::notePause()
+{
+    const auto now = Clock::now();
+    if (const LiveStatus &status = m_report.status();
+        !m_isQuiet && m_report.isLive() && m_follower.isOpen()
+        && now - std::max(status.heard, m_listingApplied) >= milliseconds(Observation::maxPauseMs))
+        m_behindSince = now;
 }
 
 void LiveSync::confirmRevision()
@@ -161,6 +172,7 @@ void LiveSync::live()
     if (m_hasGap) // after the missed events, which tell more than a listing
         return resynchronise();
     m_wasSilent = false;
+    m_behindSince.reset();
     const bool wasStale = m_report.isStale();
     if (wasStale)
         m_table.disturb(Clock::now());
@@ -365,6 +377,7 @@ void LiveSync::apply(const QList<Event> &events, qint64 revision)
     if (!m_report.hasBegun())
         return m_early.append({events, revision});
     const auto now = Clock::now();
+    notePause();
     const bool wasCurrent = isCurrent();
     const bool wasInterrupted = isInterrupted(m_report.status());
     if (!events.isEmpty())
@@ -512,6 +525,9 @@ void LiveSync::alive(Pulse::Leader before)
     m_retryTimer.reset();
     if (before == Pulse::Leader::Missing && isV2())
         return resynchronise();
+    if (m_behindSince && since(*m_behindSince) > catchingUpTime)
+        m_behindSince.reset();
+    notePause();
     m_report.heard();
     m_report.tellStatus();
     if (before != Pulse::Leader::Found && m_report.hasBegun() && !m_lister.isListing()

@@ -82,6 +82,7 @@ private:
     void live();
     void tell(const QList<Change> &changes);
     void confirmRevision();
+    void notePause();
     void observe(Observation::Source source, const QList<Change> &changes, bool isCurrent);
 
     void resynchronise();
@@ -139,6 +140,7 @@ private:
     Clock::time_point m_busy;                       ///< v2: when listings last showed many changes
     QTimer m_replacementTimer;
     BackOffTimer m_retryTimer{std::chrono::milliseconds(250), std::chrono::seconds(5)};
+    std::optional<Clock::time_point> m_behindSince; ///< see notePause()
 };
 
 } // namespace EtcdRegistry

@@ -9,6 +9,7 @@
 #include "gui/widgets/elidedlabel.h"
 #include "gui/widgets/exportdialog.h"
 #include "gui/widgets/noticebar.h"
+#include "model/base/savefile.h"
 #include "model/history/history.h"
 #include "model/history/incidentreport.h"
 #include "model/history/report.h"
@@ -21,6 +22,7 @@
 #include <QMessageBox>
 #include <QPushButton>
 #include <QSplitter>
+#include <QTextDocument>
 
 namespace EtcdRegistry {
 
@@ -338,9 +340,18 @@ void HistoryView::confirmFullReplay()
 
 void HistoryView::chooseFile()
 {
-    chooseExport(this, tr("Export history"),
-                 {tr("Markdown (*.md)"), tr("CSV (*.csv)"), tr("Plain text (*.txt)")},
-                 u"incident"_s, [this](const QString &path) { exportTo(path); });
+    chooseExport(
+        this, tr("Export history"),
+        {tr("Markdown (*.md)"), tr("HTML (*.html)"), tr("CSV (*.csv)"), tr("Plain text (*.txt)")},
+        u"incident"_s, [this](const QString &path) { exportTo(path); });
+}
+
+static QByteArray htmlOf(const QString &markdown)
+{
+    QTextDocument document;
+    document.setMarkdown(markdown,
+                         {QTextDocument::MarkdownDialectGitHub, QTextDocument::MarkdownNoHTML});
+    return document.toHtml().toUtf8();
 }
 
 void HistoryView::exportTo(const QString &path)
@@ -356,7 +367,10 @@ void HistoryView::exportTo(const QString &path)
     const auto save = [this, path, cluster = m_clusterName(),
                        period = period](const Result<HistorySpan> &span) {
         return m_exporter.run([=] {
-            return span ? exportHistory(path, *span, cluster, period) : span.error().message();
+            return !span ? span.error().message()
+                   : QFileInfo(path).suffix().startsWith("htm"_L1, Qt::CaseInsensitive)
+                       ? saveFile(path, htmlOf(markdownReport(*span, cluster, period)))
+                       : exportHistory(path, *span, cluster, period);
         });
     };
     m_history.span(exported) | then(this, save) | then(this, [this, path](const QString &error) {

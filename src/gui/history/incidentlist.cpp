@@ -129,7 +129,7 @@ IncidentList::Line IncidentList::lineOf(const HistorySummary &summary)
             .began = summary.when,
             .lasted = summary.lastedText(),
             .title = summary.isIncident ? summary.title : summary.text,
-            .effect = summary.isIncident ? summary.effect : QString(),
+            .effect = summary.sign() ? summary.effect : QString(),
             .details = summary.text};
 }
 
@@ -176,6 +176,9 @@ void IncidentList::showRows()
               tr("%L1 times, a service was gone and came back while nothing was recording")
                   .arg(groups.absences.size()),
               groups.absences.size(), [&](qsizetype i) { return lineOf(*groups.absences.at(i)); });
+    addFolded(lines, Fold::Silences,
+              tr("%L1 times, etcd could not be observed").arg(groups.silences.size()),
+              groups.silences.size(), [&](qsizetype i) { return lineOf(*groups.silences.at(i)); });
     if (m_span->cutAt)
         lines += Line{.id = u"cut"_s,
                       .isWide = true,

@@ -32,7 +32,7 @@ protected:
 
 private:
     enum Column : quint8 { Sign, Began, Lasted, Title, Effect };
-    enum class Fold : quint8 { None, BriefLosses, Absences, Gaps, Changes };
+    enum class Fold : quint8 { None, BriefLosses, Absences, Silences, Gaps, Changes };
     struct Line
     {
         QString id{};

@@ -26,7 +26,8 @@ using namespace std::chrono_literals;
 static std::pair<Moment, Moment> surroundingsOf(const HistorySummary &summary, const Moment &from)
 {
     const QDateTime now = QDateTime::currentDateTimeUtc();
-    const QDateTime &began = summary.when.earliest;
+    const QDateTime began =
+        summary.lastHeartbeat().isValid() ? summary.lastHeartbeat() : summary.when.earliest;
     const QDateTime ended = summary.ended.latest.isValid() ? summary.ended.latest
                             : summary.isOngoing
                                 ? now
@@ -298,7 +299,7 @@ void StoryPanel::showHeading()
     constexpr qsizetype maxSentences = 4;
     const QStringList background =
         service ? m_timeline->incidentsAt(*service, m_timeline->selection().second)
-        : summary && !m_timeline->hasSelection() ? summary->background
+        : summary && !m_timeline->hasSelection() ? summary->story()
                                                  : QStringList();
     m_background->setText(background.mid(0, maxSentences).join(u' '));
     m_background->setVisible(!background.isEmpty());
@@ -353,7 +354,7 @@ void StoryPanel::loadEvents()
                                          : QString());
         HistorySpan span = read ? *read : HistorySpan();
         const std::optional<HistorySummary> &summary = m_subject.summary;
-        if (summary && summary->kind != HistorySummary::Kind::Cluster
+        if (summary && summary->kind < HistorySummary::Kind::Cluster
             && summary->cause.kind != Cause::Kind::Etcd && !m_timeline->hasSelection())
             span.notes.removeIf([](const JournalEntry &each) { return !each.serviceId(); });
         m_events->setSpan(std::make_shared<const HistorySpan>(std::move(span)), m_history.titles());

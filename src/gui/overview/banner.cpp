@@ -6,6 +6,7 @@
 #include "gui/widgets/announce.h"
 #include "gui/widgets/noticebar.h"
 #include "model/facts/statustext.h"
+#include "model/health/incidents.h"
 #include "model/rows/headline.h"
 #include "model/session/session.h"
 
@@ -31,9 +32,12 @@ static QString othersText(const Headline &headline)
     return parts.join(Banner::tr(", "));
 }
 
-/// A question needs an answer instead, and a late or broken instance has no story yet.
+/// A question needs an answer instead, and a late instance has no story yet.
 static bool hasAlarmingIncident(const RowsUpdate &update, const ServiceId &service)
 {
+    if (const ServiceCounts *own = findService(update.services, service);
+        own && (conditionsOf(*own) || own->reasons.testFlag(Reason::NoLeader)))
+        return true;
     return std::ranges::any_of(update.incidents, [&service](const Cause &each) {
         return each.isConfirmed && (each.down.contains(service) || each.degraded.contains(service))
                && std::ranges::count(each.members, Exit::Running, &Lifetime::exit)

@@ -23,10 +23,17 @@ void showTimesInUtc(bool utc)
 /// Qt examines the zone's file for each local time, so an offset is kept for its minute.
 static int localOffsetAt(const QDateTime &time)
 {
-    constinit thread_local std::pair<qint64, int> known{-1, 0};
-    if (const qint64 minute = time.toSecsSinceEpoch() / 60; minute != known.first)
-        known = {minute, time.toLocalTime().offsetFromUtc()};
-    return known.second;
+    struct Offset
+    {
+        qint32 minute = -1;
+        qint32 seconds = 0;
+    };
+    alignas(qint64) static std::atomic<Offset> known;
+    const auto minute = qint32(time.toSecsSinceEpoch() / 60);
+    Offset offset = known;
+    if (offset.minute != minute)
+        known = offset = {minute, time.toLocalTime().offsetFromUtc()};
+    return offset.seconds;
 }
 
 QString isoTimeText(const QDateTime &time)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/health/causes.h"
 
-#include "model/health/traits.h"
+#include "model/health/signsoflife.h"
 
 #include <set>
 #include <span>
@@ -11,8 +11,6 @@ namespace EtcdRegistry {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-using ProcessGroup = std::vector<const Process *>;
 
 QHash<ServiceId, qsizetype> countsByService(const ProcessGroup &group)
 {
@@ -67,6 +65,10 @@ public:
 
     Explanation run()
     {
+        for (const auto &[outage, group] : byOutage()) {
+            if (outage->lackedLeader || provesStall(m_fleet, *outage, group))
+                m_provenOutages.insert(outage);
+        }
         const ProcessGroup burst = largestBurst();
         const bool mayBeMassLoss = isMassLoss(burst, {});
         findDeadPlaces();
@@ -83,6 +85,8 @@ public:
         }
         addPlaces({});
         addOutages();
+        addBursts();
+        m_result.validUntil = m_validUntil;
         return m_result;
     }
 
@@ -125,42 +129,86 @@ private:
         return outage && outage->isElection() ? outage : nullptr;
     }
 
-    void addOutages()
+    ProcessGroup unexplained() const
     {
-        std::map<const EtcdOutage *, ProcessGroup, std::greater<>> groups;
-        for (const Process *each : m_troubled) {
+        ProcessGroup rest = m_troubled;
+        std::erase_if(rest, [this](const Process *each) {
             const bool wasDeployed =
                 each->replacedAt != 0 && each->replacedAt < each->ended.revision;
-            if (const EtcdOutage *outage = outageBefore(*each, m_fleet.outages);
-                outage && !each->isSuperseded && !wasDeployed
-                && !m_result.explained.contains(each->instance.get()))
+            return each->isSuperseded || wasDeployed
+                   || m_result.explained.contains(each->instance.get());
+        });
+        return rest;
+    }
+
+    std::map<const EtcdOutage *, ProcessGroup, std::greater<>> byOutage() const
+    {
+        std::map<const EtcdOutage *, ProcessGroup, std::greater<>> groups;
+        for (const ProcessGroup rest = m_fleet.outages.isEmpty() ? ProcessGroup() : unexplained();
+             const Process *each : rest) {
+            if (const EtcdOutage *outage = outageBefore(*each, m_fleet.outages))
                 groups[outage].push_back(each);
         }
+        return groups;
+    }
+
+    /// Our own silence proves nothing, and a new leader nothing of what was not observed.
+    void addOutages()
+    {
         const auto isOpenExpiry = [](const Process *each) {
             return each->isOpenLoss() && each->exit == Exit::Expired;
         };
-        for (const auto &[outage, group] : groups) {
-            if (!isLargeEnough(group)
-                && !(outage->isElection() && std::ranges::any_of(group, isOpenExpiry)))
+        for (auto &[outage, group] : byOutage()) {
+            const bool isProven = m_provenOutages.contains(outage);
+            if (!isProven)
+                std::erase_if(group, [&, &election = *outage](const Process *each) {
+                    return !election.hasElection || !(each->isLate || each->ended.isExact());
+                });
+            const bool isElection = !isProven || outage->isElection();
+            if (!isLargeEnough(group) && !(isElection && std::ranges::any_of(group, isOpenExpiry)))
                 continue;
-            add(Cause::Kind::Etcd, u"etcd"_s, group);
-            m_result.causes.last().isElection = outage->isElection();
+            add({.kind = Cause::Kind::Etcd, .where = u"etcd"_s, .isElection = isElection}, group);
         }
     }
 
-    /// An election expires keys at random, which can empty a place. It is only taken for dead if
-    /// the election spared its registries elsewhere, or if it stays empty against the odds.
-    bool isEmptiedByElection(const ProcessGroup &place)
+    void addBursts()
     {
-        constexpr double maxExpectedPlaces = 0.01;
-        const EtcdOutage *election = electionBefore(place.front());
-        const auto follows = [&](const Process *each) { return electionBefore(each) == election; };
-        if (!election || !std::ranges::all_of(place, follows))
+        ProcessGroup expired = unexplained();
+        std::erase_if(expired, [](const Process *each) {
+            return each->exit != Exit::Expired || !each->ended.isExact();
+        });
+        for (const std::vector<ProcessGroup> bursts =
+                 burstsIn(expired, HealthRules::minBurstServices);
+             const ProcessGroup &burst : bursts) {
+            if (isLargeEnough(burst))
+                addMassExpiry(burst);
+        }
+    }
+
+    void addMassExpiry(const ProcessGroup &burst)
+    {
+        add({.kind = Cause::Kind::Etcd, .where = u"etcd"_s, .count = int(populationOf(burst))},
+            burst);
+    }
+
+    /// etcd's trouble expires keys at random, which can empty a place. It is only taken for dead if
+    /// its registries were spared elsewhere, or if it stays empty against the odds.
+    bool isEmptiedByEtcd(const ProcessGroup &place, bool isEmpty)
+    {
+        const auto troubleBefore = [this](const Process *each) {
+            const EtcdOutage *outage = outageBefore(*each, m_fleet.outages);
+            return outage && (outage->isElection() || m_provenOutages.contains(outage)) ? outage
+                                                                                        : nullptr;
+        };
+        const EtcdOutage *trouble = troubleBefore(place.front());
+        const auto follows = [&](const Process *each) { return troubleBefore(each) == trouble; };
+        if (!trouble || !std::ranges::all_of(place, follows))
             return false;
-        const Process *last =
-            std::ranges::max(place, {}, [](const Process *each) { return each->ended.latest; });
+        if (!isEmpty)
+            return true;
+        const Process *last = std::ranges::max(place, {}, endOf);
         const EpochMs settled = last->ended.latest + inMs(HealthRules::together);
-        const bool isEarly = m_fleet.now < settled;
+        const bool isEarly = m_fleet.clock.now < settled;
         const QSet<const Process *> own(place.begin(), place.end());
         QHash<RegistryId, double> elsewhere;
         for (const Process *each : m_troubled) {
@@ -175,20 +223,21 @@ private:
             expected *= lost / (lost + double(healthyIn(each->instance->registry)));
         }
         if (isEarly)
-            m_result.validUntil = std::min(m_result.validUntil, settled);
-        return isEarly || expected > maxExpectedPlaces;
+            m_validUntil = std::min(m_validUntil, settled);
+        return isEarly || expected > HealthRules::maxExpectedPlaces;
     }
 
-    void add(Cause::Kind kind, const QString &where, const ProcessGroup &group, int count = 0)
+    void add(Cause cause, const ProcessGroup &group)
     {
-        Cause cause{.kind = kind, .where = where, .count = count};
-        cause.isConfirmed = kind == Cause::Kind::Etcd || std::ranges::any_of(group, isEvident);
+        cause.isConfirmed =
+            cause.kind == Cause::Kind::Etcd || std::ranges::any_of(group, isEvident);
         for (const Process *each : group) {
             if (m_result.explained.contains(each->instance.get()))
                 continue;
             cause.members.append(*each);
             m_result.explained.insert(each->instance.get(), cause.isConfirmed);
         }
+        countNeighbours(cause);
         if (!cause.members.isEmpty())
             m_result.causes.append(cause);
     }
@@ -200,9 +249,41 @@ private:
             const auto [trait, group] = bestPlace(ignored);
             if (group.empty())
                 return;
-            add(trait.kind, trait.path.isEmpty() ? trait.value : trait.path + u'=' + trait.value,
-                withReplaced(trait, m_places.extract(trait).mapped()));
+            const ProcessGroup all = withReplaced(trait, m_places.extract(trait).mapped());
+            add({.kind = trait.kind,
+                 .where = trait.path.isEmpty() ? trait.value : trait.path + u'=' + trait.value,
+                 .placeSize = m_unproven[trait]
+                              + int(std::ranges::count_if(
+                                  all,
+                                  [&, &own = trait](const Process *each) {
+                                      return traitsOf(*each->instance, own.kind).contains(own);
+                                  }))},
+                all);
         }
+    }
+
+    /// Not every framework has a field such as the zone, but its hosts are in that zone anyway.
+    ProcessGroup withNeighbours(const Trait &trait, ProcessGroup group) const
+    {
+        if (trait.kind != Cause::Kind::Field || locationRank(trait.name) < 0)
+            return group;
+        QSet<QString> hosts;
+        for (const Process *each : group)
+            hosts.insert(each->instance->hostname());
+        for (const TimeSpan stopped = stopOf(group); const PackedInstance *each : m_fleet.healthy) {
+            if (hosts.contains(each->hostname())
+                && !isUnproven(m_fleet, *each, stopped, m_validUntil))
+                hosts.remove(each->hostname());
+        }
+        const Process *last = std::ranges::max(group, {}, endOf);
+        for (const ProcessGroup rest = unexplained(); const Process *each : rest) {
+            if (hosts.contains(each->instance->hostname()) && areCloseInTime(*each, *last)
+                && std::ranges::count(traitsOf(*each->instance, trait.kind), trait.name,
+                                      &Trait::name)
+                       == 0)
+                group.push_back(each);
+        }
+        return group;
     }
 
     /// Adds those that went unobserved at the same moment, and that later starts have replaced.
@@ -245,7 +326,7 @@ private:
                 ignored.remove(each->instance.get());
         }
         addPlaces(ignored);
-        add(Cause::Kind::Etcd, u"etcd"_s, burst, int(populationOf(burst)));
+        addMassExpiry(burst);
     }
 
     /// The most processes that were seen to fail together.
@@ -257,7 +338,7 @@ private:
                    || (!each->isLate
                        && (!each->ended.isExact() || (each->isSuperseded && !hasExpired(each))));
         });
-        std::ranges::stable_sort(timed, {}, [](const Process *each) { return each->ended.latest; });
+        std::ranges::stable_sort(timed, {}, endOf);
         std::span<const Process *> window;
         qsizetype open = 0;
         for (auto first = timed.begin(), last = first; last != timed.end(); ++last) {
@@ -317,15 +398,32 @@ private:
         const qsizetype maxStarts = std::ssize(group) + std::ssize(starts()) / 10;
         std::erase_if(group, [&](const Process *each) {
             // What had gone before the others missed a heartbeat was an earlier change.
-            const bool wasEarlier = !each->ended.isExact() && last->ended.isExact()
+            const bool wasEarlier = !each->ended.isExact() && !each->isLate
+                                    && (last->ended.isExact() || last->isLate)
                                     && last->ended.latest - each->ended.latest > last->ttl.count();
             return !areCloseInTime(*each, *last) || wasEarlier
                    || (!each->ended.isExact()
                        && startsAfter(*each) - startsAfter(*last) > maxStarts);
         });
+        HostRenewals renewals;
+        for (const Process *each : group)
+            noteRenewal(renewals, *each);
+        std::erase_if(group,
+                      [&](const Process *each) { return diedBeforeItsHost(*each, renewals); });
     }
 
-    /// Those that have no healthy process left, while others do.
+    /// A few crashes among many keys that prove nothing yet are no sign of a dead place.
+    bool hasLostEnough(const Trait &trait, const ProcessGroup &group)
+    {
+        const qsizetype lost = std::ssize(group);
+        const int unproven = m_unproven[trait];
+        return trait.kind == Cause::Kind::Host
+                   ? lost >= HealthRules::minCauseProcesses || 2 * lost >= unproven
+               : trait.kind == Cause::Kind::Field && locationRank(trait.name) < 0 ? unproven == 0
+                                                                                  : lost > unproven;
+    }
+
+    /// Those that have no process left that is known to live, while others do.
     void findDeadPlaces()
     {
         for (const Cause::Kind kind :
@@ -342,18 +440,30 @@ private:
                 keepLastBurst(group);
             std::erase_if(
                 places, [this](const auto &each) { return !isPlausible(each.first, each.second); });
+            std::map<Trait, TimeSpan> stops;
+            for (const auto &[trait, group] : places)
+                stops[trait] = stopOf(group);
+            countLaterStops(m_fleet, places, kind, m_unproven);
             QSet<QString> hasOtherValues;
             for (auto each = m_fleet.healthy.begin();
                  each != m_fleet.healthy.end() && !places.empty(); ++each) {
                 for (const Trait &trait : traitsOf(**each, kind)) {
+                    if (places.contains(trait)
+                        && isUnproven(m_fleet, **each, stops.at(trait), m_validUntil)) {
+                        ++m_unproven[trait];
+                        continue;
+                    }
                     places.erase(trait);
                     hasOtherValues.insert(trait.name);
                 }
             }
             std::erase_if(places, [&](const auto &each) {
                 return !hasOtherValues.contains(each.first.name)
-                       || isEmptiedByElection(each.second);
+                       || !hasLostEnough(each.first, each.second)
+                       || isEmptiedByEtcd(each.second, m_unproven[each.first] == 0);
             });
+            for (auto &[trait, group] : places)
+                group = withNeighbours(trait, group);
             m_places.merge(places);
         }
     }
@@ -403,10 +513,25 @@ private:
     ProcessGroup m_troubled;
     mutable std::optional<std::vector<qint64>> m_starts;
     std::map<Trait, ProcessGroup> m_places;
+    std::set<const EtcdOutage *> m_provenOutages;
+    std::map<Trait, int> m_unproven; ///< see isUnproven()
+    mutable EpochMs m_validUntil = HealthClock::never;
     Explanation m_result;
 };
 
 } // namespace
+
+void countNeighbours(Cause &cause)
+{
+    if (cause.kind != Cause::Kind::Field)
+        return;
+    const QString name = cause.where.section(u'=', 0, 0).section(u'.', -1).toLower();
+    cause.neighbours =
+        int(std::ranges::count_if(std::as_const(cause.members), [&](const Lifetime &each) {
+            return std::ranges::count(traitsOf(*each.instance, cause.kind), name, &Trait::name)
+                   == 0;
+        }));
+}
 
 Explanation explain(const Fleet &fleet)
 {

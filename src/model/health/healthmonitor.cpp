@@ -108,15 +108,27 @@ void HealthMonitor::recordOutage(const EtcdOutage &outage)
     }
 }
 
-void HealthMonitor::setHeard(bool isHeard, EpochMs now)
+/// Only the whole cluster shows that leases were revoked, so their services are reviewed again.
+void HealthMonitor::reviewRevocations(const HealthClock &clock)
 {
-    if (isHeard == m_isHeard.value_or(false))
+    if (!m_needsExplanation || m_cluster.outages.isEmpty())
         return;
-    if (!isHeard)
-        m_silentSince = now;
-    if (std::exchange(m_isHeard, isHeard) && isHeard)
-        recordOutage({m_silentSince, now});
-    m_isDirty = true;
+    ProcessGroup suspects;
+    for (const auto &[id, service] : m_services) {
+        for (const Process &each : service.review.notable) {
+            if (mayBeRevoked(each, m_cluster.outages))
+                suspects.push_back(&each);
+        }
+    }
+    const QList<TimeSpan> found = findRevocations(suspects);
+    if (found.isEmpty())
+        return;
+    m_cluster.revocations += found;
+    QSet<ServiceId> affected;
+    for (const Process *each : suspects)
+        affected.insert(ServiceId::of(*each->instance));
+    for (const ServiceId &id : std::as_const(affected))
+        review(id, m_services.at(id), clock);
 }
 
 void HealthMonitor::rewind(RegistryId registry, qint64 revision, EpochMs now)
@@ -227,8 +239,8 @@ void HealthMonitor::review(const ServiceId &id, Tracked &service, const HealthCl
     m_pasts.insert(id, service.past);
     const ServiceReview before =
         std::exchange(service.review, reviewService(id, m_rows, service, m_cluster, clock));
-    if (service.review.lacksLeader && before.hasKeys)
-        service.review.leaderLostAt = before.lacksLeader ? before.leaderLostAt : clock.now;
+    if (service.review.symptoms.lacksLeader && before.hasKeys)
+        service.review.leaderLostAt = before.symptoms.lacksLeader ? before.leaderLostAt : clock.now;
     if (!service.review.symptoms.stopped.isEmpty()) {
         const auto orNow = [&](EpochMs time) { return time != 0 ? time : clock.now; };
         service.review.stoppedAt =
@@ -303,7 +315,11 @@ void HealthMonitor::explainLosses(const Rows &rows, HealthClock &clock)
     m_needsExplanation |= clock.now >= m_explanation.validUntil;
     if (!m_needsExplanation || (rows.size() > manyRows && clock.isWithin(m_explainedAt, 1s)))
         return;
-    Fleet fleet{.outages = m_cluster.outages, .now = clock.now};
+    Fleet fleet{.outages = m_cluster.outages,
+                .clock = clock,
+                .pastOf = [this](const ServiceId &id) -> const ServicePast & {
+                    return m_services.at(id).past;
+                }};
     for (const auto &[id, service] : m_services) {
         if (m_listed.contains(id.registry))
             addTroubled(fleet, service.review);
@@ -437,6 +453,7 @@ RowsUpdate HealthMonitor::update(const Rows &before, const Rows &registered, Hea
                                                        row.reach, true};
         }
     }
+    reviewRevocations(clock);
     explainLosses(rows, clock);
 
     const QList<ServiceCounts> present = rows.constData() == registered.constData()

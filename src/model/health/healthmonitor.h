@@ -21,8 +21,7 @@ public:
 
     void record(const Change &change, const Stamp &when, qint64 lastSeen = 0); ///< see Lifetime
     void addClaims(const KeyClaims &keys);       ///< that this program has written; they are stored
-    void setHeard(bool isHeard, EpochMs now);    ///< whether etcd responds and has a leader
-    void recordOutage(const EtcdOutage &outage); ///< such as an election
+    void recordOutage(const EtcdOutage &outage); ///< see outagesIn(); a known one changes nothing
     /// The registry was restored or rebuilt and is now at `revision`, so later ones are void.
     void rewind(RegistryId registry, qint64 revision, EpochMs now);
     void merge(const RecentPast &past, const HealthClock &clock);
@@ -67,6 +66,7 @@ private:
 
     void setRecorderAnswers(const std::map<ServiceId, RecorderAnswer> &answers);
     void sampleStarts();
+    void reviewRevocations(const HealthClock &clock);
     bool isAllLocal() const;
     void explainLosses(const Rows &rows, HealthClock &clock);
     void remember(Tracked &service, ServiceCounts &verdict, const HealthClock &clock);
@@ -81,8 +81,6 @@ private:
     ExpectedServices m_expected;
     ClusterPast m_cluster;
     QHash<ServiceId, ServicePast> m_pasts; ///< as of their last review; see RowsUpdate
-    std::optional<bool> m_isHeard;         ///< no value: etcd has not been heard yet
-    EpochMs m_silentSince = 0;
     bool m_needsSamples = false; ///< only unobserved departures do, so observed events add none
     bool m_mayHaveMoved = false; ///< some keys may belong to another registry now
     bool m_hasNewServices = false;

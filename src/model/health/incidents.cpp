@@ -48,13 +48,25 @@ static QList<Cause> sharedCauses(QList<Cause> causes, const QList<ServiceCounts>
     return causes;
 }
 
+Reasons conditionsOf(const ServiceCounts &service)
+{
+    using enum Reason;
+    Reasons reasons = service.reasons & Reasons{Failed, Broken, Busy, PartlyUsable};
+    return reasons.setFlag(
+        Unusable, service.reasons.testFlag(Unusable)
+                      && (reasons || service.lacksWeight || service.symptoms.unusable > 0));
+}
+
 void addTroubled(Fleet &fleet, const ServiceReview &review)
 {
     for (const Process &each : review.notable) {
         if ((each.isLate || each.hasFailed()) && !each.isLooping && !each.isJobRun && !each.isOurs
             && !each.isPlaceUnknown
-            && (each.isStored || fleet.now - each.ended.latest < inMs(HealthRules::lossLifetime)))
+            && (each.isStored
+                || fleet.clock.now - each.ended.latest < inMs(HealthRules::lossLifetime)))
             fleet.troubled.push_back(&each);
+        else if (each.exit == Exit::Clean && each.ended.isExact() && !each.isOurs)
+            fleet.stopped.push_back(&each);
     }
 }
 
@@ -86,6 +98,12 @@ QList<Cause> formIncidents(const Explanation &explanation, const QList<ServiceCo
                   .isConfirmed = service.counts.questions == 0};
         own.members.removeIf(
             [&shared](const Lifetime &each) { return shared.contains(each.instance.get()); });
+        // The evidence for the alarm may all belong to a cause.
+        own.isConfirmed &=
+            service.expectation.minimum > 0 || own.members.size() == service.missing.size()
+            || std::ranges::any_of(std::as_const(own.members), [](const Lifetime &each) {
+                   return each.ended.isExact() || provesFailure(each.exit);
+               });
         addAffected(own, service);
         if (!own.members.isEmpty() || (isDown && service.missing.isEmpty()))
             incidents += own;

@@ -9,6 +9,9 @@ namespace EtcdRegistry {
 // each moment of the past that matters: fill a Fleet, explain() it, judgeService() and
 // formIncidents(). Pure; any thread.
 
+/// The alarms about a service's registered instances, which no departure explains.
+Reasons conditionsOf(const ServiceCounts &service);
+
 void addTroubled(Fleet &fleet, const ServiceReview &review);
 void addHealthy(Fleet &fleet, std::span<const Row> rows);
 

@@ -16,7 +16,8 @@ struct Evidence
     /// The loss of one process after a scale-up looks the same, so it is a note.
     bool isMoved(const Process &each) const
     {
-        return each.isMoved && !each.isDismissed && !each.isOurs && trace.running > 0;
+        return each.isMoved && !each.isLooping && !each.isDismissed && !each.isOurs
+               && trace.running > 0;
     }
     bool isOurs(const Process &each) const { return each.isOurs; }
     bool isJob(const Process &each) const { return each.isJobRun; }
@@ -34,7 +35,7 @@ struct Evidence
     {
         return explanation.explained.contains(each.instance.get());
     }
-    bool isRollback(const Process &each) const { return each.isRollback && !isShared(each); }
+    bool isRollback(const Process &each) const { return each.isRollback; }
     bool isUsual(const Process &each) const { return each.isUsual; }
 
     /// The first rule that fits decides.
@@ -82,14 +83,14 @@ void countDeparture(ServiceCounts &service, const Process &departure, Rule rule)
 Outcome judgeLosses(ServiceCounts &service, const ServiceReview &review, const Evidence &evidence,
                     HealthClock &clock)
 {
-    bool isAlarming = review.lifeless > 0;
-    const Process *moved = nullptr;
+    bool isAlarming = review.symptoms.lifeless > 0;
+    std::vector<const Process *> moved;
     for (const Process &each : review.notable) {
         const Rule rule = evidence.classify(each);
         if (rule == Rule::Replaced || !clock.isWithin(each.ended.latest, HealthRules::lossLifetime))
             continue;
         if (rule == Rule::Moved) {
-            moved = &each;
+            moved.push_back(&each);
             continue;
         }
         countDeparture(service, each, rule);
@@ -101,10 +102,16 @@ Outcome judgeLosses(ServiceCounts &service, const ServiceReview &review, const E
             rule >= Rule::Expired
             && (evidence.isShared(each) || clock.isWithin(time, HealthRules::smallLossAlarm));
     }
-    if (moved && service.departed == 0)
-        countDeparture(service, *moved, Rule::Moved);
+    if (!moved.empty() && service.departed == 0) {
+        countDeparture(service, *moved.back(), Rule::Moved);
+        for (const Process *each : moved) {
+            if (each->exit == Exit::Expired
+                && !service.expiredOn.contains(each->instance->hostname()))
+                service.expiredOn += each->instance->hostname();
+        }
+    }
     const qsizetype rest =
-        service.inTraffic + service.counts[InstanceState::Drained] + review.lifeless;
+        service.inTraffic + service.counts[InstanceState::Drained] + review.symptoms.lifeless;
     const auto certain = std::ranges::count_if(service.missing, [](const Lifetime &each) {
         return each.ended.isExact() || each.exit == Exit::Failed;
     });
@@ -223,7 +230,10 @@ Finding judgeDepartures(ServiceCounts &service, const ServiceReview &review,
         return each.hasFailed()
                && last.latest - each.ended.latest <= inMs(HealthRules::shutdownWindow);
     });
-    if (!hasCrashed && last.isExact() && clock.isWithin(last.latest, HealthRules::restartGrace))
+    const bool isAhead =
+        last.latest > clock.now + inMs(HealthRules::restartGrace); // the clock was set back
+    if (!hasCrashed && last.isExact() && !isAhead
+        && clock.isWithin(last.latest, HealthRules::restartGrace))
         return {.mayRestart = true, .outcome = outcome};
     service.downSince = storedTime(last.latest);
     service.wentDown = last.isExact() ? std::nullopt : std::optional(last.bounds());
@@ -253,7 +263,7 @@ Reasons shortageReasons(const ServiceCounts &service, const ServiceReview &revie
     return Reasons()
         .setFlag(Reason::Lost, service.lost > 0 && finding.outcome != Outcome::Note)
         .setFlag(Reason::BelowMinimum, service.inTraffic < service.expectation.minimum)
-        .setFlag(Reason::NoLeader, review.lacksLeader && !maySwitchOver)
+        .setFlag(Reason::NoLeader, review.symptoms.lacksLeader && !maySwitchOver)
         .setFlag(Reason::Busy, finding.isUp && review.trace.running == 0)
         .setFlag(Reason::PartlyUsable, review.symptoms.unusable > 0);
 }
@@ -316,7 +326,7 @@ bool judgeService(ServiceCounts &service, const ServiceReview &review,
     if (minimum > 0) // it overrides the rules in both directions
         finding.outcome =
             finding.isUp && service.inTraffic >= minimum ? Outcome::Note : Outcome::Alarm;
-    service.lost = finding.mayRestart ? 0 : int(service.missing.size()) + review.lifeless;
+    service.lost = finding.mayRestart ? 0 : int(service.missing.size()) + review.symptoms.lifeless;
     service.expected = minimum > 0 ? minimum
                                    : service.inTraffic + counts[Drained]
                                          + int(review.symptoms.failed.size()) + service.lost;

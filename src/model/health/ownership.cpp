@@ -115,7 +115,7 @@ Ownership ownershipOf(const Lifetime &life, const ClusterPast &cluster, SpentExi
     if (isScenario && (life.exit == Exit::Clean || !life.ended.isExact()))
         return {.wasRegistered = true, .wasEnded = true};
     if (const OwnExit *exit = exitThatEnded(life, key, isJoin, cluster.ownExits, spent))
-        return {false, isJoin || exit->wasHeld, true, exit->movedTo};
+        return {false, isJoin || exit->wasHeld, true, exit->movedTo, !exit->wasHeld};
     return {.wasRegistered = isJoin};
 }
 

@@ -12,6 +12,7 @@ struct Ownership
     bool wasRegistered = false; ///< by a program on this machine, or by a scenario
     bool wasEnded = false;      ///< likewise, or by our pause
     QString movedTo{};          ///< see OwnExit
+    bool wasRemoved = false;    ///< we ended it, although another program kept it alive
 };
 
 using SpentExits = QSet<const OwnExit *>; ///< of one ClusterPast

@@ -2,6 +2,7 @@
 #include "model/health/processes.h"
 
 #include "layout/semantics.h"
+#include "model/health/outages.h"
 
 #include <set>
 #include <unordered_map>
@@ -21,11 +22,16 @@ bool isShortLife(const Process &process, std::chrono::minutes limit)
            && process.ended.latest - process.began.latest <= inMs(limit);
 }
 
+bool hasSameVersion(const Process &a, const Process &b)
+{
+    return versionOf(*a.instance) == versionOf(*b.instance);
+}
+
 /// A deploy asks the old process to stop. So a failure can be part of one only if the version
 /// changes, as when a sidecar outlives its service.
 bool mayMakeWayFor(const Process &old, const Process &arrival)
 {
-    return old.exit != Exit::Failed || versionOf(*old.instance) != versionOf(*arrival.instance);
+    return old.exit != Exit::Failed || !hasSameVersion(old, arrival);
 }
 
 bool isUnordered(const Process &process)
@@ -93,10 +99,7 @@ public:
         if (!m_wasSeen)
             countSamples(std::numeric_limits<qint64>::max());
         m_trace.isUsual = m_trace.running > 0 ? isUsualCount() : isRecurring() || isNumbered();
-        for (Process &each : m_all) { // a move is news only while its result stands
-            if (each.predecessor >= 0 && each.exit != Exit::Running)
-                m_all[each.predecessor].isMoved = false;
-        }
+        markMoves();
         markJobs();
         markLoops(clock);
         markRollbacks();
@@ -186,6 +189,10 @@ private:
             m_all[previous].isSuperseded = true;
             return link(previous, index);
         }
+        if (previous >= 0 && mayBeRevoked(m_all[previous], m_cluster.outages))
+            m_all[previous].hasReturned = process.began.latest - m_all[previous].ended.latest
+                                              <= inMs(HealthRules::shutdownWindow)
+                                          && hasSameVersion(m_all[previous], process);
         ++m_trace.running;
         if (isMove) // so it makes up for no other departure
             return link(move->second, index);
@@ -234,12 +241,12 @@ private:
                 || ((first < 0 || m_all[first].predecessor >= 0) && isDeployed(process, arrival)))
                 first = each->second;
         }
-        process.isMoved = first < 0 && followsArrival && hasMoved(process, m_all[m_lastArrival]);
-        if (process.isMoved) {
+        const bool mayHaveMoved =
+            first < 0 && followsArrival && hasMoved(process, m_all[m_lastArrival]);
+        if (mayHaveMoved)
             first = m_lastArrival;
-            process.isMoved = versionOf(*process.instance) == versionOf(*m_all[first].instance);
-        }
         first >= 0 ? link(index, first) : closeGeneration(index);
+        process.isMoved = mayHaveMoved && hasSameVersion(process, m_all[first]);
     }
 
     /// Whether an extra process started on another host just before `old` went unobserved.
@@ -273,7 +280,7 @@ private:
         if (arrival.began.earliest - repaid.ended.latest > inMs(HealthRules::maxOverlap))
             return repaid.hasFailed() || old.hasFailed();
         return repaid.hasFailed() && !isInPlace(repaid, arrival)
-               && (!old.hasFailed() || versionOf(*old.instance) != versionOf(*arrival.instance));
+               && (!old.hasFailed() || !hasSameVersion(old, arrival));
     }
 
     /// Order alone shows a deploy once the last old process has gone and the count is back.
@@ -320,7 +327,7 @@ private:
         return (sample != m_cluster.samples.end() && *sample <= arrival.began.revision)
                || (old.began.revision <= floor && floor < arrival.began.revision)
                || (old.began.latest != 0 && old.began.latest <= arrival.began.earliest)
-               || versionOf(*old.instance) != versionOf(*arrival.instance);
+               || !hasSameVersion(old, arrival);
     }
 
     /// Counts the samples since the previous event, which are those of other services.
@@ -375,12 +382,29 @@ private:
                || (asLow >= HealthRules::minUsualSamples && asLow * HealthRules::usualShare >= all);
     }
 
+    /// An expiry after a scale-up looks like a deploy whose client never deregisters. Either is
+    /// news only while its result stands.
+    void markMoves()
+    {
+        for (const Process &each : m_all) {
+            Process *former = predecessorOf(each);
+            if (!former)
+                continue;
+            former->isMoved = each.exit == Exit::Running
+                              && (former->isMoved
+                                  || (former->exit == Exit::Expired && !former->isSuperseded
+                                      && former->replacedAt < former->ended.revision
+                                      && hasSameVersion(*former, each)));
+        }
+    }
+
     void markRollbacks()
     {
         std::vector<Process *> extras;
         for (Process &each : m_all) {
             if (m_trace.running > 0 && each.isOpen() && each.predecessor < 0 && !each.isLooping
-                && each.exit != Exit::Failed && isShortLife(each, HealthRules::maxRollback))
+                && each.exit != Exit::Failed && each.began.earliest != 0
+                && each.ended.latest - each.began.earliest <= inMs(HealthRules::maxRollback))
                 extras.push_back(&each);
         }
         std::ranges::sort(extras, {}, [](const Process *each) { return each->began.revision; });
@@ -567,29 +591,6 @@ private:
 };
 
 } // namespace
-
-const EtcdOutage *outageBefore(const Process &process, const EtcdOutages &outages)
-{
-    const Stamp &ended = process.ended;
-    const auto fits = [&](const EtcdOutage &outage) {
-        // A new leader renews all leases once, so they expire a TTL later.
-        const auto delay = outage.hasSilence ? HealthRules::together : HealthRules::afterElection;
-        if (ended.latest < outage.began || ended.latest > outage.ended + inMs(delay + process.ttl))
-            return false;
-        if (process.isLate)
-            return outage.isElection();
-        // A stalled etcd revokes them when it wakes. The stall is noticed only after a timeout.
-        return ended.isExact()
-               || (ended.earliest >= outage.began - inMs(HealthRules::together)
-                   && ended.earliest <= outage.ended
-                   && ended.latest - ended.earliest
-                          >= process.instance->ttl.value_or(std::chrono::seconds(0)).count());
-    };
-    if ((!process.hasFailed() && !process.isLate) || process.exit == Exit::Failed)
-        return nullptr;
-    const auto found = std::find_if(outages.rbegin(), outages.rend(), fits);
-    return found == outages.rend() ? nullptr : &*found;
-}
 
 ProcessTrace traceProcesses(Processes &processes, const ClusterPast &cluster, HealthClock *clock)
 {

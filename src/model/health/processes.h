@@ -27,10 +27,11 @@ struct Process : Lifetime
     int predecessor = -1;      ///< the index of the one that it replaced
     qint64 replacedAt = 0;     ///< the revision at which its replacement registered; 0: none has
     bool isSuperseded = false; ///< another key had its address when it ended, or has it now
+    bool hasReturned = false;  ///< the same version was soon back at its address
     bool isTakenOver = false;  ///< its key moved to the lease of the next process
     bool isLooping = false;    ///< it belongs to a crash loop
     bool isJobRun = false;     ///< a short run of a service that is not a standing one
-    bool isMoved = false;      ///< only the order suggests that its replacement is one
+    bool isMoved = false;      ///< the process that replaced it may have been an extra one
     bool isRollback = false;   ///< it was an extra one, and the service is as before it
     bool isUsual = false;      ///< it went unobserved, and see ProcessTrace::isUsual
 
@@ -47,9 +48,6 @@ struct ProcessTrace
     int restarts = 0;           ///< in crash loops
     int unobservedRestarts = 0; ///< of its running processes, at their addresses
 };
-
-/// The latest outage after which it failed when a key does that could not be renewed; null: none.
-const EtcdOutage *outageBefore(const Process &process, const EtcdOutages &outages);
 
 /// Pairs the departures of one service with their replacements, and finds its crash loops: the
 /// current ones, or all if `clock` is null. Revisions give only the order. Pure; any thread.

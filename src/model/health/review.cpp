@@ -120,8 +120,8 @@ void reviewLayoutRules(ServiceReview &review, RegistryId registry, std::span<con
         return;
     const auto leader = std::ranges::find_if(
         rows, [](const Row &row) { return isLeader(*row.instance) && !row.instance->isDrained; });
-    review.lacksLeader = leader == rows.end();
-    if (!review.lacksLeader)
+    review.symptoms.lacksLeader = leader == rows.end();
+    if (!review.symptoms.lacksLeader)
         review.symptoms.lag = lagBehind(*leader->instance, rows);
 }
 
@@ -213,6 +213,14 @@ void dropContinued(Processes &all)
     std::erase_if(all, [&](const Process &each) {
         return each.exit != Exit::Running && continued.contains(each.instance.get());
     });
+}
+
+bool wasRevoked(const Lifetime &life, const ClusterPast &cluster)
+{
+    return life.instance->lease != 0
+           && std::ranges::any_of(cluster.revocations, [&life](const TimeSpan &each) {
+                  return each.first <= life.ended.earliest && life.ended.latest <= each.second;
+              });
 }
 
 /// Whether a process has run for longer than a job since the absence.
@@ -346,7 +354,7 @@ ServiceReview reviewService(const ServiceId &id, const Rows &rows, const Service
         addSymptoms(review.symptoms, row.instance);
         process.wasRegistered = ownership.wasRegistered;
         if (!instance.siblingsView().isEmpty() && lacksSignOfLife(instance))
-            ++review.lifeless;
+            ++review.symptoms.lifeless;
         else if (isServing(instance) || instance.isDrained)
             all.push_back(std::move(process));
     }
@@ -368,6 +376,8 @@ ServiceReview reviewService(const ServiceId &id, const Rows &rows, const Service
                 && std::ranges::any_of(own, isItsRow)))
             continue;
         all.push_back({each});
+        if (each.exit == Exit::Clean && !ownership.wasEnded && wasRevoked(each, cluster))
+            all.back().exit = Exit::Unknown;
         all.back().isDismissedThere = !each.wasObservedHere() && !ownership.wasEnded
                                       && answer.dismissal.covers(each) && !dismissal.covers(each);
         all.back().isDismissed = all.back().isDismissedThere || dismissal.covers(each);

@@ -27,14 +27,12 @@ struct ServiceReview
     ProcessTrace trace{};
     QSet<QString> replacedKeys{}; ///< a newer key has their address
     int testProcesses = 0;        ///< ours, which neither cause an outage nor end one
-    int lifeless = 0;             ///< see lacksSignOfLife()
     bool hasKeys = false;         ///< other than ours
     bool hasOthersKeys = false;   ///< see ServiceCounts
     bool isTextOnly = false;      ///< a DNS name whose records imply no address
     bool dependsOnOthers = false; ///< outdated when the rows of any service change
     bool wasAbsent = false;       ///< the stored departures left it without a process
     bool lacksWeight = false;
-    bool lacksLeader = false;
     EpochMs leaderLostAt = 0;     ///< set by HealthMonitor; 0: that was not observed
     EpochMs stoppedAt = 0;        ///< likewise: by when a member had reported that it is stopped
     QString recorder{};           ///< see RecorderAnswer

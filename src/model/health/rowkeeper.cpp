@@ -227,8 +227,6 @@ void RowKeeper::setStatus(const LiveStatus &status, RegistryId registry)
         if (each->freshness == LiveStatus::Freshness::Stale)
             stale.insert(each.key());
     }
-    if (isAnyLive || !stale.isEmpty())
-        m_services.setHeard(isAnyLive, QDateTime::currentMSecsSinceEpoch());
     if (!isAnyLive) // the whole view is marked as stale then
         stale.clear();
     m_services.setStale(stale);

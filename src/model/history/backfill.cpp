@@ -39,12 +39,10 @@ void Backfill::start()
     const auto readGaps = [source = m_source](HistoryStore &store) {
         return store.read([&](Database &database) {
             FeedWriter writer(database, source);
-            Gaps gaps;
+            Gaps gaps{.skipped = writer.feed().skippedGaps()};
             for (const RevisionGap &gap : writer.feed().gaps()) {
                 if (gap.reason == GapReason::Pending)
                     gaps.pending = gap;
-                else if (gap.reason == GapReason::TooOld || gap.reason == GapReason::Unreadable)
-                    gaps.skipped += gap;
             }
             gaps.lastEvent = gaps.pending ? writer.lastEvent(gaps.pending->from) : 0;
             return gaps;

@@ -414,6 +414,8 @@ void History::setVerdict(const RowsUpdate &update)
         m_verdict.expectations.insert(id, {.isOptional = true});
     for (ServiceCounts service : update.services) {
         service.counts.unreachable = 0; // what a probe found is no part of the history
+        if (service.symptoms.lacksLeader || service.symptoms.lifeless > 0)
+            m_verdict.lackingSiblings.insert(service.id());
         if (service.expectation != Expectation())
             m_verdict.expectations.insert(service.id(), service.expectation);
         if (service.counts.downServices + service.counts.shortServices > 0 || isQuestion(service))
@@ -430,6 +432,15 @@ void History::setVerdict(const RowsUpdate &update)
         Q_EMIT verdictChanged();
 }
 
+void History::setNodes(const QList<Node> &nodes)
+{
+    m_unreachable.clear();
+    for (const Node &each : nodes) {
+        if (each.asked && !each.reachable && !each.isOutOfReach)
+            m_unreachable += each.endpoint.authority();
+    }
+}
+
 void History::complete(HistoryQuery &query) const
 {
     query.verdict = m_verdict;
@@ -438,6 +449,7 @@ void History::complete(HistoryQuery &query) const
             query.verdict.expectations.insert(id, {.isOptional = true});
     }
     query.verdict.isCutOff = m_isCutOff;
+    query.verdict.unreachable = m_unreachable;
     query.verdict.now = QDateTime::currentMSecsSinceEpoch();
     query.editLog = m_editLog;
 }
@@ -447,7 +459,7 @@ QFuture<Result<HistorySpan>> History::span(HistoryQuery query)
     complete(query);
     return read([query, store = &m_store](Database &database, const QList<HistorySource> &sources) {
         return store->withShared(sources, [&](const SharedView &shared) {
-            return HistoryReader(database, sources, shared).span(query);
+            return HistoryReader(database, sources, shared, query.firstNeeded()).span(query);
         });
     });
 }

@@ -3,6 +3,7 @@
 
 #include "base/connectionstring.h"
 #include "base/continuation.h"
+#include "cluster/node.h"
 #include "model/history/recorder.h"
 #include "model/history/timeline.h"
 
@@ -77,6 +78,7 @@ public:
     QFuture<Result<RecentPast>> recentPast();
     /// It says which incidents are ongoing. A development cluster has no outages to mark.
     void setVerdict(const RowsUpdate &update);
+    void setNodes(const QList<Node> &nodes);                  ///< as they were last polled
     void setCutOff(bool isCutOff) { m_isCutOff = isCutOff; }  ///< see HistoryVerdict
     const RegistryTitles &titles() const { return m_titles; } ///< as of the last verdict
     QFuture<Result<Timeline>> timeline(HistoryQuery query);
@@ -118,6 +120,7 @@ private:
     SharedStatus m_shared;
     bool m_awaitsShared = false;
     bool m_isCutOff = false;
+    QStringList m_unreachable;
     bool m_isOpen = false;
     bool m_isOnDisk = false;
     bool m_hasWriteFailed = false;

@@ -25,16 +25,27 @@ struct HistoryReaderText
     Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::HistoryReader)
 };
 
-/// The gaps between samples are reported as one.
-QList<RevisionGap> joinedGaps(const Feed &feed)
+/// Consecutive gaps are reported as one, if there were only samples or brief looks between them.
+QList<RevisionGap> joinedGaps(const Feed &feed, qint64 from, qint64 to)
 {
+    QList<qint64> watched; // the last revisions of longer observations
+    for (const CoveredSpan &span : feed.spans) {
+        if (span.ended - span.began >= inMs(HistoryRules::minObservation))
+            watched += span.last;
+    }
+    std::ranges::sort(watched);
     QList<RevisionGap> gaps;
-    for (const RevisionGap &gap : feed.gaps()) {
-        const bool isObserved = std::ranges::any_of(feed.spans, [&](const CoveredSpan &span) {
-            return span.last == gap.from && span.began != 0;
-        });
-        if (!gaps.isEmpty() && gaps.last().to == gap.from && gaps.last().reason == gap.reason
-            && !isObserved)
+    for (const QList<RevisionGap> all = feed.gaps(); const RevisionGap &gap : all) {
+        if (gap.to <= from || gap.from >= to)
+            continue;
+        const RevisionGap last = gaps.value(gaps.size() - 1);
+        const bool isReplayed = last.to != gap.from && feed.source.registry.api() == Api::V3;
+        // The first gap is all that came before the history.
+        const bool isFirst =
+            last.from == 0 && (gaps.isEmpty() || feed.timeOf(gap.from + 1).earliest.isValid());
+        if (!isFirst && last.reason == gap.reason && !isReplayed
+            && std::ranges::lower_bound(watched, last.to)
+                   == std::ranges::upper_bound(watched, gap.from))
             gaps.last().to = gap.to;
         else
             gaps += gap;
@@ -42,17 +53,18 @@ QList<RevisionGap> joinedGaps(const Feed &feed)
     return gaps;
 }
 
-/// Registries that lack the same revisions share one gap.
-void addGap(QList<HistoryGap> &gaps, const HistoryGap &gap)
+/// Registries that lack the same revisions share one gap. `others`: how many are of other feeds.
+void addGap(QList<HistoryGap> &gaps, qsizetype others, const HistoryGap &gap)
 {
     const RevisionGap &added = gap.revisions;
-    const auto same = std::ranges::find_if(gaps, [&](const HistoryGap &each) {
-        const RevisionGap &known = each.revisions;
-        return each.era == gap.era && known.reason == added.reason && known.from == added.from
-               && (known.to == added.to || added.reason == GapReason::Restored)
-               && !each.registries.contains(gap.registries.first());
-    });
-    if (same == gaps.end())
+    const auto same =
+        std::find_if(gaps.begin(), gaps.begin() + others, [&](const HistoryGap &each) {
+            const RevisionGap &known = each.revisions;
+            return each.era == gap.era && known.reason == added.reason && known.from == added.from
+                   && (known.to == added.to || added.reason == GapReason::Restored)
+                   && !each.registries.contains(gap.registries.first());
+        });
+    if (same == gaps.begin() + others)
         return gaps.append(gap);
     same->registries += gap.registries;
     same->when.earliest = std::min(same->when.earliest, gap.when.earliest); // or unknown
@@ -84,13 +96,21 @@ QString nearestRevisions(const Feed &feed, qint64 low, qint64 high)
 
 } // namespace
 
+Moment HistoryQuery::firstNeeded() const
+{
+    const bool summarizes = withSummaries && !summaries && from.time.isValid();
+    return summarizes ? Moment{from.time.addMSecs(-inMs(HealthRules::memory))} : from;
+}
+
 HistoryReader::HistoryReader(Database &database, const QList<HistorySource> &sources,
-                             const SharedView &shared)
+                             const SharedView &shared, const Moment &from)
     : m_database(database)
     , m_sources(sources)
     , m_shared(shared)
     , m_feeds(shared.feeds)
 {
+    const EpochMs since =
+        from.time.isValid() && from.revision == 0 ? from.time.toMSecsSinceEpoch() : 0;
     QList<RegistryId> shown;
     for (const HistorySource &source : sources)
         shown += source.registry;
@@ -107,14 +127,14 @@ HistoryReader::HistoryReader(Database &database, const QList<HistorySource> &sou
     }
     for (const HistorySource &source : sources) {
         for (const auto &[registry, key] : keyValues(formers[source.registry])) {
-            for (auto feeds = Feed::all(database, {registry, key, source.viewer});
+            for (auto feeds = Feed::all(database, {registry, key, source.viewer}, since);
                  Feed & feed : feeds) {
                 feed.former = std::exchange(feed.source, source);
                 feed.wasCurrent = std::exchange(feed.isCurrent, false);
                 m_feeds += feed;
             }
         }
-        m_feeds += Feed::all(database, source);
+        m_feeds += Feed::all(database, source, since);
     }
     for (const Feed &each : shared.feeds) {
         for (Feed &own : m_feeds) {
@@ -238,19 +258,21 @@ QList<HistoryGap> HistoryReader::gaps(const HistoryQuery &query) const
     for (const Feed &feed : m_feeds) {
         const auto [from, to] = revisionsOf(feed, query.from, query.to);
         const bool isRepeated = feed.isShared && feed.partner; // the own feed has its gaps
-        QList<RevisionGap> own = isRepeated ? QList<RevisionGap>() : joinedGaps(feed);
+        QList<RevisionGap> own = isRepeated ? QList<RevisionGap>() : joinedGaps(feed, from, to);
         if (feed.thinned > feed.floor
             && !(isRepeated
                  && feed.partner->covers(std::max(from, feed.spans.first().first), feed.thinned)))
             own += RevisionGap{.to = feed.thinned,
                                .reason =
                                    feed.isShared ? GapReason::UnsharedChanges : GapReason::Thinned};
-        for (const RevisionGap &gap : std::as_const(own)) {
+        for (const qsizetype others = gaps.size(); const RevisionGap &gap : std::as_const(own)) {
             TimeBounds when = feed.timeOf(gap.to);
+            if (gap.from > 0)
+                when.earliest = std::min(when.earliest, feed.timeOf(gap.from + 1).earliest);
             if (gap.reason == GapReason::Restored)
                 when.earliest = storedTime(feed.restoredAfter);
             if (gap.to > from && gap.from < to)
-                addGap(gaps, {{feed.source.registry}, feed.era, gap, when});
+                addGap(gaps, others, {{feed.source.registry}, feed.era, gap, when});
         }
     }
     return gaps;

@@ -30,14 +30,17 @@ struct HistoryQuery
     std::shared_ptr<EditLog> editLog{}; ///< likewise
     /// Spells the services in summaries for the window; no value: for files and commands.
     std::optional<RegistryTitles> titles{};
+
+    Moment firstNeeded() const; ///< `from`, or earlier if an incident may have begun before it
 };
 
 /// Reads the history of some sources, within one transaction.
 class HistoryReader
 {
 public:
+    /// It answers only for the time `from` and later, and takes no longer than that period needs.
     HistoryReader(Database &database, const QList<HistorySource> &sources,
-                  const SharedView &shared = {});
+                  const SharedView &shared = {}, const Moment &from = {});
 
     const QList<Feed> &feeds() const { return m_feeds; }
     /// Only those of the feed's source.

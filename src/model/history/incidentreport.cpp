@@ -80,8 +80,9 @@ QString incidentDetails(const HistorySummary &incident)
         addresses[ServiceId::of(*each.instance)] += addressText(*each.instance);
     QString table =
         tableHead({IncidentReportText::tr("Service"), IncidentReportText::tr("State"),
-                   IncidentReportText::tr("From"), IncidentReportText::tr("Until"),
-                   IncidentReportText::tr("Lasted"), IncidentReportText::tr("Instances lost")});
+                   IncidentReportText::tr("Last heartbeat"), IncidentReportText::tr("From"),
+                   IncidentReportText::tr("Until"), IncidentReportText::tr("Lasted"),
+                   IncidentReportText::tr("Instances lost")});
     for (const AffectedService &each : incident.services) {
         QStringList own = addresses.value(each.service);
         own.removeDuplicates();
@@ -96,17 +97,22 @@ QString incidentDetails(const HistorySummary &incident)
                                                   : IncidentReportText::tr("smaller"));
         const Stamp &until = each.wasDown ? each.cameBack : each.restored;
         const Stamp &from = each.wentDown.isNull() ? each.began : each.wentDown;
-        table +=
-            tableRow({markdownText(plainLine(servicePath(each.service))), state, stampText(from),
-                      until.isNull() && each.isOngoing ? IncidentReportText::tr("ongoing")
-                                                       : stampText(until),
-                      lengthText(from.bounds(), until.bounds()), text});
+        const Stamp heartbeat{0, each.lastHeartbeat, each.lastHeartbeat};
+        QString lasted = lengthText(from.bounds(), until.bounds());
+        if (!lasted.isEmpty() && heartbeat.isExact())
+            lasted = IncidentReportText::tr("%1; %2 since the last heartbeat")
+                         .arg(lasted, lengthText(heartbeat.bounds(), until.bounds()));
+        table += tableRow({markdownText(plainLine(servicePath(each.service))), state,
+                           stampText(heartbeat), stampText(from),
+                           until.isNull() && each.isOngoing ? IncidentReportText::tr("ongoing")
+                                                            : stampText(until),
+                           lasted, text});
     }
     const QString time =
         withFullStop(IncidentReportText::tr("Time: %1").arg(incident.periodText(dateTimeText)));
     return u"### %1\n\n%2\n\n%3"_s.arg(
         markdownText(incident.title),
-        markdownText((QStringList{time} + incident.background).join(u' ')), table);
+        markdownText((QStringList{time} + incident.story()).join(u' ')), table);
 }
 
 QString incidentsSection(const HistorySpan &span, const SummaryGroups &groups)
@@ -168,18 +174,18 @@ QString eventsSection(const HistorySpan &span)
 
 SummaryGroups::SummaryGroups(const HistorySpan &span)
 {
-    constexpr qsizetype maxListedBriefLosses = 5;
-    const bool separatesBrief =
-        std::ranges::count_if(span.summaries, &HistorySummary::isBriefLoss) > maxListedBriefLosses;
+    const bool separatesBrief = std::ranges::count_if(span.summaries, &HistorySummary::isBriefLoss)
+                                > HistoryRules::maxListedBriefLosses;
     for (qsizetype i = span.summaries.size() - 1; i >= 0; --i) {
         const HistorySummary *each = &span.summaries[i];
         if (separatesBrief && each->isBriefLoss())
             briefLosses += each;
         else
-            (!each->isIncident             ? changes
-             : each->isUnobservedAbsence() ? absences
-                                           : incidents) += each;
-        deploys += !each->isIncident && each->kind == HistorySummary::Kind::Rollout ? 1 : 0;
+            (each->kind == HistorySummary::Kind::Silence ? silences
+             : !each->isIncident                         ? changes
+             : each->isUnobservedAbsence()               ? absences
+                                                         : incidents) += each;
+        deploys += each->kind == HistorySummary::Kind::Version ? 1 : 0;
     }
 }
 
@@ -221,12 +227,19 @@ QString markdownReport(const HistorySpan &span, const QString &cluster, const QS
     QString gaps;
     for (const HistoryGap &gap : span.gaps)
         gaps += bulletOf(gap.when, gap.text());
+    for (const HistorySummary *each : groups.silences)
+        gaps += u"- **%1**: %2\n"_s.arg(each->periodText(dateTimeText),
+                                        markdownText(withFullStop(each->title)));
+    const QString heading = !span.recordedSince.isValid()
+                                ? period
+                                : IncidentReportText::tr("%1, but observed only since %2")
+                                      .arg(period, dateTimeText(span.recordedSince));
     const QString zone = shownTime(QDateTime::currentDateTime()).timeZoneAbbreviation();
     return "# "_L1 + IncidentReportText::tr("History of %1").arg(markdownText(plainLine(cluster)))
            + "\n\n"_L1
            + IncidentReportText::tr("%1. Times are in %2. etcd stores no times, so an event that "
                                     "was not observed has only bounds.")
-                 .arg(markdownText(period), zone)
+                 .arg(markdownText(heading), zone)
            + "\n\n"_L1
            + sectionOf(IncidentReportText::tr("Incidents"), incidentsSection(span, groups))
            + sectionOf(

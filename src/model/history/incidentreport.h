@@ -18,6 +18,7 @@ struct SummaryGroups
     QList<const HistorySummary *> incidents;
     QList<const HistorySummary *> briefLosses; ///< only if so many that they would hide the others
     QList<const HistorySummary *> absences;    ///< see HistorySummary::isUnobservedAbsence()
+    QList<const HistorySummary *> silences;
     QList<const HistorySummary *> changes;
     qsizetype deploys = 0; ///< of those changes
 };

@@ -4,6 +4,7 @@
 #include "model/history/historyreader.h"
 #include "model/history/incidents/clusternotes.h"
 #include "model/history/store/journaltable.h"
+#include "model/journal/etcdoutages.h"
 
 namespace EtcdRegistry {
 
@@ -47,6 +48,9 @@ public:
             dropOtherGaps(span.gaps);
         if (m_query.maxEvents == 0)
             return span;
+        if (const QList<TimeSpan> times = observedTimes();
+            !times.isEmpty() && std::ranges::min(times).first > m_times.first)
+            span.recordedSince = storedTime(std::ranges::min(times).first);
         const bool isFiltered = bool(m_query.isWanted);
         const bool summarizes = m_query.withSummaries && !m_query.summaries;
         const EventLimits limits{.major = m_query.maxEvents,
@@ -63,8 +67,12 @@ public:
         span.events = std::move(stored.events);
         span.omittedChanges = stored.omittedChanges;
         span.notes = m_reader.notes(m_times, m_query.maxEvents);
-        span.notes.removeIf([this](const JournalEntry &note) {
+        QHash<ServiceId, JournalEntry::What> last; // each session reports a lacking key again
+        span.notes.removeIf([&](const JournalEntry &note) {
             const std::optional<ServiceId> service = note.serviceId();
+            if (service && note.isAboutSiblings()
+                && std::exchange(last[*service], note.what) == note.what)
+                return true;
             return m_query.isWanted && service && !m_query.isWanted(*service);
         });
         return span;
@@ -188,6 +196,7 @@ private:
             .entries = [this](JournalEntry::Kind kind,
                               TimeSpan times) { return m_reader.entries(kind, times); },
             .hasAllServices = !isFiltered,
+            .reachesPresent = m_query.to.isNull(),
             .verdict = m_query.verdict,
             .titles = m_query.titles};
         for (const Feed &feed : m_reader.feeds())
@@ -229,6 +238,18 @@ private:
         summaries += summarizePeriod(std::move(events), all, false, cutAt.has_value(), notes).all;
     }
 
+    QList<TimeSpan> observedTimes() const
+    {
+        QList<TimeSpan> times;
+        for (const Feed &feed : m_reader.feeds()) {
+            for (const CoveredSpan &span : feed.spans) {
+                if (span.began != 0)
+                    times.append({span.began, span.ended});
+            }
+        }
+        return times;
+    }
+
     void addSummaries(HistorySpan &span, const QList<HistoryEvent> &events, qsizetype maxEvents)
     {
         const bool isFiltered = bool(m_query.isWanted);
@@ -240,13 +261,12 @@ private:
             replaceIncidents(summaries, maxEvents, notes);
         if (isFiltered)
             summaries.removeIf([this](const HistorySummary &each) { return !isWanted(each); });
-        QList<HistorySummary> noted = clusterSummaries(notes);
+        QList<HistorySummary> noted = notedSummaries(notes, observedTimes(), m_query.verdict);
         explainByNotes(summaries, noted);
-        for (HistorySummary &each : noted)
-            each.isOngoing &= m_query.verdict.isCutOff;
         noted.removeIf([&](const HistorySummary &each) {
             const EpochMs last = std::max(each.when.latest, each.ended.latest).toMSecsSinceEpoch();
-            return (!each.isOngoing && last <= m_times.first) || (isFiltered && !each.isIncident);
+            return (!each.isOngoing && last <= m_times.first)
+                   || (isFiltered && (each.services.isEmpty() ? !each.sign() : !isWanted(each)));
         });
         span.summaries = withNotesInPlace(
             summaries, noted, [](const HistorySummary &each) { return each.when.latest; });

@@ -56,6 +56,7 @@ QList<Stretch> observedStretches(const QList<Feed> &feeds, qint64 since, qint64 
         else
             merged.append(each);
     }
+    merged = merged.last(std::min<qsizetype>(merged.size(), timelineColumns + 1));
     for (qsizetype i = 0; i + 1 < merged.size(); ++i) // the last one is still growing
         merged[i].ended = commonEnd(feeds, merged[i]);
     return merged;
@@ -275,7 +276,7 @@ public:
             if (const qsizetype i = columnOf(when, service); i >= 0 && i < m_size)
                 series.marks[i] = std::max(series.marks[i], mark);
         };
-        if (summary.kind == HistorySummary::Kind::Rollout)
+        if (summary.kind == HistorySummary::Kind::Version)
             addMark(service.began, Timeline::Mark::Deploy);
         if (!summary.isIncident)
             return;
@@ -295,7 +296,8 @@ public:
                                                 summary.isTrouble ? state : ServiceState::Unknown);
             }
         };
-        addState(service.began,
+        addState(service.firstSilent != 0 ? Stamp{0, service.firstSilent, service.firstSilent}
+                                          : service.began,
                  summary.lastRestart.isExact() ? Stamp::of(0, summary.lastRestart)
                                                : service.restored,
                  ServiceState::Degraded);
@@ -360,7 +362,7 @@ Timeline readTimeline(Database &database, const QList<HistorySource> &sources,
 {
     const qint64 since = query.from.time.isValid() ? query.from.time.toMSecsSinceEpoch() : 0;
     const qint64 until = query.to.time.isValid() ? query.to.time.toMSecsSinceEpoch() : openEnd;
-    const HistoryReader reader(database, sources, shared);
+    const HistoryReader reader(database, sources, shared, query.firstNeeded());
     const QList<Stretch> stretches = stretchesSince(reader.feeds(), since, until);
     Timeline timeline{.span = reader.span(query)};
     if (stretches.isEmpty())

@@ -3,7 +3,10 @@
 #include "layout/layouts.h"
 #include "layout/semantics.h"
 #include "live/changekinds.h"
+#include "model/health/review.h"
+#include "model/journal/etcdoutages.h"
 #include "model/rows/serviceid.h"
+#include "model/rows/servicestate.h"
 
 namespace EtcdRegistry {
 
@@ -92,6 +95,15 @@ Journal::Journal(QObject *parent)
 
 void Journal::record(JournalEntry entry)
 {
+    if (entry.kind == Kind::Node || entry.kind == Kind::Watch) {
+        constexpr qsizetype maxNotes = 50;
+        const EtcdOutages known = outagesIn(m_clusterNotes);
+        m_clusterNotes = m_clusterNotes.last(std::min(m_clusterNotes.size(), maxNotes)) << entry;
+        EtcdOutages news = outagesIn(m_clusterNotes);
+        news.removeIf([&known](const EtcdOutage &each) { return known.contains(each); });
+        if (!news.isEmpty())
+            Q_EMIT outagesSeen(news);
+    }
     m_waiting.append(std::move(entry));
     if (!m_timer.isActive())
         m_timer.start();
@@ -175,6 +187,36 @@ void Journal::recordLoops(const QList<Cause> &causes)
         entry.count = cause.count;
         if (!known.contains(ServiceId::of(instance)))
             record(entry);
+    }
+}
+
+void Journal::recordSiblings(const RowsUpdate &update)
+{
+    const QDateTime now = QDateTime::currentDateTimeUtc();
+    auto ended = std::exchange(m_lacking, {});
+    const auto note = [&](const ServiceId &id, What what) {
+        const std::pair key(id, int(what));
+        if (ended.contains(key))
+            return void(m_lacking.insert(key, ended.take(key)));
+        JournalEntry entry = JournalEntry::about(
+            *rowsOfService(update.registered, id).front().instance, Kind::Changed, now);
+        entry.what = what;
+        record(*m_lacking.insert(key, entry));
+    };
+    for (const ServiceCounts &service : update.services) {
+        // A service that has gone altogether has not found its leader.
+        if (service.symptoms.lacksLeader
+            || (service.counts.total() == 0
+                && ended.contains({service.id(), int(What::LeaderLost)})))
+            note(service.id(), What::LeaderLost);
+        if (service.symptoms.lifeless > 0)
+            note(service.id(), What::SignOfLifeLost);
+    }
+    for (JournalEntry &each : ended) {
+        each.time = now;
+        each.what = each.what == What::LeaderLost ? What::LeaderFound : What::SignOfLifeFound;
+        if (findService(update.services, each.serviceId().value_or(ServiceId())))
+            record(each);
     }
 }
 
@@ -329,7 +371,7 @@ void Journal::recordNode(const Node &node)
     const QString who = node.endpoint.authority();
     const auto known = m_nodes.constFind(node.endpoint);
     const bool answered = known == m_nodes.constEnd() || known->reachable;
-    if (node.reachable != answered)
+    if (node.reachable != answered && !node.isOutOfReach)
         recordWhat(Kind::Node, node.reachable ? What::Answers : What::NoAnswer, who,
                    node.reachable ? std::nullopt : node.lastError);
     // The last response of a leader that has died stays until a request to it fails.
@@ -349,7 +391,6 @@ void Journal::recordNode(const Node &node)
     if (!former.isOutOfReach) // else it was not polled
         entry.duration = milliseconds(seenAt.msecsTo(now));
     record(entry);
-    Q_EMIT elected(EtcdOutage::election(now.toMSecsSinceEpoch(), entry.duration));
 }
 
 } // namespace EtcdRegistry

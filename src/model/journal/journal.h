@@ -5,7 +5,7 @@
 #include "holding/registration.h"
 #include "live/liveregistry.h"
 #include "model/journal/journalentry.h"
-#include "model/rows/verdict.h"
+#include "model/rows/row.h"
 
 #include <QHash>
 #include <QObject>
@@ -31,6 +31,8 @@ public Q_SLOTS:
     void recordLate(const EtcdRegistry::LiveInstance &live,
                     EtcdRegistry::Instance::Clock::time_point at, bool isOurs = false);
     void recordLoops(const QList<EtcdRegistry::Cause> &causes); ///< each restart loop once
+    /// When a service loses its leader or an instance its sign of life, and when that ends.
+    void recordSiblings(const EtcdRegistry::RowsUpdate &update);
     void recordAnswer(const QList<EtcdRegistry::ServiceId> &services,
                       EtcdRegistry::JournalEntry::What what, int minimum = 0);
     /// The registrations of this client that have changed; see idOf() for their registries.
@@ -48,7 +50,7 @@ public Q_SLOTS:
 
 Q_SIGNALS:
     void recorded(const QList<EtcdRegistry::JournalEntry> &entries); ///< the oldest first
-    void elected(const EtcdRegistry::EtcdOutage &election);
+    void outagesSeen(const EtcdRegistry::EtcdOutages &news); ///< at once, and again if they grow
 
 private:
     void record(JournalEntry entry);
@@ -65,6 +67,8 @@ private:
     QHash<qint64, Registration> m_registrations;    ///< those that this client holds, by id
     QHash<InstanceId, Clock::time_point> m_removed; ///< when this window deleted keys of others
     QSet<ServiceId> m_looping;
+    QHash<std::pair<ServiceId, int>, JournalEntry> m_lacking; ///< by the What that began it
+    QList<JournalEntry> m_clusterNotes;                       ///< the latest ones
     const EpochMs m_started = QDateTime::currentMSecsSinceEpoch();
     QHash<QUrl, Node> m_nodes;
     Node m_leader;

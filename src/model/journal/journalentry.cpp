@@ -142,6 +142,20 @@ QString nodeText(const JournalEntry &entry)
     }
 }
 
+QString siblingsText(const JournalEntry &entry)
+{
+    switch (entry.what) {
+    case What::LeaderLost:
+        return JournalEntryText::tr("no member is the leader");
+    case What::LeaderFound:
+        return JournalEntryText::tr("a member is the leader again");
+    case What::SignOfLifeLost:
+        return JournalEntryText::tr("an instance has no heartbeat key");
+    default:
+        return JournalEntryText::tr("every instance has its heartbeat key again");
+    }
+}
+
 QString watchText(const JournalEntry &entry)
 {
     const auto by = [&entry](const QString &text) { return text.arg(entry.instance); };
@@ -297,6 +311,8 @@ std::optional<InstanceState> JournalEntry::sign() const
 
 QString JournalEntry::text() const
 {
+    if (isAboutSiblings())
+        return siblingsText(*this);
     if (what == What::LeftHere)
         return JournalEntryText::tr("%1: deregistered manually from this app")
             .arg(instanceText(*this));
@@ -333,6 +349,8 @@ bool JournalEntry::isTrouble() const
     case Kind::Late:
     case Kind::Flapping:
         return true;
+    case Kind::Changed:
+        return what == What::LeaderLost || what == What::SignOfLifeLost;
     case Kind::Left:
         return what == What::CheckFailed || what == What::CommandFailed;
     case Kind::Ours:

@@ -76,6 +76,11 @@ struct JournalEntry
         // Kind::Left: see FailureReason
         CheckFailed,
         CommandFailed,
+        // Kind::Changed, about keys beside a service's instances, which the history does not store
+        LeaderLost,
+        LeaderFound,
+        SignOfLifeLost,
+        SignOfLifeFound,
     };
 
     QDateTime time; ///< UTC, milliseconds
@@ -106,6 +111,9 @@ struct JournalEntry
     std::optional<ServiceId> serviceId() const; ///< no value: it is about the cluster or a registry
     std::optional<InstanceState> sign() const;  ///< shown beside trouble
     QString text() const;                       ///< what happened, in one line
+    bool isAboutSiblings() const { return what >= What::LeaderLost; }
+    /// Whether the history's events lack it, so that it is listed among them.
+    bool isNote() const { return key.isEmpty() || isAboutSiblings(); }
     /// Whether the entry tells of something that is wrong, or was.
     bool isTrouble() const;
 

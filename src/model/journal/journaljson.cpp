@@ -66,7 +66,11 @@ constexpr std::array whatWords{"",
                                "answer undone",
                                "permanent accepted",
                                "check failed",
-                               "command failed"};
+                               "command failed",
+                               "leader lost",
+                               "leader found",
+                               "sign of life lost",
+                               "sign of life found"};
 constexpr std::array errorWords{
     "invalid argument", "not found",     "conflict",          "taken",
     "login required",   "login refused", "permission denied", "unreachable",
@@ -74,7 +78,7 @@ constexpr std::array errorWords{
     "out of space",     "too large",     "not served",        "other cluster",
     "unidentified",     "protocol",      "read-only"};
 static_assert(kindWords.size() == JournalEntry::kindCount);
-static_assert(whatWords.size() == size_t(What::CommandFailed) + 1);
+static_assert(whatWords.size() == size_t(What::SignOfLifeFound) + 1);
 static_assert(errorWords.size() == size_t(Error::Code::ReadOnly) + 1);
 
 template <typename Enum, size_t size>

@@ -59,36 +59,6 @@ Exit Lifetime::keyExit() const
                                                                                      : exit;
 }
 
-EtcdOutage EtcdOutage::election(EpochMs time, std::optional<std::chrono::milliseconds> after)
-{
-    using namespace std::chrono_literals;
-    constexpr std::chrono::milliseconds usualDelay = 10s; // of the polling of nodes
-    return {.began = time - inMs(std::min(after.value_or(usualDelay), 2 * usualDelay)),
-            .ended = time,
-            .hasSilence = false,
-            .hasElection = true};
-}
-
-bool EtcdOutage::isElection() const
-{
-    return hasElection && (!hasSilence || ended - began <= inMs(std::chrono::seconds(30)));
-}
-
-void addOutage(EtcdOutages &outages, EtcdOutage added)
-{
-    constexpr EpochMs maxPause = 5000;
-    outages.removeIf([&added](const EtcdOutage &each) {
-        if (each.began > added.ended + maxPause || added.began > each.ended + maxPause)
-            return false;
-        added = {std::min(each.began, added.began), std::max(each.ended, added.ended),
-                 each.hasSilence || added.hasSilence, each.hasElection || added.hasElection};
-        return true;
-    });
-    outages.insert(
-        std::ranges::upper_bound(std::as_const(outages), added.began, {}, &EtcdOutage::began),
-        added);
-}
-
 OwnExit OwnExit::of(const Instance &deleted, EpochMs time)
 {
     return {.lease = deleted.lease,

@@ -63,6 +63,11 @@ struct Lifetime
 
     bool hasFailed() const { return provesFailure(exit) || exit == Exit::Unknown; }
     Exit keyExit() const; ///< `exit`, but Clean only if the key is known to have been deleted
+    /// One TTL before its expiry; 0: it was not seen to expire.
+    EpochMs lastHeartbeat(std::chrono::milliseconds ttl) const
+    {
+        return exit == Exit::Expired && ended.isExact() ? ended.latest - inMs(ttl) : 0;
+    }
     bool wasObservedHere() const { return ended.isExact() && !isShared; } ///< its end
     /// Identifies it in every program. Unlike a revision, a rebuilt cluster does not reuse it.
     QString fingerprint() const;
@@ -94,17 +99,22 @@ struct RegistryPast
 /// When the journal shows that a window held a key. It is all that 1.3.0 recorded; see KeyClaim.
 using TestJoins = QMultiHash<InstanceId, EpochMs>;
 
-/// A time in which clients could not renew their keys, through no fault of their own.
+/// A time in which clients may have been unable to renew their keys, through no fault of their own.
+/// Its functions are in model/health/outages.cpp, as they use the thresholds of the verdict.
 struct EtcdOutage
 {
     EpochMs began = 0;
     EpochMs ended = 0;
-    bool hasSilence = true; ///< etcd was seen not to respond, or to have no leader
+    bool hasSilence = true;    ///< etcd did not respond, which may have been the fault of our link
+    bool lackedLeader = false; ///< etcd itself reported that
     bool hasElection = false;
+    bool hadHungLeader = false;   ///< the former one timed out, rather than refusing connections
+    EpochMs leaderAnsweredAt = 0; ///< when it responded again; 0: it has not
 
     /// A new leader that was seen at `time`. `after`: how long ago the former one was last seen.
     static EtcdOutage election(EpochMs time, std::optional<std::chrono::milliseconds> after);
     bool isElection() const; ///< and little else
+    EpochMs settled() const; ///< its end, or when the former leader was last in trouble
     bool operator==(const EtcdOutage &) const = default;
 };
 using EtcdOutages = QList<EtcdOutage>; ///< the oldest first
@@ -233,6 +243,7 @@ struct ClusterPast
     QSet<ServiceId> numbered{};                 ///< see numberedServices()
     QHash<RegistryId, qint64> firstRevisions{}; ///< see RegistryPast
     EtcdOutages outages{};
+    QList<TimeSpan> revocations{}; ///< see findRevocations()
     OwnExits ownExits{};
     TestJoins testJoins{};
     KeyClaims claims{};

@@ -105,6 +105,7 @@ struct ServiceCounts
     int oursInTraffic = 0;      ///< of `inTraffic`; test registrations make up for no loss
     bool hasOthersKeys = false; ///< that no program on this machine and no scenario has registered
     bool hasRecorder = false;   ///< one is sharing the history of its registry
+    QStringList expiredOn{};    ///< Rule::Moved: the hosts on which processes were seen to expire
     QString answeredOn{};       ///< the recorder on whose machine `rule` was chosen; else empty
 
     ServiceId id() const { return {registry, nameSpace, service}; }

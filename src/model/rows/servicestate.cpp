@@ -157,7 +157,10 @@ QStringList noteTexts(const ServiceCounts &service, const QDateTime &now)
         notes += service.lastExit == Exit::Clean ? ServiceStateText::tr("Deregistered")
                                                  : lossText(service, service.departed);
     else if (service.rule == Rule::Moved)
-        notes += ServiceStateText::tr("Moved to another host");
+        notes += service.expiredOn.isEmpty()
+                     ? ServiceStateText::tr("Moved to another host")
+                     : ServiceStateText::tr("Expired on %1 after others had started")
+                           .arg(hostsText(service.expiredOn));
     else if (const int departed = std::max(service.lost, service.departed);
              departed > 0 && shortageTexts(service, now).isEmpty()
              && (service.inTraffic > 0 || !service.reasons || service.reasons == Reason::Absent))
@@ -215,6 +218,8 @@ QStringList shortageTexts(const ServiceCounts &service, const QDateTime &now)
             return {ServiceStateText::tr("Down, no traffic"), down};
         if (service.oursInTraffic > 0)
             return {ServiceStateText::tr("Down except for yours, was %1").arg(lost), down};
+        if (service.downSince > now.addSecs(1)) // the clock was set back
+            return {ServiceStateText::tr("Down, was %1").arg(lost), down};
         if (service.wentDown)
             return {ServiceStateText::tr("Down before %1, was %2")
                         .arg(recentTimeText(service.downSince), lost),
@@ -318,9 +323,9 @@ QString evidenceText(const ServiceCounts &service)
         QT_TRANSLATE_NOOP(
             "EtcdRegistry::ServiceState",
             "Moved: it went just after an extra process had started on another host."),
-        QT_TRANSLATE_NOOP(
-            "EtcdRegistry::ServiceState",
-            "Rollback: an extra process ended within 10 minutes, and the earlier ones still run."),
+        QT_TRANSLATE_NOOP("EtcdRegistry::ServiceState",
+                          "Rollback: an extra process ended within 10 minutes, and the service is "
+                          "as large as before it."),
         QT_TRANSLATE_NOOP("EtcdRegistry::ServiceState",
                           "Usual: it was not observed, and the service has often been this small, "
                           "or comes and goes."),
@@ -344,7 +349,11 @@ QString evidenceText(const ServiceCounts &service)
         if (each.exit == Exit::Failed && service.rule == Rule::Failed)
             reasons += each.instance->failure;
     }
-    if (reasons == QSet{FailureReason::Check})
+    if (!service.expiredOn.isEmpty())
+        rule = ServiceStateText::tr("Moved: it expired on %1 after an extra process had started. A "
+                                    "deploy and a crash after a scale-up look alike.")
+                   .arg(hostsText(service.expiredOn));
+    else if (reasons == QSet{FailureReason::Check})
         rule =
             ServiceStateText::tr("Failed: its health check failed. The log of its join says how.");
     else if (reasons == QSet{FailureReason::Command})

@@ -65,6 +65,10 @@ void ServiceStats::addPast(const ServicePast &past,
         addSample(0, minuteAt(clock.now));
     int count = samples.constLast().last;
     auto step = steps.cbegin();
+    QList<TimeSpan> recent;
+    std::ranges::copy_if(observed, std::back_inserter(recent), [&](const TimeSpan &each) {
+        return clock.now - each.second <= inMs(window + std::chrono::minutes(1));
+    });
     QList<CountSample> earlier;
     for (auto minute = minuteAt(clock.now); minute > minuteAt(clock.now) - window; --minute) {
         CountSample sample{minute, count, count};
@@ -78,8 +82,7 @@ void ServiceStats::addPast(const ServicePast &past,
         const auto covers = [&](const auto &span) {
             return minuteAt(span.first) <= minute && minute <= minuteAt(span.second);
         };
-        earlier.prepend(std::ranges::any_of(observed, covers) ? sample
-                                                              : CountSample{minute, -1, -1});
+        earlier.prepend(std::ranges::any_of(recent, covers) ? sample : CountSample{minute, -1, -1});
     }
     int previous = -1;
     earlier.removeIf([&](const CountSample &each) {

@@ -17,19 +17,28 @@ struct CauseText
     Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::Cause)
 };
 
+static QString firstNames(const QStringList &names, qsizetype maxNames)
+{
+    const QString text = names.mid(0, maxNames).join(CauseText::tr(", "));
+    return names.size() > maxNames
+               ? CauseText::tr("%1 and %2 more").arg(text, QString::number(names.size() - maxNames))
+               : text;
+}
+
+QString hostsText(const QStringList &hosts)
+{
+    return plainLine(firstNames(hosts, 3));
+}
+
 static QString causeServiceNames(const QList<ServiceId> &services,
                                  const std::function<QString(const ServiceId &)> &nameOf)
 {
-    constexpr qsizetype maxNames = 5;
     QStringList names;
-    for (const ServiceId &id : services.first(std::min(maxNames, services.size())))
+    for (const ServiceId &id : services)
         names += nameOf
                      ? nameOf(id)
                      : plainLine(id.nameSpace.isEmpty() ? id.name : id.nameSpace + u'/' + id.name);
-    const QString text = names.join(CauseText::tr(", "));
-    return services.size() > maxNames ? CauseText::tr("%1 and %2 more")
-                                            .arg(text, QString::number(services.size() - maxNames))
-                                      : text;
+    return firstNames(names, 5);
 }
 
 /// The bounds of all departures, and whether each has a time.
@@ -88,11 +97,20 @@ QString Cause::subject() const
         return members.size() == 1
                    ? CauseText::tr("After etcd elected a new leader, 1 instance")
                    : CauseText::tr("After etcd elected a new leader, %1 instances").arg(size);
-    return kind == Kind::Host     ? CauseText::tr("All %1 instances on %2").arg(size, place)
-           : kind == Kind::Subnet ? CauseText::tr("All %1 instances in %2").arg(size, place)
-           : kind == Kind::Field  ? CauseText::tr("All %1 instances with %2").arg(size, place)
-           : count > 0 ? CauseText::tr("%1 of the %2 instances in etcd").arg(size).arg(count)
-                       : CauseText::tr("After etcd was unavailable, %1 instances").arg(size);
+    if (kind == Kind::Etcd)
+        return count > 0 ? CauseText::tr("%1 of the %2 instances in etcd").arg(size).arg(count)
+                         : CauseText::tr("After etcd was unavailable, %1 instances").arg(size);
+    const QString own = QString::number(members.size() - neighbours);
+    const QString share = placeSize > members.size() - neighbours
+                              ? CauseText::tr("%1 of %2 instances").arg(own).arg(placeSize)
+                              : CauseText::tr("All %1 instances").arg(own);
+    const QString there = (kind == Kind::Host     ? CauseText::tr("%1 on %2")
+                           : kind == Kind::Subnet ? CauseText::tr("%1 in %2")
+                                                  : CauseText::tr("%1 with %2"))
+                              .arg(share, place);
+    return neighbours == 0 ? there
+                           : CauseText::tr("%1 and %2 more on their hosts")
+                                 .arg(there, QString::number(neighbours));
 }
 
 QString Cause::evidence() const
@@ -130,7 +148,9 @@ QString Cause::evidence() const
 QString Cause::text(const std::function<QString(const ServiceId &)> &nameOf) const
 {
     if (kind == Kind::Restarts)
-        return CauseText::tr("%1 is restarting: %2.")
+        return (down.isEmpty() || !isConfirmed
+                    ? CauseText::tr("%1 is restarting: %2.")
+                    : CauseText::tr("%1 is restarting: %2. It is down now."))
             .arg(causeServiceNames(down + degraded, nameOf), evidence());
     QString facts = evidence();
     if (const TimeBounds time = when();

@@ -56,6 +56,8 @@ struct Symptoms
     PackedInstances stopped{}; ///< those that keep renewing are also in `failed`
     int unusable = 0;          ///< see hasUnusableEndpoint() and hasIgnoredKey()
     int usable = 0;
+    int lifeless = 0; ///< see lacksSignOfLife()
+    bool lacksLeader = false;
     int leftovers = 0;           ///< see isFailingLeftover()
     QMap<QString, qint64> lag{}; ///< the largest of each field, if it is over the layout's maxLag
 
@@ -65,6 +67,8 @@ struct Symptoms
 QSet<Exit> exitsOf(const QList<Lifetime> &departures);
 /// "%1 expired", or what else is true of all these exits, in the user's language.
 QString exitsText(const QSet<Exit> &exits);
+
+QString hostsText(const QStringList &hosts); ///< "a, b, c and 2 more", as a plain line
 
 /// An incident: losses, and what they have in common. A value; any thread.
 struct Cause
@@ -84,6 +88,9 @@ struct Cause
     QList<ServiceId> degraded{};
     bool isConfirmed = true; ///< false: it heads a question, as no failure was observed
     bool isElection = false; ///< Etcd: see EtcdOutage
+    int placeSize =
+        0; ///< all processes of a host, subnet or field; more than its members if some may live
+    int neighbours = 0; ///< members that lack the field, but share a host with the others
 
     TimeBounds
     when() const; ///< of the first departure, or the bounds of all; invalid: there is none

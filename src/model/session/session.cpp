@@ -78,6 +78,7 @@ Session::Session(const ConnectionString &connection, QObject *parent)
     connect(&registry(), &Registry::nodesChanged, this, [this] {
         for (const Node &node : nodes())
             Q_EMIT nodeSeen(node);
+        m_history->setNodes(nodes());
         Q_EMIT nodesChanged();
     });
 }
@@ -122,8 +123,9 @@ void Session::startLiveThread()
         m_journal->recordOverwritten(edit.instance, edit.isDrain);
     });
     connect(this, &Session::nodeSeen, m_journal, &Journal::recordNode);
-    connect(m_journal, &Journal::elected, m_keeper, [this](const EtcdOutage &election) {
-        m_keeper->changeHealth([&](HealthMonitor &health) { health.recordOutage(election); });
+    connect(m_journal, &Journal::outagesSeen, m_keeper, [this](const EtcdOutages &outages) {
+        for (const EtcdOutage &each : outages)
+            m_keeper->changeHealth([&](HealthMonitor &health) { health.recordOutage(each); });
     });
     connect(m_journal, &Journal::recorded, &m_journalModel, &JournalModel::append);
     connect(m_live, &LiveCluster::happened, m_journal,
@@ -178,8 +180,10 @@ void Session::connectHistory()
     connect(m_history.get(), &History::registriesFound, &m_registries, &RegistryList::recall);
     connect(this, &Session::servicesAssessed, this,
             [this](const RowsUpdatePtr &update) { m_history->setVerdict(*update); });
-    connect(this, &Session::servicesAssessed, m_journal,
-            [this](const RowsUpdatePtr &update) { m_journal->recordLoops(update->causes); });
+    connect(this, &Session::servicesAssessed, m_journal, [this](const RowsUpdatePtr &update) {
+        m_journal->recordLoops(update->causes);
+        m_journal->recordSiblings(*update);
+    });
 }
 
 Session::~Session()
@@ -258,6 +262,7 @@ void Session::identifyCluster()
             const QSet<QString> addresses = cluster.addressesVia(connection());
             m_history->setOwner({cluster.id, addresses, journalFileNames(asStored(connection()))});
             m_members = members ? *members : QList<Node>();
+            m_history->setNodes(m_members);
             m_cacheFolder = SegmentCache::folderFor(cluster.id, addresses);
             followShared();
         }

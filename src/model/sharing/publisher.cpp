@@ -215,7 +215,7 @@ bool Publisher::publish(const Feed &feed, const Round &round, bool isDue, Shared
     const bool hasMore = batch->to < feed.lastRevision();
     // A late instance can belong to an incident, but is no reason for a write by itself.
     const auto isNews = [&round](const SharedNote &each) {
-        return !each.isAboutInstance() || !round.verdict->incidents.isEmpty();
+        return each.kind != SharedNote::Kind::Late || !round.verdict->incidents.isEmpty();
     };
     const bool hasNews = !batch->events.isEmpty() || chain.lease() != m_identity.lease
                          || std::ranges::any_of(batch->notes, isNews)

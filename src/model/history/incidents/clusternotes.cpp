@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "model/history/incidents/clusternotes.h"
 
-#include "base/errordetails.h"
 #include "base/plaintext.h"
-#include "model/health/rules.h"
+#include "model/journal/etcdoutages.h"
 
 #include <QCoreApplication>
 
@@ -11,112 +10,237 @@ namespace EtcdRegistry {
 
 namespace {
 
+using What = JournalEntry::What;
+
 struct ClusterNotesText
 {
     Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::ClusterNotes)
 };
 
-struct Silence
+/// A fault of one member or service, between two notes.
+struct Episode
 {
-    QDateTime began{}; ///< invalid: only its end was noted
-    QDateTime ended{}; ///< invalid: it has not
-    bool lacksLeader = false;
-    bool isEndSeen = true; ///< else it had ended when the next session began
-    bool isShared = false;
+    JournalEntry note{}; ///< the last that reported it
+    TimeBounds began{};
+    TimeBounds ended{}; ///< invalid: no end was noted
+    bool isLast = true; ///< of its subject
 };
 
-QList<Silence> silencesIn(const QList<JournalEntry> &notes, bool isShared)
+/// Sorts them, and joins those that are only a moment apart.
+QList<TimeSpan> joinedTimes(QList<TimeSpan> times)
 {
-    using enum JournalEntry::What;
-    QList<Silence> silences;
-    std::optional<Silence> open;
+    std::ranges::sort(times);
+    QList<TimeSpan> joined;
+    for (const TimeSpan &each : std::as_const(times)) {
+        if (joined.isEmpty() || each.first - joined.last().second > inMs(HealthRules::outagePause))
+            joined += each;
+        joined.last().second = std::max(joined.last().second, each.second);
+    }
+    return joined;
+}
+
+/// What is noted when an observation begins may have happened at any time since the previous one.
+TimeBounds boundsOfNote(const QDateTime &time, const QList<TimeSpan> &observed)
+{
+    const EpochMs ms = time.toMSecsSinceEpoch();
+    const EpochMs margin = inMs(HealthRules::afterElection);
+    const auto near = std::ranges::lower_bound(observed, ms - margin, {}, &TimeSpan::first);
+    if (near == observed.end() || near->first > ms + margin)
+        return {time, time};
+    return {near == observed.begin() ? QDateTime() : storedTime(std::prev(near)->second), time};
+}
+
+QList<Episode> episodesIn(const QList<JournalEntry> &notes, What begins, What ends,
+                          const QList<TimeSpan> &observed)
+{
+    QList<Episode> episodes;
+    QHash<std::pair<ServiceId, QString>, qsizetype> open;
     for (const JournalEntry &note : notes) {
-        if (note.isShared != isShared)
+        if (note.what != begins && note.what != ends)
             continue;
-        if (note.what == CutOff && note.error && ErrorDetail::saysV2IsOff(note.error->detail))
-            continue; // etcd has responded
-        if (note.what == CutOff || note.what == NoLeader) {
-            open = open.value_or(Silence{.began = note.time, .isShared = isShared});
-            open->lacksLeader |= note.what == NoLeader;
-        } else if (note.what == Led || note.what == Recovered) {
-            silences.emplaceBack(open.value_or(Silence())).ended = note.time;
-            open.reset();
-        } else if (note.what == Connected && open) {
-            open->ended = note.time;
-            open->isEndSeen = false;
-            silences += *open;
-            open.reset();
+        const std::pair subject(note.serviceId().value_or(ServiceId()),
+                                note.isAboutSiblings() ? QString() : note.instance);
+        const TimeBounds when = boundsOfNote(note.time, observed);
+        const qsizetype known = open.value(subject, -1);
+        if (note.what == ends) {
+            if (open.remove(subject))
+                episodes[known].ended = when;
+        } else if (known >= 0
+                   && episodes[known].note.time.msecsTo(note.time)
+                          <= inMs(HistoryRules::maxSamplePause)) {
+            episodes[known].note = note; // each session reports it again
+        } else if (known < 0 || !when.isExact()) {
+            if (known >= 0)
+                episodes[known].isLast = false;
+            open.insert(subject, episodes.size());
+            episodes.append({.note = note, .began = when});
         }
     }
-    if (open)
-        silences += *open;
+    return episodes;
+}
+
+HistorySummary notedSummary(HistorySummary::Kind kind, const QString &title,
+                            const TimeBounds &began, const TimeBounds &ended)
+{
+    return {.kind = kind,
+            .title = title,
+            .text = title,
+            .when = began,
+            .ended = ended,
+            .before = {.time = began.earliest.addMSecs(-1)},
+            .last = {.time = ended.latest}};
+}
+
+bool isBrief(const QDateTime &began, const QDateTime &ended)
+{
+    return ended.isValid() && began.msecsTo(ended) < inMs(HealthRules::leaderGrace);
+}
+
+/// A lost connection is noticed only after a timeout, and a pause of this machine not at all. So
+/// the times in which a session observed nothing decide when a silence began.
+QList<Silence> silencesOf(const QList<JournalEntry> &notes, const QList<TimeSpan> &observed)
+{
+    QList<Silence> silences = silencesIn(notes);
+    QList<EpochMs> sessions;
+    for (const JournalEntry &note : notes) {
+        if (note.what == What::Connected)
+            sessions += note.time.toMSecsSinceEpoch();
+    }
+    for (qsizetype i = 1; i < observed.size(); ++i) {
+        const QDateTime from = storedTime(observed[i - 1].second);
+        const QDateTime to = storedTime(observed[i].first);
+        const auto session =
+            std::ranges::upper_bound(std::as_const(sessions), observed[i - 1].second);
+        if (isBrief(from, to) || session == sessions.cbegin()
+            || (session != sessions.cend()
+                && *session <= observed[i].first + inMs(HealthRules::outagePause)))
+            continue;
+        const auto noted = std::ranges::find_if(silences, [&](const Silence &each) {
+            return each.began <= to.addSecs(HealthRules::outagePause.count()) && each.ended >= from;
+        });
+        if (noted == silences.end())
+            silences.append({.began = from, .ended = to, .isPause = true});
+        else if (!noted->lacksLeader && from < noted->began)
+            noted->isPause =
+                from.msecsTo(std::exchange(noted->began, from)) > inMs(HealthRules::together);
+    }
     return silences;
 }
 
-/// This machine and the recorder each have their own.
-QList<Silence> silencesIn(const QList<JournalEntry> &notes)
+HistorySummary silenceSummary(const Silence &silence, const HistoryVerdict &verdict)
 {
-    return silencesIn(notes, false) + silencesIn(notes, true);
+    using Kind = HistorySummary::Kind;
+    const bool isLong = !isBrief(silence.began, silence.ended);
+    HistorySummary summary = notedSummary(
+        isLong && !silence.lacksLeader ? Kind::Silence : Kind::Cluster,
+        silence.lacksLeader ? ClusterNotesText::tr("etcd had no leader")
+        : silence.isPause   ? ClusterNotesText::tr("The recording was interrupted, as by a sleep")
+        : silence.isShared  ? ClusterNotesText::tr("etcd was unreachable from the recorder")
+                            : ClusterNotesText::tr("etcd was unreachable from this machine"),
+        {silence.began, silence.began},
+        {silence.isEndSeen ? silence.ended : silence.began, silence.ended});
+    summary.isIncident = summary.isTrouble = isLong && silence.lacksLeader;
+    summary.isOngoing = !silence.ended.isValid() && verdict.isCutOff;
+    summary.effect = silence.lacksLeader ? ClusterNotesText::tr("No client could register")
+                                         : ClusterNotesText::tr("Services could not be observed");
+    return summary;
 }
 
-HistorySummary clusterSummary(const QString &title, const QDateTime &began, const QDateTime &ended)
+/// A member is unreachable only while another one answers. False: nothing is left of the episode.
+bool trimBySilences(Episode &episode, const QList<Silence> &silences)
 {
-    return {.kind = HistorySummary::Kind::Cluster,
-            .title = title,
-            .text = title,
-            .when = {began, began},
-            .ended = {ended, ended},
-            .before = {.time = began.addMSecs(-1)},
-            .last = {.time = ended}};
+    constexpr qint64 polling = inMs(HealthRules::nodePolling);
+    for (const Silence &each : silences) {
+        const QDateTime &began = episode.began.latest;
+        if (each.lacksLeader || !each.began.isValid() || began < each.began.addMSecs(-polling)
+            || (each.ended.isValid() && began > each.ended))
+            continue;
+        if (!each.ended.isValid()
+            || (episode.ended.latest.isValid()
+                    ? episode.ended.latest <= each.ended.addMSecs(2 * polling)
+                    : !each.isEndSeen && episode.note.time < each.ended))
+            return false;
+        episode.began.latest = each.ended;
+    }
+    return true;
+}
+
+HistorySummary memberSummary(const Episode &episode, const HistoryVerdict &verdict)
+{
+    const QString &member = episode.note.instance;
+    HistorySummary summary =
+        notedSummary(HistorySummary::Kind::Cluster,
+                     ClusterNotesText::tr("etcd member %1 was unreachable").arg(plainLine(member)),
+                     episode.began, episode.ended);
+    summary.isIncident = summary.isTrouble = !isBrief(episode.began.latest, episode.ended.earliest);
+    summary.isOngoing =
+        episode.isLast && !episode.ended.latest.isValid() && verdict.unreachable.contains(member);
+    summary.effect = ClusterNotesText::tr("One member fewer for etcd's quorum");
+    summary.cause.where = member;
+    if (summary.isOngoing)
+        summary.title = summary.text =
+            ClusterNotesText::tr("etcd member %1 is unreachable").arg(plainLine(member));
+    return summary;
+}
+
+HistorySummary siblingSummary(const Episode &episode, const HistoryVerdict &verdict)
+{
+    const ServiceId id = episode.note.serviceId().value_or(ServiceId());
+    const QString name = plainLine(servicePath(id));
+    HistorySummary summary =
+        notedSummary(HistorySummary::Kind::Condition,
+                     (episode.note.what == What::LeaderLost
+                          ? ClusterNotesText::tr("%1 had no leader")
+                          : ClusterNotesText::tr("%1 had an instance without its heartbeat key"))
+                         .arg(name),
+                     episode.began, episode.ended);
+    summary.isIncident = summary.isTrouble = true;
+    summary.isOngoing =
+        episode.isLast && !episode.ended.latest.isValid() && verdict.lackingSiblings.contains(id);
+    summary.effect = (summary.isOngoing ? ClusterNotesText::tr("%1 is degraded")
+                                        : ClusterNotesText::tr("%1 was degraded"))
+                         .arg(name);
+    summary.cause.kind = Cause::Kind::Service;
+    summary.services.append({.service = id,
+                             .began = Stamp::of(0, episode.began),
+                             .restored = Stamp::of(0, episode.ended),
+                             .isOngoing = summary.isOngoing});
+    return summary;
 }
 
 } // namespace
 
-EtcdOutages outagesIn(const QList<JournalEntry> &notes)
+QList<HistorySummary> notedSummaries(const QList<JournalEntry> &notes, QList<TimeSpan> observed,
+                                     const HistoryVerdict &verdict)
 {
-    EtcdOutages outages;
-    for (const QList<Silence> silences = silencesIn(notes); const Silence &each : silences) {
-        if (each.ended.isValid() && each.isEndSeen)
-            addOutage(
-                outages,
-                {.began = (each.began.isValid() ? each.began : each.ended).toMSecsSinceEpoch(),
-                 .ended = each.ended.toMSecsSinceEpoch()});
-    }
-    for (const JournalEntry &note : notes) {
-        if (note.what == JournalEntry::What::Leads)
-            addOutage(outages, EtcdOutage::election(note.time.toMSecsSinceEpoch(), note.duration));
-    }
-    return outages;
-}
-
-QList<HistorySummary> clusterSummaries(const QList<JournalEntry> &notes)
-{
+    observed = joinedTimes(std::move(observed));
     QList<HistorySummary> summaries;
-    for (const QList<Silence> silences = silencesIn(notes); const Silence &each : silences) {
-        if (!each.began.isValid())
-            continue;
-        HistorySummary &summary = summaries.emplaceBack(clusterSummary(
-            each.lacksLeader ? ClusterNotesText::tr("etcd had no leader")
-            : each.isShared  ? ClusterNotesText::tr("etcd was unreachable from the recorder")
-                             : ClusterNotesText::tr("etcd was unreachable from this machine"),
-            each.began, each.ended));
-        summary.isIncident = summary.isTrouble =
-            !each.ended.isValid()
-            || each.began.msecsTo(each.ended) >= inMs(HealthRules::leaderGrace);
-        summary.isOngoing = !each.ended.isValid();
-        if (!each.isEndSeen)
-            summary.ended.earliest = each.began;
-        summary.effect = each.lacksLeader ? ClusterNotesText::tr("No client could register")
-                                          : ClusterNotesText::tr("Services could not be observed");
+    const QList<Silence> silences = silencesOf(notes, observed);
+    for (const Silence &each : silences) {
+        if (each.began.isValid())
+            summaries += silenceSummary(each, verdict);
+    }
+    for (QList<Episode> members = episodesIn(notes, What::NoAnswer, What::Answers, observed);
+         Episode & each : members) {
+        if (trimBySilences(each, silences))
+            summaries += memberSummary(each, verdict);
+    }
+    for (const QList<Episode> episodes =
+             episodesIn(notes, What::LeaderLost, What::LeaderFound, observed)
+             + episodesIn(notes, What::SignOfLifeLost, What::SignOfLifeFound, observed);
+         const Episode &each : episodes) {
+        if (each.note.what != What::LeaderLost
+            || !isBrief(each.began.latest, each.ended.earliest)) // else a switchover
+            summaries += siblingSummary(each, verdict);
     }
     for (const JournalEntry &note : notes) {
-        using enum JournalEntry::What;
-        if (note.what == Leads || note.what == NoAnswer)
-            summaries += clusterSummary(
-                (note.what == Leads ? ClusterNotesText::tr("etcd node %1 was elected leader")
-                                    : ClusterNotesText::tr("etcd node %1 became unreachable"))
-                    .arg(plainLine(note.instance)),
-                note.time, note.time);
+        const TimeBounds when =
+            note.what == What::Leads ? boundsOfNote(note.time, observed) : TimeBounds();
+        if (note.what == What::Leads)
+            summaries += notedSummary(HistorySummary::Kind::Cluster,
+                                      ClusterNotesText::tr("etcd member %1 was elected leader")
+                                          .arg(plainLine(note.instance)),
+                                      when, when);
     }
     std::ranges::stable_sort(summaries, {},
                              [](const HistorySummary &each) { return each.when.latest; });
@@ -130,8 +254,9 @@ void explainByNotes(QList<HistorySummary> &summaries, QList<HistorySummary> &not
             continue;
         noted.removeIf([&incident](const HistorySummary &each) {
             const qint64 earlier = each.when.latest.msecsTo(incident.when.latest);
-            if (each.isIncident || earlier > inMs(HealthRules::together)
-                || earlier < -inMs(HealthRules::afterElection))
+            if (each.isIncident || each.kind == HistorySummary::Kind::Silence
+                || earlier > 2 * inMs(HealthRules::together)
+                || earlier < -inMs(HealthRules::nodePolling))
                 return false;
             incident.background +=
                 ClusterNotesText::tr("At %1, %2.").arg(clockText(each.when.latest), each.title);

@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "model/history/store/historyevent.h"
+#include "model/history/incidents/summaries.h"
 
 namespace EtcdRegistry {
 
-// What the journal's notes say about etcd itself. They must be in order. Pure; any thread.
+// The incidents that only the journal's notes show. Those must be in order. Pure; any thread.
 
-EtcdOutages outagesIn(const QList<JournalEntry> &notes);
-
-/// Of Kind::Cluster: incidents for the times without a connection or a leader, and ordinary changes
-/// for the brief ones, for elections and for nodes that failed.
-QList<HistorySummary> clusterSummaries(const QList<JournalEntry> &notes);
+/// Incidents for the times in which etcd or a service had no leader, a member of etcd was
+/// unreachable, or an instance had no sign of life; ordinary changes for etcd's brief ones and its
+/// elections; and Kind::Silence for the times without a connection. `observed`: in any order.
+QList<HistorySummary> notedSummaries(const QList<JournalEntry> &notes, QList<TimeSpan> observed,
+                                     const HistoryVerdict &verdict);
 
 /// Moves the ordinary ones that led to an incident of Cause::Kind::Etcd into its background.
 void explainByNotes(QList<HistorySummary> &summaries, QList<HistorySummary> &noted);

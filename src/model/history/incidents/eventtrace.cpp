@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "model/history/incidents/eventtrace.h"
 
-#include "layout/semantics.h"
 #include "live/changekinds.h"
 #include "live/observation.h"
 #include "model/health/ownership.h"
@@ -77,10 +76,13 @@ void refineListedEvents(std::vector<TracedEvent> &events, const SummaryContext &
     }
 }
 
-/// Asks the health rules what ended each process, and what replaced it.
-void traceProcessesOf(const TracedService &service, const Rows &last,
-                      std::vector<TracedEvent> &events, const HistoryVerdict &verdict)
+/// Asks the health rules what ended each process, and what replaced it. `service` still has its
+/// last rows. Returns the processes that mayBeRevoked().
+Processes traceProcessesOf(const TracedService &service, EventTrace &trace,
+                           const HistoryVerdict &verdict)
 {
+    const Rows &last = service.first;
+    std::vector<TracedEvent> &events = trace.events;
     ServiceRecord record{.past = {.ttl = service.ttl},
                          .hasMinimum = verdict.expectations.value(service.id).minimum > 0};
     const auto pastOf = [&record](const ServiceId &) -> ServicePast & { return record.past; };
@@ -99,8 +101,11 @@ void traceProcessesOf(const TracedService &service, const Rows &last,
         if (!gone)
             continue;
         const EventIndexes &own = *ended.insert(gone->instance.get(), running.take(instance.key));
-        const Ownership ownership = ownershipOf(*gone, verdict.cluster, spent);
+        const Ownership ownership = ownershipOf(*gone, trace.cluster, spent);
         each.isOurs = ownership.wasEnded;
+        // The edit log adds only what was changed.
+        if (isGone(each.kind) && (!each.isOurs || each.action == OwnChange::None))
+            each.action = ownership.wasRemoved ? OwnChange::Deregistered : OwnChange::None;
         if (ownership.isTest)
             markTest(own);
     }
@@ -110,8 +115,9 @@ void traceProcessesOf(const TracedService &service, const Rows &last,
             markTest(running.value(row.instance->key()));
     }
     const ServiceReview review =
-        reviewService(service.id, last, record, verdict.cluster, std::nullopt);
+        reviewService(service.id, last, record, trace.cluster, std::nullopt);
     EventIndexes lasting;
+    Processes suspects;
     for (const Process &process : review.notable) {
         const bool isRunning = process.exit == Exit::Running;
         if (isRunning && !process.isLooping)
@@ -124,6 +130,11 @@ void traceProcessesOf(const TracedService &service, const Rows &last,
             continue;
         TracedEvent &end = events[own.last()];
         end.exit = process.exit;
+        end.isYoung =
+            process.began.isExact()
+            && process.ended.latest - process.began.latest <= inMs(HealthRules::maxRollback);
+        if (mayBeRevoked(process, trace.cluster.outages))
+            suspects.push_back(process);
         end.isRoutine = process.isJobRun || process.isSuperseded;
         if (process.isSuperseded
             || (process.replacedAt != 0 && process.replacedAt <= end.when.revision)) {
@@ -143,6 +154,7 @@ void traceProcessesOf(const TracedService &service, const Rows &last,
     // The process with which a loop ended may go much later, for any reason.
     for (const qsizetype i : std::as_const(lasting))
         events[i].isLooping = events[i].replacedBy > i && events[events[i].replacedBy].isLooping;
+    return suspects;
 }
 
 /// Goes back from the last rows of a service to its first, and finds the times when none served.
@@ -191,49 +203,17 @@ EpochMs EventTrace::pause(qsizetype first, qsizetype second) const
 
 bool EventTrace::isLoss(qsizetype event) const
 {
-    constexpr EpochMs minMs = 1000;
     const TracedEvent &each = events[event];
     return each.hasFailed() && each.replacedBy != event
            && (each.replacedBy < 0 || !each.when.isExact()
-               || events[each.replacedBy].when.latest - each.when.latest >= minMs);
-}
-
-bool EventTrace::isSoonReplaced(qsizetype event) const
-{
-    const qsizetype replacement = events[event].replacedBy;
-    if (replacement < 0 || events[replacement].isLooping)
-        return false;
-    if (pause(event, replacement) <= inMs(HealthRules::together))
-        return true;
-    // A deploy in which each key expires first passes its first loss on until its last step.
-    const EventIndexes &own = services[events[event].service].events;
-    qsizetype since = event;
-    int missing = 0;
-    for (auto i = std::ranges::lower_bound(own, event); i != own.end() && *i <= replacement; ++i) {
-        if (missing > 0 && pause(since, *i) > inMs(HealthRules::together))
-            return false;
-        if (isGone(events[*i].kind) && missing++ == 0)
-            since = *i;
-        else if (events[*i].kind == Change::Kind::Joined)
-            --missing;
-    }
-    return true;
-}
-
-bool EventTrace::mayBeDeploy(qsizetype event) const
-{
-    const TracedEvent &each = events[event];
-    return isSoonReplaced(event)
-           && (!isLoss(event) || !each.when.isExact()
-               || versionOf(*each.instance) != versionOf(*events[each.replacedBy].instance));
+               || (each.kind == Change::Kind::Left && each.exit == Exit::Unknown)
+               || events[each.replacedBy].when.latest - each.when.latest
+                      >= inMs(HistoryRules::minShortage));
 }
 
 EventTrace traceEvents(const QList<HistoryEvent> &events, const SummaryContext &context)
 {
-    EventTrace trace;
-    if (std::ranges::count(events, Change::Kind::Joined, &HistoryEvent::kind) == events.size()
-        && std::ranges::count(events, OwnChange::None, &HistoryEvent::ownChange) == events.size())
-        return trace;
+    EventTrace trace{.cluster = context.verdict.cluster};
     QHash<std::pair<ServiceId, qint64>, TracedService> services;
     const auto serviceOf = [&services](const Instance &instance, qint64 era) -> TracedService & {
         const ServiceId id = ServiceId::of(instance);
@@ -250,7 +230,8 @@ EventTrace traceEvents(const QList<HistoryEvent> &events, const SummaryContext &
                                 .instance = packedFromHistory(*event.instance),
                                 .before = isRenamed ? nullptr : event.before.get(),
                                 .kind = isRenamed ? Change::Kind::Joined : event.kind,
-                                .when = Stamp::of(event.revision, event.when)});
+                                .when = Stamp::of(event.revision, event.when),
+                                .action = event.ownChange});
     }
     refineListedEvents(trace.events, context);
     for (const InstancesByEra last = context.lastInstances(); const auto &[era, instances] : last) {
@@ -262,22 +243,33 @@ EventTrace traceEvents(const QList<HistoryEvent> &events, const SummaryContext &
     std::ranges::sort(trace.services, [](const TracedService &a, const TracedService &b) {
         return a.id == b.id ? a.era < b.era : a.id < b.id;
     });
+    Processes suspects;
     for (qsizetype index = 0; index < std::ssize(trace.services); ++index) {
         TracedService &service = trace.services[index];
         std::ranges::sort(service.first, [](const Row &a, const Row &b) {
             return clusterLess(*a.instance, *b.instance);
         });
-        if (service.events.isEmpty())
-            continue;
-        service.ttl = context.ttls.value(service.id);
-        for (const Row &row : rowsOfService(context.verdict.rows, service.id)) {
-            if (!service.ttl) // releases up to 1.4.0 stored none
-                service.ttl = row.instance->ttl;
-        }
+        if (const auto stored = context.ttls.constFind(service.id); stored != context.ttls.cend())
+            service.ttl = *stored;
+        for (const Row &row : rowsOfService(context.verdict.rows, service.id))
+            service.ttl = std::max(service.ttl, row.instance->ttl);
         for (const qsizetype i : std::as_const(service.events))
             trace.events[i].service = index;
-        traceProcessesOf(service, service.first, trace.events, context.verdict);
-        rewindService(service, trace.events);
+        if (!service.events.isEmpty())
+            std::ranges::move(traceProcessesOf(service, trace, context.verdict),
+                              std::back_inserter(suspects));
+    }
+    ProcessGroup group;
+    for (const Process &each : suspects)
+        group.push_back(&each);
+    const QList<TimeSpan> revocations = findRevocations(group);
+    trace.cluster.revocations += revocations;
+    trace.mayHaveRevocations = !suspects.empty();
+    for (TracedService &service : trace.services) {
+        if (!revocations.isEmpty())
+            traceProcessesOf(service, trace, context.verdict);
+        if (!service.events.isEmpty())
+            rewindService(service, trace.events);
     }
     return trace;
 }

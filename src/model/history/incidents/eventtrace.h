@@ -22,8 +22,10 @@ struct TracedEvent
     bool emptiesService = false;  ///< it took the last key out of traffic
     bool isLooping = false;
     bool isRoutine = false; ///< it ended a run of a job, or a key that another had superseded
-    bool isOurs = false;
+    bool isYoung = false;   ///< it may be a rollback, as its process had only just started
+    bool isOurs = false;    ///< see ownershipOf()
     bool isTest = false;
+    OwnChange action = OwnChange::None; ///< what this machine did to another program's instance
 
     bool hasFailed() const
     {
@@ -37,8 +39,8 @@ struct TracedService
     ServiceId id;
     qint64 era = 0;
     EventIndexes events{};
-    Rows first{}; ///< before the events
-    std::optional<std::chrono::milliseconds> ttl{};
+    Rows first{};                                   ///< before the events
+    std::optional<std::chrono::milliseconds> ttl{}; ///< the longest of its instances
 };
 
 /// Refers to the events, which must outlive it. Any thread.
@@ -46,16 +48,13 @@ struct EventTrace
 {
     std::vector<TracedEvent> events{};
     std::vector<TracedService> services{}; ///< by ID, then by era
+    ClusterPast cluster{};           ///< the verdict's, with the revocations among these events
+    bool mayHaveRevocations = false; ///< which only all services together show
 
     /// The least time between two events, in ms.
     EpochMs pause(qsizetype first, qsizetype second) const;
     /// A failure that left its service short for long enough to be seen.
     bool isLoss(qsizetype event) const;
-    /// A failure whose replacement had started or came at once, as in the deploys of clients that
-    /// never deregister. The start of a crash loop is no such replacement.
-    bool isSoonReplaced(qsizetype event) const;
-    /// Such a failure, unless the same version was seen to replace it: that is a crash.
-    bool mayBeDeploy(qsizetype event) const;
 };
 
 EventTrace traceEvents(const QList<HistoryEvent> &events, const SummaryContext &context);

@@ -2,6 +2,7 @@
 #include "model/history/incidents/incidentlog.h"
 
 #include "layout/processidentity.h"
+#include "model/health/signsoflife.h"
 
 namespace EtcdRegistry {
 
@@ -79,7 +80,7 @@ void IncidentLog::noteDeparture(qsizetype event)
     Member &member = m_members[*running];
     if (member.isLoopHead) {
         m_loopHeads.insert(event, *running);
-    } else if (departure.when.latest - member.namedAt <= memoryOf(member)) {
+    } else if (!departure.isRoutine && departure.when.latest - member.namedAt <= memoryOf(member)) {
         m_byEvent.insert(event, *running);
         member.event = event;
         member.life.ended = departure.when;
@@ -192,6 +193,7 @@ void IncidentLog::addMember(PastIncident &incident, const Member &member,
     if (recovery >= 0) {
         keepLater(service.restored, m_trace.events[recovery].when);
         incident.end = std::max(incident.end, recovery);
+        incident.recoveries += recovery;
     } else if (member.event >= 0 || member.life.exit != Exit::Running) {
         incomplete.insert(id);
         ++incident.missing;
@@ -201,11 +203,21 @@ void IncidentLog::addMember(PastIncident &incident, const Member &member,
     const TracedEvent &event = m_trace.events[member.event];
     incident.events += member.event;
     service.era = event.event->era;
+    // A new leader renews the leases itself, so they show no heartbeat of their owners.
+    const auto ttl =
+        event.instance->ttl ? event.instance->ttl : m_trace.services[event.service].ttl;
+    const EpochMs heartbeat =
+        ttl && incident.cause.kind != Cause::Kind::Etcd ? member.life.lastHeartbeat(*ttl) : 0;
+    if (service.instances == 1)
+        service.firstSilent = heartbeat;
+    if (!service.wasDown)
+        service.lastHeartbeat =
+            std::max(service.lastHeartbeat, heartbeat != 0 ? heartbeat : event.when.latest);
     if (!member.tookDown)
         return;
     // Members come in the order of their events, so the last outage says whether it is back.
     const qsizetype back = event.emptiesService ? event.servedAgainBy : recovery;
-    incident.outages += member.event;
+    incident.recoveries += back;
     incident.end = std::max(incident.end, back);
     service.wasDown = true;
     keepEarlier(service.wentDown, event.when);
@@ -229,6 +241,10 @@ PastIncident IncidentLog::finished(const IncidentTracker::Incident &tracked) con
     for (AffectedService &service : services) {
         if (service.isOngoing || incomplete.contains(service.service))
             service.restored = {};
+        if (!service.wasDown || service.wentDown.isNull())
+            service.lastHeartbeat = service.firstSilent;
+        else if (service.lastHeartbeat >= service.wentDown.earliest)
+            service.lastHeartbeat = 0;
         hasEnded &= !service.wasDown || !service.cameBack.isNull();
         incident.services += service;
     }
@@ -244,7 +260,10 @@ PastIncident IncidentLog::finished(const IncidentTracker::Incident &tracked) con
         && std::ranges::all_of(incident.cause.members, isOnHost)) {
         incident.cause.kind = Cause::Kind::Host;
         incident.cause.where = host;
+        incident.cause.placeSize = 0;
     }
+    countNeighbours(incident.cause);
+    incident.recoveries.removeAll(-1);
     if (incident.cause.isLoop())
         incident.cause.count = loopCount(tracked.cause, incident.cause.members);
     return incident;
@@ -259,8 +278,21 @@ QList<PastIncident> IncidentLog::incidents() const
              .services = {{.service = cause.down.value(0), .wasDown = true, .isOngoing = true}},
              .present = cause});
     for (const IncidentTracker::Incident &tracked : m_tracker.incidents()) {
-        if (!tracked.members.isEmpty())
-            incidents += finished(tracked);
+        IncidentTracker::Incident rest = tracked;
+        // The last keys of a host can show that its first loss was a crash of its own.
+        HostRenewals renewals;
+        for (const qsizetype each :
+             tracked.cause.kind < Cause::Kind::Etcd && !tracked.cause.isLoop() ? tracked.members
+                                                                               : QList<qsizetype>())
+            noteRenewal(renewals, m_members.at(each).life);
+        rest.cause.placeSize -= int(rest.members.removeIf([&](qsizetype each) {
+            const bool isApart = diedBeforeItsHost(m_members.at(each).life, renewals);
+            if (isApart)
+                incidents += finished({.cause = {.kind = Cause::Kind::Service}, .members = {each}});
+            return isApart;
+        }));
+        if (!rest.members.isEmpty())
+            incidents += finished(rest);
     }
     return incidents;
 }

@@ -12,7 +12,8 @@ struct PastIncident
     Cause cause{};         ///< with all its members, and without its services
     EventIndexes events{}; ///< that ended those members, or took them out of traffic
     QList<AffectedService> services{};
-    EventIndexes outages{};         ///< the events that took those down
+    EventIndexes recoveries{};      ///< that replaced the members, in no order
+    Reasons conditions{};           ///< see conditionsOf(); none: it is about losses
     qsizetype end = -1;             ///< the last event of its recovery; -1: none is known
     int missing = 0;                ///< members that were not replaced
     std::optional<Cause> present{}; ///< it is ongoing, and the banner has it like this

@@ -14,9 +14,6 @@ namespace {
 
 constexpr EpochMs replayGrace = inMs(HealthRules::restartGrace);
 constexpr EpochMs openLossMemory = inMs(HealthRules::smallLossAlarm);
-// Without times, only the order shows which events belong together.
-constexpr qsizetype nearEvents = 50;
-constexpr qsizetype openLossEvents = 1000;
 
 class IncidentReplay
 {
@@ -129,20 +126,26 @@ private:
         service.review.reset();
     }
 
+    /// -1: it has none in the present era.
+    qsizetype currentService(const ServiceId &id) const
+    {
+        const auto &all = m_trace.services;
+        const auto end = std::ranges::upper_bound(all, id, std::less(), &TracedService::id);
+        const auto found =
+            std::find_if(std::ranges::lower_bound(all, id, std::less(), &TracedService::id), end,
+                         [this](const TracedService &each) { return isCurrent(each); });
+        return found == end ? -1 : found - all.begin();
+    }
+
     void markLate(const JournalEntry &entry)
     {
-        const ServiceId id = entry.serviceId().value_or(ServiceId());
-        const auto end =
-            std::ranges::upper_bound(m_trace.services, id, std::less(), &TracedService::id);
-        const auto service = std::find_if(
-            std::ranges::lower_bound(m_trace.services, id, std::less(), &TracedService::id), end,
-            [this](const TracedService &each) { return isCurrent(each); });
-        if (service == end)
+        const qsizetype service = currentService(entry.serviceId().value_or(ServiceId()));
+        if (service < 0)
             return;
         const EpochMs time = entry.time.toMSecsSinceEpoch();
-        const auto ttl =
-            service->ttl.value_or(entry.duration ? 3 * *entry.duration : HealthRules::assumedTtl);
-        m_late += LateKey{service - m_trace.services.begin(), entry.key, time + inMs(ttl) * 2 / 3};
+        const auto ttl = m_trace.services[service].ttl.value_or(
+            entry.duration ? 3 * *entry.duration : HealthRules::assumedTtl);
+        m_late += LateKey{service, entry.key, time + inMs(ttl) * 2 / 3};
         setState(m_late.constLast(), InstanceState::Alive, InstanceState::Late);
         m_hasOtherNews = true;
         m_due = std::min(m_due, time + replayGrace);
@@ -192,17 +195,43 @@ private:
                || (m_horizon.second - when.latest
                        <= std::min(open ? openLossMemory : window, openLossMemory)
                    && (when.isExact()
-                       || m_horizon.first - event <= (open ? openLossEvents : nearEvents)));
+                       || m_horizon.first - event
+                              <= (open ? HistoryRules::openLossEvents : HistoryRules::nearEvents)));
     }
 
-    /// Most failures are part of a deploy, and judging each of those would take too long.
+    /// What was replaced before anybody looked raised no alarm, unless its service was down.
     bool mayHaveOwnIncident() const
     {
         return std::ranges::any_of(m_pending, [this](qsizetype i) {
+            const TracedEvent &event = m_events[i];
             return mayBeIncident(m_trace, i)
-                   && (m_events[i].emptiesService || m_events[i].isLooping
-                       || !m_trace.mayBeDeploy(i));
+                   && (event.emptiesService || event.isLooping || event.when.isExact()
+                       || event.exit == Exit::Failed || event.replacedBy < 0
+                       || m_trace.pause(i, event.replacedBy) > 0);
         });
+    }
+
+    /// Whether the only news is a failure that no rule can excuse, in a service that lacked
+    /// nothing. Most incidents are such, and judging each of them would take too long.
+    bool hasOnlyPlainLoss() const
+    {
+        const TracedEvent &event = m_events[m_pending.constFirst()];
+        const auto isShort = [&](qsizetype i) {
+            return m_events[i].service == event.service && isOpen(i);
+        };
+        return m_pending.size() == 1 && hasOnlyLosses() && provesFailure(event.exit)
+               && !event.isYoung && isOpen(m_pending.constFirst())
+               && !m_services[event.service].record.hasMinimum
+               && std::ranges::count_if(m_recent, isShort) == 1;
+    }
+
+    void notePlainLoss(EpochMs now)
+    {
+        const qsizetype i = m_pending.constFirst();
+        const Cause cause{.kind = Cause::Kind::Service};
+        const Lifetime life{
+            .instance = m_events[i].instance, .ended = m_events[i].when, .exit = m_events[i].exit};
+        m_log.note(cause, {m_log.memberOf(cause, life, i, now)}, m_next);
     }
 
     /// Whether the only news are failures that leave their services up, and end no loop.
@@ -218,7 +247,8 @@ private:
     {
         const auto open = std::ranges::count_if(m_recent, [this](qsizetype i) {
             return m_trace.isLoss(i) && isOpen(i)
-                   && (m_events[i].when.isExact() || m_horizon.first - i <= nearEvents);
+                   && (m_events[i].when.isExact()
+                       || m_horizon.first - i <= HistoryRules::nearEvents);
         });
         const auto maySharePlace = [&](qsizetype i) {
             const TracedEvent &event = m_events[i];
@@ -235,7 +265,7 @@ private:
                              .ended = m_events[i].when,
                              .exit = m_events[i].exit}};
             process.ttl = std::chrono::milliseconds(m_maxTtl);
-            return outageBefore(process, m_context.verdict.cluster.outages) != nullptr;
+            return outageBefore(process, m_trace.cluster.outages) != nullptr;
         };
         return open > 0 && m_context.hasAllServices
                && (m_hasOtherNews || std::ranges::any_of(m_pending, maySharePlace)
@@ -259,8 +289,11 @@ private:
         m_hasOtherNews |= m_explainedUntil <= now;
         if (m_explainedUntil <= now)
             m_explainedUntil = HealthClock::never;
-        if (const bool mayShare = mayShareCause(); mayShare || mayHaveOwnIncident())
-            assess(now, mayShare || !hasOnlyLosses() ? Scope::Recent : Scope::Pending);
+        if (mayShareCause())
+            assess(now, Scope::Recent);
+        else if (mayHaveOwnIncident())
+            hasOnlyPlainLoss() ? notePlainLoss(now)
+                               : assess(now, hasOnlyLosses() ? Scope::Pending : Scope::Recent);
         m_hasOtherNews = false;
         // A service that was stopped is not down until it has had time to restart.
         m_pending.removeIf([&](qsizetype i) {
@@ -305,13 +338,16 @@ private:
             departures.removeFirst();
         }
         return service.review.emplace(reviewService(m_trace.services[index].id, rowsFor(index),
-                                                    service.record, m_context.verdict.cluster,
+                                                    service.record, m_trace.cluster,
                                                     HealthClock{.now = now}));
     }
 
     Explanation explainLosses(const std::set<qsizetype> &involved, EpochMs now)
     {
-        Fleet fleet{.outages = m_context.verdict.cluster.outages, .now = now};
+        const auto pastOf = [this](const ServiceId &id) -> const ServicePast & {
+            return m_services[currentService(id)].record.past;
+        };
+        Fleet fleet{.outages = m_trace.cluster.outages, .clock = {.now = now}, .pastOf = pastOf};
         for (const qsizetype index : involved)
             addTroubled(fleet, reviewOf(index, now));
         std::erase_if(fleet.troubled, [this](const Process *each) {
@@ -319,6 +355,15 @@ private:
         });
         if (!m_context.hasAllServices || fleet.troubled.empty())
             return {};
+        Processes stopped; // also of the services that are not involved
+        for (qsizetype i = m_recent.value(0, m_next); i < m_next; ++i) {
+            if (const TracedEvent &each = m_events[i]; each.exit == Exit::Clean
+                                                       && each.when.isExact() && !each.isOurs
+                                                       && !involved.contains(each.service))
+                stopped.push_back({{.instance = each.instance, .ended = each.when}});
+        }
+        for (const Process &each : stopped)
+            fleet.stopped.push_back(&each);
         for (size_t i = 0; i < m_services.size(); ++i) {
             if (const Rows &rows = m_services[i].rows; isCurrent(m_trace.services[i]))
                 addHealthy(fleet, {rows.constData(), size_t(rows.size())});

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "model/history/incidents/incidenttracker.h"
 
-namespace EtcdRegistry {
 #include "base/keyvalues.h"
+#include "model/health/rules.h"
+
+namespace EtcdRegistry {
 
 static bool continues(const Cause &former, const Cause &cause)
 {
@@ -16,12 +18,18 @@ static bool supersedes(const Cause &cause, bool hasNews, const IncidentTracker::
                        qsizetype shared, const IncidentTracker::RecoveryTest &hasRecovered)
 {
     using enum Cause::Kind;
-    if (cause.kind == Service || former.cause.isLoop())
+    // Two crashes are no longer a place's if its other keys have proved to live meanwhile.
+    if (cause.kind == Service)
+        return former.cause.placeSize > former.cause.members.size()
+               && former.cause.members.size() < HealthRules::minCauseProcesses
+               && std::ranges::none_of(former.members, hasRecovered);
+    if (former.cause.isLoop())
         return false;
     if (former.cause.kind == Service)
         return true;
+    // An election that cost only this service its keys was the start of the loop.
     if (former.cause.kind == Etcd)
-        return !cause.isLoop();
+        return !cause.isLoop() || shared == former.members.size();
     // "All instances on this host" must stay true.
     return shared == former.members.size() && (hasNews || cause.isLoop())
            && (cause.kind != Etcd || std::ranges::none_of(former.members, hasRecovered));

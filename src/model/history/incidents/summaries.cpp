@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include "model/history/incidents/summaries.h"
 
+#include "model/history/incidents/conditions.h"
 #include "model/history/incidents/incidentreplay.h"
 #include "model/history/incidents/summarytexts.h"
+
+#include <deque>
 
 namespace EtcdRegistry {
 
@@ -20,31 +23,44 @@ public:
 
     Summaries run()
     {
+        const QList<ServiceChange> versions = findVersionChanges(m_trace);
+        const QList<PastIncident> conditions = findConditions(m_trace, m_context);
+        for (const PastIncident &each : conditions)
+            addIncident(each, versions);
+        for (const QList<PastIncident> incidents = replayIncidents(m_trace, m_context);
+             const PastIncident &each : incidents) {
+            if (!wasOnlyAQuestion(each) && !repeats(each, conditions))
+                addIncident(each, versions);
+        }
+        Summaries result{.hasLosses = m_trace.mayHaveRevocations};
         for (const QList<EventIndexes> actions = findOwnActions(m_trace);
              const EventIndexes &each : actions)
             addChange(HistorySummary::Kind::OwnAction, m_texts.ownAction(each), each);
-        for (const QList<Rollout> rollouts = findRollouts(m_trace); const Rollout &each : rollouts)
-            addChange(HistorySummary::Kind::Rollout, m_texts.rollout(each), each.events);
-        for (const QList<PastIncident> incidents = replayIncidents(m_trace, m_context);
-             const PastIncident &each : incidents) {
-            if (!isDeploy(each) && !joinsChange(each))
-                addIncident(each);
-        }
-        Summaries result;
         for (qsizetype i = 0; i < std::ssize(m_trace.events); ++i) {
+            const TracedEvent &event = m_trace.events[i];
             result.hasLosses |= mayBeIncident(m_trace, i);
-            if (m_trace.events[i].event->ownChange != OwnChange::None)
+            if (event.action != OwnChange::None || event.isLooping)
                 m_isExplained[i] = true;
         }
-        for (const QList<EventIndexes> groups = findDepartures(m_trace, m_isExplained);
-             const EventIndexes &each : groups)
-            addChange(HistorySummary::Kind::Losses, m_texts.departures(each), each);
-        std::ranges::stable_sort(m_found, {}, &Found::first);
+        for (const ServiceChange &each : versions) {
+            const bool isFirst = each.remaining.isEmpty() && each.ended.isEmpty();
+            addChange(isFirst ? HistorySummary::Kind::Count : HistorySummary::Kind::Version,
+                      m_texts.change(each, m_isExplained), each.events);
+        }
+        for (const QList<ServiceChange> counts = findCountChanges(m_trace, m_isExplained);
+             const ServiceChange &each : counts)
+            addChange(HistorySummary::Kind::Count, m_texts.change(each, m_isExplained),
+                      each.events);
+        std::vector<Found *> shown;
         for (Found &each : m_found) {
             if (each.summary.isOngoing
                 || (each.last >= 0 && !m_trace.events[each.last].event->isEarlier))
-                result.all += std::move(each.summary);
+                shown.push_back(&each);
         }
+        std::ranges::stable_sort(shown, {}, &Found::first);
+        result.all.reserve(std::ssize(shown));
+        for (Found *each : shown)
+            result.all += std::move(each->summary);
         return result;
     }
 
@@ -95,8 +111,6 @@ private:
             const TracedEvent &event = m_trace.events[i];
             summary.cause.members.append(
                 {.instance = event.instance, .ended = event.when, .exit = event.exit});
-            if (event.emptiesService)
-                m_changeOf.insert(i, std::ssize(m_found) - 1);
             if (!services.contains(event.service))
                 summary.services.append({.service = m_trace.services[event.service].id,
                                          .era = event.event->era,
@@ -105,14 +119,30 @@ private:
         }
     }
 
-    /// A service that stayed up while it was deployed had no incident.
-    bool isDeploy(const PastIncident &incident) const
+    /// A service that was smaller while nobody watched, and is no longer, has merely changed.
+    static bool wasOnlyAQuestion(const PastIncident &incident)
     {
-        return incident.cause.kind == Cause::Kind::Service && !incident.present
-               && incident.outages.isEmpty()
-               && std::ranges::all_of(incident.events, [this](qsizetype i) {
-                      return m_trace.mayBeDeploy(i) || m_isExplained[i];
-                  });
+        return incident.cause.kind == Cause::Kind::Service && !incident.cause.isConfirmed
+               && !incident.present && incident.missing == 0 && !incident.services.first().wasDown
+               && !incident.services.first().began.isExact();
+    }
+
+    /// Whether it is only the outage that a condition has caused.
+    static bool repeats(const PastIncident &incident, const QList<PastIncident> &conditions)
+    {
+        const AffectedService &own = incident.services.first();
+        return std::ranges::any_of(conditions, [&](const PastIncident &each) {
+            const AffectedService &other = each.services.first();
+            return other.service == own.service && other.wasDown
+                   && (own.wentDown.isNull()
+                           ? other.isOngoing
+                           : other.began.revision <= own.wentDown.revision
+                                 && (other.restored.isNull()
+                                     || own.wentDown.revision < other.restored.revision))
+                   && std::ranges::all_of(incident.cause.members, [](const Lifetime &life) {
+                          return life.exit == Exit::Running;
+                      });
+        });
     }
 
     void markIncident(HistorySummary &summary, const PastIncident &incident) const
@@ -120,7 +150,7 @@ private:
         summary.isIncident = true;
         summary.isOngoing |= incident.present.has_value();
         summary.isTrouble |= incident.cause.isConfirmed
-                             && (!m_context.verdict.isDevelopment
+                             && (!m_context.verdict.isDevelopment || incident.conditions
                                  || (!incident.cause.isLoop()
                                      && exitsOf(incident.cause.members).contains(Exit::Failed)));
         summary.isOutage =
@@ -128,35 +158,13 @@ private:
         summary.effect = m_texts.effect(summary, incident.missing);
     }
 
-    /// Merges an outage into the deploy or action of ours that caused it.
-    bool joinsChange(const PastIncident &incident)
+    void addIncident(const PastIncident &incident, const QList<ServiceChange> &versions)
     {
-        const qsizetype index = incident.cause.kind == Cause::Kind::Service
-                                    ? m_changeOf.value(incident.outages.value(0, -1), -1)
-                                    : -1;
-        if (index < 0)
-            return false;
-        Found &found = m_found[index];
-        HistorySummary &summary = found.summary;
-        summary.services.removeIf([&](const AffectedService &each) {
-            return !each.wasDown || each.service == incident.services.first().service;
-        });
-        summary.services += incident.services;
-        summary.text = m_texts.withOutages(summary.title, summary.services);
-        for (const qsizetype i : incident.events)
+        Found &found = add(incident.conditions ? HistorySummary::Kind::Condition
+                                               : HistorySummary::Kind::Losses,
+                           incident.events);
+        for (const qsizetype i : incident.recoveries)
             m_isExplained[i] = true;
-        // Unobserved, every deploy that stops the old version first looks like an outage.
-        if (!incident.cause.isConfirmed && !incident.present)
-            return true;
-        const bool isOpen = incident.end < 0 || !summary.ended.latest.isValid();
-        setEnd(found, isOpen ? -1 : incident.end);
-        markIncident(summary, incident);
-        return true;
-    }
-
-    void addIncident(const PastIncident &incident)
-    {
-        Found &found = add(HistorySummary::Kind::Losses, incident.events);
         HistorySummary &summary = found.summary;
         summary.cause = incident.cause;
         summary.services = incident.services;
@@ -174,23 +182,23 @@ private:
                 m_trace.events[m_trace.events[incident.events.last()].replacedBy].when.bounds();
         summary.background = m_texts.background(incident);
         markIncident(summary, incident);
-        summary.title = m_texts.title(incident);
+        summary.title = m_texts.title(incident, versions);
         // The banner's text omits the services that have recovered.
         const std::optional<Cause> &present = incident.present;
         summary.isCurrentCause =
             present && present->kind != Cause::Kind::Service && present->kind == incident.cause.kind
             && present->down.size() + present->degraded.size() == incident.services.size()
-            && (present->isLoop() || present->members.size() == incident.cause.members.size());
+            && (present->isLoop() ? incident.services.first().wasDown != present->down.isEmpty()
+                                  : present->members.size() == incident.cause.members.size());
         summary.text = present && summary.isCurrentCause ? m_texts.currentCause(*present)
-                                                         : m_texts.sentence(incident);
+                                                         : m_texts.sentence(incident, summary);
     }
 
     const SummaryContext &m_context;
     const EventTrace m_trace;
     const SummaryTexts m_texts;
     std::vector<bool> m_isExplained;
-    std::vector<Found> m_found;
-    QHash<qsizetype, qsizetype> m_changeOf; ///< of the events that emptied a service
+    std::deque<Found> m_found;
 };
 
 } // namespace

@@ -17,6 +17,8 @@ struct HistoryVerdict
     QHash<ServiceId, Expectation> expectations{};
     QHash<ServiceId, ServiceState> alarms{}; ///< and questions
     Rows rows{};                             ///< that are registered
+    QSet<ServiceId> lackingSiblings{};       ///< see JournalEntry::isAboutSiblings()
+    QStringList unreachable{};               ///< members of etcd
     bool isCutOff = false;                   ///< etcd does not respond, or has no leader
     EpochMs now = QDateTime::currentMSecsSinceEpoch();
 };
@@ -29,6 +31,7 @@ struct SummaryContext
     /// The journal's entries of one kind within these times, the oldest first.
     std::function<QList<JournalEntry>(JournalEntry::Kind, TimeSpan)> entries;
     bool hasAllServices = true; ///< else no cause can be found
+    bool reachesPresent = true;
     ServiceTtls ttls{};
     HistoryVerdict verdict{};
     std::optional<RegistryTitles> titles{}; ///< see HistoryQuery

@@ -7,6 +7,7 @@
 #include "layout/semantics.h"
 #include "live/changekinds.h"
 #include "model/base/durationtext.h"
+#include "model/health/causes.h"
 #include "model/rows/headline.h"
 
 #include <set>
@@ -21,27 +22,38 @@ constexpr qsizetype maxNamedServices = 3;
 /// Empty: it is not known.
 static QString lengthBetween(const Stamp &first, const Stamp &last)
 {
-    if (!first.isExact() || !last.isExact())
-        return {};
-    return wholeDurationText(
-        std::max(1s, std::chrono::ceil<std::chrono::seconds>(1ms * (last.latest - first.latest))));
+    return lengthText(first.bounds(), last.bounds());
 }
 
 /// Running: the instance stayed registered.
 static Exit observedExit(const TracedEvent &event)
 {
-    return !isGone(event.kind)                              ? Exit::Running
-           : event.instance->failure != FailureReason::None ? Exit::Failed
-           : event.kind == Change::Kind::Expired            ? Exit::Expired
-           : event.kind == Change::Kind::Left               ? Exit::Clean
-                                                            : Exit::Unknown;
+    return !isGone(event.kind)                                               ? Exit::Running
+           : event.instance->failure != FailureReason::None                  ? Exit::Failed
+           : event.kind == Change::Kind::Expired                             ? Exit::Expired
+           : event.kind == Change::Kind::Left && event.exit != Exit::Unknown ? Exit::Clean
+                                                                             : Exit::Unknown;
 }
 
-static QString departedText(const QString &subject, const QSet<Exit> &exits)
+static QString instanceCount(qsizetype count)
 {
-    return (exits == QSet{Exit::Running} ? SummaryTexts::tr("%1 went out of traffic")
-                                         : exitsText(exits))
-        .arg(subject);
+    return count == 1 ? SummaryTexts::tr("1 instance")
+                      : SummaryTexts::tr("%1 instances").arg(count);
+}
+
+/// With the hosts, if there are few enough to name. "1 instance left on HOST" would be misread.
+static QString departedText(const QString &subject, const QSet<Exit> &exits, QStringList hosts = {})
+{
+    hosts.removeDuplicates();
+    hosts.sort();
+    const bool namesHosts =
+        !hosts.isEmpty() && hosts.size() <= maxNamedServices && !hosts.contains(QString());
+    const QString text =
+        (exits == QSet{Exit::Running}               ? SummaryTexts::tr("%1 went out of traffic")
+         : exits == QSet{Exit::Clean} && namesHosts ? SummaryTexts::tr("%1 deregistered")
+                                                    : exitsText(exits))
+            .arg(subject);
+    return namesHosts ? SummaryTexts::tr("%1 on %2").arg(text, hostsText(hosts)) : text;
 }
 
 SummaryTexts::SummaryTexts(const EventTrace &trace, const SummaryContext &context)
@@ -109,92 +121,175 @@ QString SummaryTexts::within(const QString &text, const EventIndexes &events) co
     return length.isEmpty() ? text : tr("%1 within %2").arg(text, length);
 }
 
-QString SummaryTexts::rollout(const Rollout &rollout) const
+QString SummaryTexts::versionText(const ServiceChange &change, const QString &name) const
 {
-    const TracedEvent &first = m_trace.events[rollout.events.first()];
-    const QString name = nameOf(m_trace.services[first.service].id);
-    QString from = plainLine(rollout.former.join(u", "_s));
-    if (std::ranges::all_of(rollout.former.first(), [](QChar c) { return c.isDigit(); }))
-        from = tr("version %1").arg(from); // or it reads like a count
-    const QString to = plainLine(rollout.version);
-    if (rollout.updated < rollout.instances)
-        return tr("%1 began to go from %2 to %3: %4 of %5 instances")
-            .arg(name, from, to, QString::number(rollout.updated),
-                 QString::number(rollout.instances));
-    const QString length = lengthBetween(first.when, m_trace.events[rollout.events.last()].when);
-    return length.isEmpty() ? tr("%1 went from %2 to %3").arg(name, from, to)
-                            : tr("%1 went from %2 to %3 in %4").arg(name, from, to, length);
+    const auto spell = [](const QStringList &versions) {
+        const QString text = plainLine(versions.join(u", "_s));
+        const bool isNumber =
+            std::ranges::all_of(versions.value(0), [](QChar c) { return c.isDigit(); });
+        return isNumber ? tr("version %1").arg(text) : text; // or it reads like a count
+    };
+    const QString version = spell({change.version});
+    if (change.instances > 0 && change.remaining.isEmpty())
+        return change.ended.isEmpty()
+                   ? tr("%1: %2 started, on %3").arg(name, version, instanceCount(change.instances))
+                   : tr("%1 went from %2 to %3, on %4")
+                         .arg(name, spell(change.ended), plainLine(change.version),
+                              instanceCount(change.instances));
+    QString text;
+    if (change.instances > 0) {
+        text = tr("%1: %2 started beside %3, on %4 of %5 instances")
+                   .arg(name, version, spell(change.remaining), QString::number(change.instances),
+                        QString::number(change.after));
+    } else {
+        const QString length = lengthBetween(m_trace.events[change.appeared].when,
+                                             m_trace.events[change.vanished].when);
+        text = length.isEmpty() ? tr("%1: %2 ran for a time, on at most %3")
+                                      .arg(name, version, instanceCount(change.most))
+                                : tr("%1: %2 ran for %3, on at most %4")
+                                      .arg(name, version, length, instanceCount(change.most));
+        if (!change.remaining.isEmpty())
+            text = (change.remaining.size() == 1 ? tr("%1; %2 remains") : tr("%1; %2 remain"))
+                       .arg(text, spell(change.remaining));
+    }
+    return change.ended.isEmpty() ? text : tr("%1; %2 ended").arg(text, spell(change.ended));
+}
+
+QString SummaryTexts::change(const ServiceChange &change,
+                             const std::vector<bool> &isExplained) const
+{
+    const QString name = nameOf(m_trace.services[m_trace.events[change.events.first()].service].id);
+    const QString before = QString::number(change.before);
+    const QString text =
+        !change.version.isEmpty() ? versionText(change, name)
+        : change.before != change.after
+            ? tr("%1 went from %2 to %3").arg(name, before, instanceCount(change.after))
+        : change.replaced == 0
+            ? tr("%1 went from %2 to %3 and back").arg(name, before, instanceCount(change.most))
+        : change.replaced == 1
+            ? tr("%1: 1 instance was replaced").arg(name)
+            : tr("%1: %2 instances were replaced").arg(name, QString::number(change.replaced));
+    // A dead host and a deploy whose client never deregisters have the same events.
+    QStringList hosts;
+    QStringList failedOn;
+    QSet<Exit> exits;
+    for (const qsizetype i : change.events) {
+        const Exit exit = observedExit(m_trace.events[i]);
+        if (exit == Exit::Running || isExplained[i] || m_trace.events[i].isRoutine)
+            continue;
+        (provesFailure(exit) ? failedOn : hosts) += m_trace.events[i].event->instance->hostname;
+        exits.insert(exit);
+    }
+    if (!failedOn.isEmpty())
+        exits &= QSet{Exit::Expired, Exit::Failed};
+    else if (!change.version.isEmpty() || hosts.isEmpty()
+             || hosts.count(hosts.first()) < hosts.size() || hosts.first().isEmpty())
+        return text;
+    const QStringList &named = failedOn.isEmpty() ? hosts : failedOn;
+    const bool areTheReplaced = change.before == change.after && named.size() == change.replaced;
+    const QString subject = !areTheReplaced     ? instanceCount(named.size())
+                            : named.size() == 1 ? tr("the former one")
+                                                : tr("the former ones");
+    return tr("%1; %2").arg(text, departedText(subject, exits, named));
 }
 
 QString SummaryTexts::ownAction(const EventIndexes &events) const
 {
-    return ownChangeText(m_trace.events[events.first()].event->ownChange, instancesOf(events));
+    return ownChangeText(m_trace.events[events.first()].action, instancesOf(events));
 }
 
-QString SummaryTexts::departures(const EventIndexes &events) const
+QString SummaryTexts::conditionText(const PastIncident &incident) const
 {
-    QSet<Exit> exits;
-    for (const qsizetype i : events)
-        exits.insert(observedExit(m_trace.events[i]));
-    return within(departedText(instancesOf(events), exits), events);
+    const QList<Lifetime> &members = incident.cause.members;
+    const QString subject =
+        instancesOf(QList<ServiceId>(members.size(), incident.services.first().service));
+    const bool isOne = members.size() == 1;
+    if (incident.conditions.testAnyFlags({Reason::Failed, Reason::Busy})) {
+        QStringList reports;
+        for (const Lifetime &each : members)
+            reports += plainLine(drainReason(*each.instance));
+        reports.removeAll(QString());
+        reports.removeDuplicates();
+        return tr("%1 reported: %2").arg(subject, reports.mid(0, maxNamedServices).join(u", "_s));
+    }
+    if (incident.conditions.testFlag(Reason::Broken))
+        return (isOne ? tr("%1 was broken") : tr("%1 were broken")).arg(subject);
+    return (isOne ? tr("%1 was not usable") : tr("%1 were not usable")).arg(subject);
 }
 
 QString SummaryTexts::lossesOf(const PastIncident &incident) const
 {
     const Cause &cause = incident.cause;
+    if (incident.conditions)
+        return conditionText(incident);
     if (cause.members.isEmpty())
         return tr("%1 has no instance in traffic").arg(nameOf(incident.services.first().service));
     QSet<Exit> exits;
     bool hasLate = false;
     QList<ServiceId> services;
+    QStringList hosts;
     for (qsizetype i = 0; i < cause.members.size(); ++i) { // those with an event come first
         const Exit exit = cause.members[i].exit;
         services += ServiceId::of(*cause.members[i].instance);
+        hosts += cause.members[i].instance->hostname();
         const bool hasEvent = i < incident.events.size();
         hasLate |= !hasEvent && exit == Exit::Running;
         exits.insert(hasEvent              ? observedExit(m_trace.events[incident.events[i]])
                      : exit == Exit::Clean ? Exit::Unknown
                                            : exit);
     }
-    if (cause.kind == Cause::Kind::Service)
-        return departedText(instancesOf(services), exits);
-    return hasLate ? tr("%1 missed heartbeats or expired").arg(cause.subject())
+    if (cause.kind == Cause::Kind::Service) {
+        const QString text = departedText(instancesOf(services), exits, hosts);
+        const auto isByCheck = [](const Lifetime &each) {
+            return each.instance->failure == FailureReason::Check;
+        };
+        return std::ranges::all_of(cause.members, isByCheck)
+                   ? tr("%1, by the health check").arg(text)
+                   : text;
+    }
+    if (hasLate && cause.kind < Cause::Kind::Etcd && incident.events.size() > 1) {
+        Cause lost = cause; // without those whose keys have outlasted it
+        lost.members.resize(incident.events.size());
+        countNeighbours(lost);
+        exits.remove(Exit::Running);
+        return departedText(lost.subject(), exits);
+    }
+    return hasLate ? (exits.contains(Exit::Unknown) ? tr("%1 missed heartbeats or lost their keys")
+                                                    : tr("%1 missed heartbeats or expired"))
+                         .arg(cause.subject())
                    : departedText(cause.subject(), exits);
 }
 
 /// Whether its version was new to the service when the loop began.
-bool SummaryTexts::followsDeploy(const PastIncident &loop) const
+bool SummaryTexts::followsDeploy(const PastIncident &loop,
+                                 const QList<ServiceChange> &versions) const
 {
-    if (loop.events.isEmpty() || loop.cause.where.isEmpty())
-        return false;
-    const TracedEvent &crash = m_trace.events[loop.events.first()];
-    const TracedService &service = m_trace.services[crash.service];
-    const auto hasVersion = [&](const PackedInstancePtr &each) {
-        return versionOf(*each) == loop.cause.where;
-    };
-    const auto arrival = std::ranges::find_if(
-        service.events, [&](qsizetype i) { return hasVersion(m_trace.events[i].instance); });
-    return arrival != service.events.end() && !isGone(m_trace.events[*arrival].kind)
-           && (arrival != service.events.begin() || !service.first.isEmpty())
-           && std::ranges::none_of(service.first, hasVersion, &Row::instance)
-           && m_trace.pause(*arrival, loop.events.first()) <= inMs(HealthRules::restartWindow);
+    const qsizetype crash = loop.events.value(0, -1);
+    return crash >= 0 && std::ranges::any_of(versions, [&](const ServiceChange &each) {
+               return each.appeared < crash
+                      && m_trace.events[each.appeared].service == m_trace.events[crash].service
+                      && each.version == loop.cause.where
+                      && each.remaining.size() + each.ended.size() > 0
+                      && m_trace.pause(each.appeared, crash) <= inMs(HealthRules::restartWindow);
+           });
 }
 
-QString SummaryTexts::title(const PastIncident &incident) const
+QString SummaryTexts::title(const PastIncident &incident,
+                            const QList<ServiceChange> &versions) const
 {
     const Cause &cause = incident.cause;
     if (cause.kind != Cause::Kind::Restarts)
         return cause.isLoop() ? cause.evidence() : lossesOf(incident);
     const QString name = nameOf(incident.services.first().service);
     const QString count = QString::number(cause.count);
-    return followsDeploy(incident) ? tr("%1 restarted %2 times after going to %3")
-                                         .arg(name, count, plainLine(cause.where))
-                                   : tr("%1 restarted %2 times").arg(name, count);
+    return followsDeploy(incident, versions) ? tr("%1 restarted %2 times after going to %3")
+                                                   .arg(name, count, plainLine(cause.where))
+                                             : tr("%1 restarted %2 times").arg(name, count);
 }
 
-QString SummaryTexts::effect(const HistorySummary &summary, int missing) const
+QString SummaryTexts::effect(const HistorySummary &summary, int missing, bool isBrief) const
 {
-    if (summary.lastRestart.isExact())
+    if (summary.lastRestart.isExact() && !isBrief)
         return tr("No restart since %1; the alarm ends within %2")
             .arg(summary.lastRestart.text(), wholeDurationText(HealthRules::restartWindow));
     enum Effect : quint8 { IsDown, StayedDown, WasDown, IsShort, WasShort };
@@ -250,9 +345,13 @@ QStringList SummaryTexts::background(const PastIncident &incident) const
     }
     if (cause.kind >= Cause::Kind::Etcd || !cause.isConfirmed)
         return {};
-    QStringList sentences{cause.kind == Cause::Kind::Host
-                              ? tr("The host or its connection to etcd probably failed.")
-                              : tr("Something that they share probably failed.")};
+    const bool hasUnproven = cause.placeSize > cause.members.size() - cause.neighbours;
+    QStringList sentences{
+        hasUnproven ? tr(
+            "The other keys there had longer TTLs, so it is not known whether their processes ran.")
+        : cause.kind == Cause::Kind::Host
+            ? tr("The host or its connection to etcd probably failed.")
+            : tr("Something that they share probably failed.")};
     std::set<std::chrono::milliseconds> ttls;
     for (const qsizetype i : incident.events) {
         if (const auto &ttl = m_trace.services[m_trace.events[i].service].ttl)
@@ -290,25 +389,35 @@ QString SummaryTexts::currentCause(const Cause &cause) const
     return m_titles ? causeText(cause, *m_titles) : cause.text();
 }
 
-QString SummaryTexts::sentence(const PastIncident &incident) const
+QString SummaryTexts::sentence(const PastIncident &incident, const HistorySummary &summary) const
 {
     const Cause &cause = incident.cause;
-    if (cause.kind == Cause::Kind::Restarts)
-        return tr("%1 restarted %2")
-            .arg(nameOf(incident.services.first().service), cause.evidence());
-    if (cause.isLoop())
-        return cause.evidence();
+    if (cause.isLoop()) {
+        const QString loop =
+            cause.kind == Cause::Kind::Restarts
+                ? tr("%1 restarted %2")
+                      .arg(nameOf(incident.services.first().service), cause.evidence())
+                : cause.evidence();
+        return incident.services.first().wasDown ? tr("%1; %2").arg(loop, effect(summary, 0, true))
+                                                 : loop;
+    }
     const bool isLone = cause.kind == Cause::Kind::Service;
     const bool hasLate = std::ranges::count(cause.members, Exit::Running, &Lifetime::exit) > 0;
-    QString text = withOutages(isLone    ? within(lossesOf(incident), incident.events)
-                               : hasLate ? lossesOf(incident)
-                                         : cause.evidence(),
-                               incident.services);
+    QString text = isLone    ? within(summary.title, incident.events)
+                   : hasLate ? summary.title
+                             : cause.evidence();
+    if (const QDateTime heartbeat = summary.lastHeartbeat();
+        heartbeat.isValid() && summary.when.isExact())
+        text = (cause.members.size() == 1 ? tr("%1, after %2 without a heartbeat")
+                                          : tr("%1, the first after %2 without a heartbeat"))
+                   .arg(text, lengthText({heartbeat, heartbeat}, summary.when));
+    text = withOutages(text, incident.services);
     const auto down = std::ranges::count(incident.services, true, &AffectedService::wasDown);
     if (const qsizetype rest = incident.services.size() - down; rest > 0 && !isLone)
         text = rest == 1 ? tr("%1; 1 service lost instances").arg(text)
                          : tr("%1; %2 services lost instances").arg(text, QString::number(rest));
-    const QString length = incident.end >= 0 && incident.missing == 0 && !(isLone && down > 0)
+    const QString length = incident.end >= 0 && !incident.events.isEmpty() && incident.missing == 0
+                                   && !(isLone && down > 0)
                                ? lengthBetween(m_trace.events[incident.events.first()].when,
                                                m_trace.events[incident.end].when)
                                : QString();

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "model/history/incidents/changes.h"
 #include "model/history/incidents/incidentlog.h"
-#include "model/history/incidents/ordinarychanges.h"
 
 #include <QCoreApplication>
 
@@ -16,27 +16,29 @@ class SummaryTexts
 public:
     SummaryTexts(const EventTrace &trace, const SummaryContext &context);
 
-    QString rollout(const Rollout &rollout) const;
+    /// It also says where instances went that are not `isExplained` otherwise.
+    QString change(const ServiceChange &change, const std::vector<bool> &isExplained) const;
     QString ownAction(const EventIndexes &events) const;
-    QString departures(const EventIndexes &events) const; ///< "3 instances of web left within 2 s"
 
-    QString title(const PastIncident &incident) const;
+    QString title(const PastIncident &incident, const QList<ServiceChange> &versions) const;
     /// "pay was down; 16 services were degraded"
-    QString effect(const HistorySummary &summary, int missing) const;
+    QString effect(const HistorySummary &summary, int missing, bool isBrief = false) const;
     QStringList background(const PastIncident &incident) const;
-    QString sentence(const PastIncident &incident) const;
+    QString sentence(const PastIncident &incident, const HistorySummary &summary) const;
     QString currentCause(const Cause &cause) const;
-    /// Adds "; pay went down", or "; pay went down and came back after 20 s".
-    QString withOutages(QString text, const QList<AffectedService> &services) const;
+    QString nameOf(const ServiceId &service) const;
 
 private:
-    QString nameOf(const ServiceId &service) const;
+    /// Adds "; pay went down", or "; pay went down and came back after 20 s".
+    QString withOutages(QString text, const QList<AffectedService> &services) const;
+    QString versionText(const ServiceChange &change, const QString &name) const;
+    QString conditionText(const PastIncident &incident) const;
     QString namesOf(const QList<ServiceId> &services, qsizetype maxNames) const;
     QString instancesOf(const QList<ServiceId> &oneEach) const;
     QString instancesOf(const EventIndexes &events) const;
     QString lossesOf(const PastIncident &incident) const;
     QString within(const QString &text, const EventIndexes &events) const;
-    bool followsDeploy(const PastIncident &loop) const;
+    bool followsDeploy(const PastIncident &loop, const QList<ServiceChange> &versions) const;
 
     const EventTrace &m_trace;
     const std::optional<RegistryTitles> m_titles;

@@ -24,15 +24,22 @@ constexpr qsizetype maxBatchNotes = 2000;
 constexpr auto notedFacts = [] {
     using enum JournalEntry::Kind;
     using enum JournalEntry::What;
-    return std::to_array<std::pair<JournalEntry::Kind, JournalEntry::What>>({{Late, None},
-                                                                             {Node, Leads},
-                                                                             {Node, NoAnswer},
-                                                                             {Watch, CutOff},
-                                                                             {Watch, Recovered},
-                                                                             {Watch, NoLeader},
-                                                                             {Watch, Led},
-                                                                             {Watch, Connected},
-                                                                             {Watch, Replaced}});
+    return std::to_array<std::pair<JournalEntry::Kind, JournalEntry::What>>(
+        {{Late, None},
+         {Node, Leads},
+         {Node, NoAnswer},
+         {Watch, CutOff},
+         {Watch, Recovered},
+         {Watch, NoLeader},
+         {Watch, Led},
+         {Watch, Connected},
+         {Watch, Replaced},
+         {Node, Answers},
+         {Node, NoAnswer},
+         {Changed, LeaderLost},
+         {Changed, LeaderFound},
+         {Changed, SignOfLifeLost},
+         {Changed, SignOfLifeFound}});
 }();
 
 class BatchReader
@@ -184,8 +191,11 @@ private:
     void readEnds()
     {
         for (auto row = m_database.query(
-                 "SELECT ending, until, ended, created, lease, (SELECT ttl FROM services JOIN ttls "
-                 "USING (feed, namespace, name) WHERE id = service), key FROM versions INDEXED BY "
+                 "SELECT ending, until, ended, created, lease, coalesce((SELECT ttl FROM key_ttls "
+                 "k WHERE k.feed = v.feed AND k.revision = until), (SELECT ttl FROM services JOIN "
+                 "ttls "
+                 "USING (feed, namespace, name) WHERE id = service)), key FROM versions v INDEXED "
+                 "BY "
                  "versions_by_end WHERE feed = ? AND until > ? AND until <= ? AND ending != "
                  "Ending::Replaced",
                  {m_feed.id, m_batch.from, m_batch.to});
@@ -318,6 +328,9 @@ private:
                         .time = entry.time.toMSecsSinceEpoch(),
                         .duration = inMs(entry.duration.value_or(0ms)),
                         .count = entry.count};
+        if (note.kind == SharedNote::Kind::NoAnswer && entry.error
+            && entry.error->code == Error::Code::Timeout)
+            note.kind = SharedNote::Kind::TimedOut;
         note.subject = note.isAboutInstance() ? sharedKeyOf(entry)
                                               : GatewayJson::bytesOf(maskSecrets(entry.instance));
         if (!note.isAboutInstance()
@@ -391,6 +404,8 @@ JournalEntry journalEntryOf(const SharedNote &note)
                        .count = int(note.count),
                        .isShared = true};
     (note.isAboutInstance() ? entry.key : entry.instance) = GatewayJson::keyFrom(note.subject);
+    if (note.kind == SharedNote::Kind::TimedOut)
+        entry.error = Error{.code = Error::Code::Timeout};
     if (note.duration > 0)
         entry.duration = std::chrono::milliseconds(note.duration);
     return entry;

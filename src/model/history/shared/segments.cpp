@@ -78,7 +78,7 @@ void transfer(auto &archive, CoveredSpan &span)
 
 void transfer(auto &archive, SharedNote &note)
 {
-    archive.choice(note.kind, SharedNote::Kind::Replaced);
+    archive.choice(note.kind, SharedNote::Kind::SignOfLifeFound);
     archive(note.time, note.duration, note.count, note.subject);
 }
 

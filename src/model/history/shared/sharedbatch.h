@@ -38,7 +38,7 @@ struct MissedInstance
     Exit exit = Exit::Unknown;
 };
 
-/// A journal entry about etcd, or about a late instance.
+/// A journal entry about etcd, or about an instance.
 struct SharedNote
 {
     enum class Kind {
@@ -50,7 +50,13 @@ struct SharedNote
         NoLeader,
         Led,
         Connected,
-        Replaced
+        Replaced,
+        Answers,
+        TimedOut, ///< a NoAnswer of that kind
+        LeaderLost,
+        LeaderFound,
+        SignOfLifeLost,
+        SignOfLifeFound,
     };
 
     Kind kind = Kind::Late;
@@ -59,7 +65,7 @@ struct SharedNote
     qint64 count = 0;
     QByteArray subject{}; ///< a key or a node
 
-    bool isAboutInstance() const { return kind == Kind::Late; }
+    bool isAboutInstance() const { return kind == Kind::Late || kind >= Kind::LeaderLost; }
 };
 
 /// What the user of one recorder has answered about a service. An empty one removes the last.

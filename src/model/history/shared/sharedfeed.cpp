@@ -6,6 +6,7 @@
 #include "layout/layouts.h"
 #include "model/history/shared/batchreader.h"
 #include "model/history/shared/sharedversion.h"
+#include "model/history/store/storedevents.h"
 
 namespace EtcdRegistry {
 
@@ -71,9 +72,10 @@ void SharedFeed::end(const SharedEvent &event)
     m_database->run(
         "UPDATE versions SET until = ?, ending = ?, ended = ?, created = ?, lease = ? WHERE id = ?",
         {event.revision, int(event.ending), event.time, event.created, event.lease, version.row});
-    if (const ServiceId id = m_names.value(version.service); event.ttl > 0)
-        m_database->run("INSERT OR REPLACE INTO ttls VALUES (?, ?, ?, ?)",
-                        {m_id, notNull(id.nameSpace), notNull(id.name), event.ttl});
+    if (event.ttl > 0)
+        storeTtl(*m_database, m_id, m_names.value(version.service),
+                 std::chrono::milliseconds(event.ttl),
+                 event.time != 0 && event.ending != Ending::Left ? event.revision : 0);
 }
 
 bool SharedFeed::isOpen(const SharedEvent &listed) const
@@ -271,6 +273,7 @@ Feed SharedFeed::feed(const HistorySource &source) const
     Feed feed{.id = m_id,
               .source = source,
               .thinned = m_last.thinned,
+              .hasKeyTtls = true,
               .database = m_database,
               .isShared = true,
               .isPartial = isPartial(source)};

@@ -3,6 +3,7 @@
 
 #include "base/audience.h"
 #include "base/plaintext.h"
+#include "model/health/rules.h"
 #include "model/history/store/historyfile.h"
 
 #include <QCoreApplication>
@@ -106,7 +107,7 @@ qint64 SharedHistory::correctedShift(const Batches &batches, qint64 shift) const
 void SharedHistory::addNotes(const QList<JournalEntry> &entries)
 {
     for (const JournalEntry &entry : entries) {
-        QList<JournalEntry> &known = entry.key.isEmpty() ? m_notes : m_entries;
+        QList<JournalEntry> &known = entry.isNote() ? m_notes : m_entries;
         const auto placeOf = [&known](const QDateTime &time) {
             return std::ranges::upper_bound(std::as_const(known), time, {}, &JournalEntry::time);
         };
@@ -232,6 +233,8 @@ SharedStatus SharedHistory::status() const
 void SharedHistory::read(Database &own, Database *earlier, const QList<HistorySource> &sources,
                          const std::function<void(const SharedView &)> &work)
 {
+    // A shared history may have been abandoned for as long as it goes back.
+    const EpochMs since = QDateTime::currentMSecsSinceEpoch() - 2 * inMs(HealthRules::memory);
     const auto join = [&] {
         SharedView view{.notes = m_notes, .entries = m_entries};
         for (const HistorySource &source : sources) {
@@ -239,14 +242,14 @@ void SharedHistory::read(Database &own, Database *earlier, const QList<HistorySo
             if (chain == m_chains.end())
                 continue;
             SharedFeed shared = chain->second.feed;
-            const Feed ownFeed = Feed::current(own, source);
+            const Feed ownFeed = Feed::current(own, source, since);
             if (const Feed feed = shared.feed(source);
                 feed.spans.isEmpty() || isOfEarlierStore(feed, ownFeed))
                 continue;
             if (!source.viewer.isEmpty())
                 shared.removeUnreadable(m_context.readable);
             const auto lead = [&] {
-                const Feed original = earlier ? Feed::current(*earlier, source) : Feed();
+                const Feed original = earlier ? Feed::current(*earlier, source, since) : Feed();
                 shared.restoreKeys(ownFeed, view.entries);
                 if (original.era == ownFeed.era)
                     shared.restoreKeys(original, view.entries);

@@ -4,9 +4,9 @@
 #include "etcd/gatewayjson.h"
 #include "live/changekinds.h"
 #include "model/health/rules.h"
-#include "model/history/incidents/clusternotes.h"
 #include "model/history/store/feedpast.h"
 #include "model/history/store/storedevents.h"
+#include "model/journal/etcdoutages.h"
 
 namespace EtcdRegistry {
 

@@ -5,7 +5,7 @@
 
 namespace EtcdRegistry {
 
-static Feed loadFeed(Database &database, const HistorySource &source, qint64 era)
+static Feed loadFeed(Database &database, const HistorySource &source, qint64 era, qint64 since)
 {
     Feed feed{.era = era, .source = source, .database = &database};
     if (auto row = database.query(
@@ -17,34 +17,36 @@ static Feed loadFeed(Database &database, const HistorySource &source, qint64 era
     }
     if (database.hasTable("thinned"))
         feed.thinned = database.integer("SELECT max(last) FROM thinned WHERE feed = ?", {feed.id});
-    feed.restoredAfter = database.integer(
-        "SELECT max(ended) FROM spans JOIN feeds ON feed = feeds.id WHERE era < ? AND registry = ?",
-        {era, source.registry.toString()});
+    feed.hasKeyTtls = database.hasTable("key_ttls");
+    feed.restoredAfter = database.integer("SELECT max(ended) FROM feeds CROSS JOIN spans ON feed = "
+                                          "feeds.id WHERE era < ? AND registry = ?",
+                                          {era, source.registry.toString()});
     // What was recorded for a whole registry also covers its namespaces.
-    auto row = database.query("SELECT id, first, last, began, ended, gap, prefix FROM spans WHERE "
-                              "feed = ? ORDER BY first, id",
-                              {feed.id});
-    while (row.next()) {
-        if (notNull(source.prefix).startsWith(row.text(6)))
-            feed.spans.append({row.integer(0), row.integer(1), row.integer(2), row.integer(3),
-                               row.integer(4), GapReason(row.integer(5))});
+    for (const QStringList prefixes = spanPrefixes(database, feed.id);
+         const QString &each : prefixes) {
+        if (notNull(source.prefix).startsWith(each))
+            feed.spans += loadSpans(database, feed.id, each, since);
     }
+    std::ranges::sort(feed.spans, {},
+                      [](const CoveredSpan &each) { return std::pair(each.first, each.id); });
     return feed;
 }
 
-static QList<ClockJump> loadJumps(Database &database)
+static QList<ClockJump> jumpsIn(const QList<Feed> &feeds)
 {
+    QList<CoveredSpan> spans;
+    for (const Feed &feed : feeds)
+        spans += feed.spans;
+    std::ranges::sort(spans, {}, &CoveredSpan::id);
     QList<ClockJump> jumps;
-    qint64 latest = 0;
-    // Retention moves the beginning of the spans that it cuts.
-    auto row =
-        database.query("SELECT id, began FROM spans WHERE began != 0 AND gap != ? ORDER BY id",
-                       {int(GapReason::Deleted)});
-    while (row.next()) {
-        const qint64 id = row.integer(0), began = row.integer(1);
-        if (std::exchange(latest, began) > began + ClockJump::minMs)
-            jumps.append(
-                {id, began, database.integer("SELECT max(ended) FROM spans WHERE id < ?", {id})});
+    qint64 began = 0;
+    qint64 ended = 0;
+    for (const CoveredSpan &span : std::as_const(spans)) {
+        // Retention moves the beginning of the spans that it cuts.
+        if (span.began != 0 && span.gap != GapReason::Deleted
+            && std::exchange(began, span.began) > span.began + ClockJump::minMs)
+            jumps.append({span.id, span.began, ended});
+        ended = std::max(ended, span.ended);
     }
     return jumps;
 }
@@ -53,18 +55,27 @@ static QList<ClockJump> loadJumps(Database &database)
 /// feed had reached while the watch was connected holds for it too.
 static void extendQuietSpans(Database &database, Feed &feed)
 {
-    const Feed stored = feed;
+    const QList<CoveredSpan> stored = feed.spans;
+    std::vector<qint64> covered; // the last revision of the spans up to each
+    for (const CoveredSpan &span : stored)
+        covered.push_back(std::max(span.last, covered.empty() ? 0 : covered.back()));
     for (CoveredSpan &span : feed.spans) {
-        if (span.began == 0 || feed.jumpAt(span.ended) || stored.covers(span.last, span.last + 1))
+        const auto later = std::ranges::upper_bound(stored, span.last, {}, &CoveredSpan::first);
+        // A later span may show that the store stayed at that revision.
+        if (span.began == 0 || feed.jumpAt(span.ended)
+            || covered.at(later - stored.begin() - 1) > span.last
+            || std::prev(later)->began > span.ended)
             continue;
         qint64 reached = database.integer(
             "SELECT max((SELECT revision FROM marks WHERE feed = feeds.id AND time BETWEEN ? AND ? "
             "ORDER BY time DESC LIMIT 1)) FROM feeds WHERE era = ?",
             {span.began, span.ended, feed.era});
-        for (const CoveredSpan &other : stored.spans) {
-            if (span.began <= other.began && other.began < span.ended)
-                reached = std::max(reached, other.first);
+        for (auto other = later; other != stored.end() && other->began < span.ended; ++other) {
+            if (span.began <= other->began)
+                reached = std::max(reached, other->first);
         }
+        if (reached <= span.last)
+            continue;
         const bool hasMissedEvents =
             database.integer(
                 "SELECT EXISTS (SELECT 1 FROM versions WHERE feed = ? AND revision > ? AND "
@@ -79,14 +90,15 @@ static void extendQuietSpans(Database &database, Feed &feed)
     }
 }
 
-Feed Feed::current(Database &database, const HistorySource &source)
+Feed Feed::current(Database &database, const HistorySource &source, qint64 since)
 {
     return loadFeed(
         database, source,
-        database.integer("SELECT max(id) FROM eras WHERE api = ?", {int(source.registry.api())}));
+        database.integer("SELECT max(id) FROM eras WHERE api = ?", {int(source.registry.api())}),
+        since);
 }
 
-QList<Feed> Feed::all(Database &database, const HistorySource &source)
+QList<Feed> Feed::all(Database &database, const HistorySource &source, qint64 since)
 {
     QList<Feed> feeds;
     for (auto row = database.query("SELECT id FROM eras WHERE api = ? ORDER BY id",
@@ -94,11 +106,12 @@ QList<Feed> Feed::all(Database &database, const HistorySource &source)
          row.next();) {
         if (!feeds.isEmpty())
             feeds.last().isCurrent = false;
-        if (const Feed feed = loadFeed(database, source, row.integer(0)); !feed.spans.isEmpty())
+        if (const Feed feed = loadFeed(database, source, row.integer(0), since);
+            !feed.spans.isEmpty())
             feeds.append(feed);
     }
-    for (Feed &feed : feeds) {
-        feed.jumps = loadJumps(database);
+    for (const QList<ClockJump> jumps = jumpsIn(feeds); Feed & feed : feeds) {
+        feed.jumps = jumps;
         if (source.registry.api() == Api::V3)
             extendQuietSpans(database, feed);
     }
@@ -206,30 +219,41 @@ QList<RevisionGap> Feed::gaps() const
     return gaps;
 }
 
-/// The earliest and the latest time of a revision; 0: not known.
-static std::pair<qint64, qint64> timesAround(const QList<CoveredSpan> &spans, qint64 revision)
+QList<RevisionGap> Feed::skippedGaps() const
 {
-    qint64 earliest = 0;
-    qint64 latest = 0;
-    for (const CoveredSpan &span : spans) {
-        if (span.began == 0)
-            continue;
-        if (span.first < revision)
-            earliest = std::max(earliest, span.last < revision ? span.ended : span.began);
-        if (const qint64 seen = span.first >= revision ? span.began : span.ended;
-            span.last >= revision)
-            latest = latest == 0 ? seen : std::min(latest, seen);
-    }
-    return {earliest, latest};
+    Feed early;
+    const qint64 last = database->integer("SELECT max(first) FROM spans NOT INDEXED WHERE gap IN "
+                                          "(GapReason::TooOld, GapReason::Unreadable) AND feed = ?",
+                                          {id});
+    if (last == 0)
+        return {};
+    for (auto row = database->query("SELECT first, last, gap FROM spans NOT INDEXED WHERE first <= "
+                                    "? AND feed = ? AND instr(?, prefix) = 1 ORDER BY first, id",
+                                    {last, id, notNull(source.prefix)});
+         row.next();)
+        early.spans.append(
+            {.first = row.integer(0), .last = row.integer(1), .gap = GapReason(row.integer(2))});
+    QList<RevisionGap> skipped = early.gaps();
+    skipped.removeIf([](const RevisionGap &each) {
+        return each.reason != GapReason::TooOld && each.reason != GapReason::Unreadable;
+    });
+    return skipped;
+}
+
+static std::pair<qint64, qint64> timesAround(const Feed &feed, qint64 revision)
+{
+    if (!feed.times)
+        feed.times = std::make_shared<const RevisionTimes>(feed.spans);
+    return feed.times->around(revision);
 }
 
 TimeBounds Feed::timeOf(qint64 revision, qint64 time) const
 {
     if (time != 0)
         return {storedTime(time), storedTime(time)};
-    auto [earliest, latest] = timesAround(spans, revision);
+    auto [earliest, latest] = timesAround(*this, revision);
     if (partner) {
-        const auto [after, before] = timesAround(partner->spans, revision);
+        const auto [after, before] = timesAround(*partner, revision);
         if (before > earliest && (latest == 0 || before < latest))
             latest = before;
         if (after < latest)

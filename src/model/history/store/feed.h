@@ -3,11 +3,9 @@
 
 #include "layout/registryid.h"
 #include "model/base/timetext.h"
-#include "model/history/store/database.h"
 #include "model/history/store/moment.h"
-#include "model/history/store/storednumbers.h"
+#include "model/history/store/spans.h"
 
-#include <limits>
 #include <memory>
 #include <optional>
 
@@ -20,19 +18,6 @@ struct HistorySource
     QString prefix{};
     /// Empty if the user may read all keys. Else it names the user, whose history is kept apart.
     QString viewer{};
-};
-
-constexpr qint64 openEnd = std::numeric_limits<qint64>::max();
-
-/// Revisions at each of which the stored state equals etcd's. Times are in ms since the epoch.
-struct CoveredSpan
-{
-    qint64 id = 0;
-    qint64 first = 0;
-    qint64 last = 0;
-    qint64 began = 0; ///< 0: it was replayed, not observed
-    qint64 ended = 0;
-    GapReason gap = GapReason::Pending;
 };
 
 /// The revisions after `from`, up to `to`, whose events are missing. `from` 0: all earlier ones.
@@ -77,10 +62,12 @@ struct Feed
     bool wasCurrent = false; ///< an inherited feed is of the latest era
     qint64 floor = 0;        ///< events up to this revision were deleted
     qint64 thinned = 0; ///< changes that are not ChangeWeight::Major were deleted up to this one
-    qint64 restoredAfter = 0;     ///< the last time of the previous era; 0: there is none
-    QList<CoveredSpan> spans{};   ///< by their first revision; they may overlap
-    QList<ClockJump> jumps{};     ///< set by all()
-    Database *database = nullptr; ///< that has it
+    qint64 restoredAfter = 0;   ///< the last time of the previous era; 0: there is none
+    QList<CoveredSpan> spans{}; ///< by their first revision; they may overlap
+    mutable std::shared_ptr<const RevisionTimes> times{}; ///< of the spans; made by timeOf()
+    bool hasKeyTtls = false;                              ///< its database has that table
+    QList<ClockJump> jumps{};                             ///< set by all()
+    Database *database = nullptr;                         ///< that has it
 
     bool isShared = false;  ///< it is from a recorder, and only read; see markedValue()
     bool isPartial = false; ///< a shared feed lacks some of the source's keys
@@ -88,11 +75,11 @@ struct Feed
     /// boundsAt() and timeOf(), and closes gaps().
     std::shared_ptr<const Feed> partner{};
 
-    // Call these in a transaction.
-    static Feed current(Database &database, const HistorySource &source);
+    // Call these in a transaction. `since`: see loadSpans().
+    static Feed current(Database &database, const HistorySource &source, qint64 since = 0);
     /// One for each era in which the source has spans, the oldest first. For reading: a span of a
     /// quiet registry is extended to the revision that the store reached meanwhile.
-    static QList<Feed> all(Database &database, const HistorySource &source);
+    static QList<Feed> all(Database &database, const HistorySource &source, qint64 since = 0);
     /// The revisions between which the source was at a moment.
     Bounds boundsAt(const Moment &moment) const;
 
@@ -101,7 +88,9 @@ struct Feed
     bool covers(qint64 from, qint64 to) const;
     qint64 lastRevision() const;
     qint64 lastTime() const;
-    QList<RevisionGap> gaps() const;                           ///< the oldest first
+    QList<RevisionGap> gaps() const; ///< the oldest first
+    /// Those that a full replay could fill, also among the spans that were not loaded.
+    QList<RevisionGap> skippedGaps() const;
     TimeBounds timeOf(qint64 revision, qint64 time = 0) const; ///< of an event; 0: it has no time
 };
 

@@ -40,10 +40,9 @@ static Lifetime storedDeparture(const Feed &feed, const QList<RevisionGap> &gaps
     const HistoryEvent event = storedEnding(feed, row);
     Lifetime gone = Lifetime::endedBy(event.kind, event.instance, storedStart(feed, version),
                                       Stamp::of(event.revision, event.when));
-    for (const RevisionGap &gap : gaps) {
-        if (!event.isRevisionExact && gap.from < event.revision && event.revision <= gap.to)
-            gone.lastSeen = gap.from;
-    }
+    if (const auto gap = std::ranges::lower_bound(gaps, event.revision, {}, &RevisionGap::to);
+        !event.isRevisionExact && gap != gaps.end() && gap->from < event.revision)
+        gone.lastSeen = gap->from;
     return gone;
 }
 

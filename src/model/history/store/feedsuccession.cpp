@@ -123,7 +123,7 @@ void adoptFeed(Database &database, const HistorySource &source)
     const RegistryId registry = source.registry;
     const Layout &layout = layoutOf(registry);
     const QList<StoredService> services = storedServices(database);
-    if (const Feed former = Feed::current(database, source).id == 0
+    if (const Feed former = Feed::current(database, source, openEnd).id == 0
                                 ? formerFeed(database, source, services)
                                 : Feed();
         former.id != 0) {
@@ -133,7 +133,7 @@ void adoptFeed(Database &database, const HistorySource &source)
                      {notNull(layout.prefix({})), former.id,
                       notNull(layoutOf(former.source.registry).prefix({}))});
     }
-    const Feed feed = Feed::current(database, source);
+    const Feed feed = Feed::current(database, source, openEnd);
     for (const StoredService &each : services) {
         if (each.feed != feed.id || !layout.has(each.sample.key))
             continue;

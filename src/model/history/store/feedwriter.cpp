@@ -6,6 +6,7 @@
 #include "layout/layouts.h"
 #include "layout/semantics.h"
 #include "live/changekinds.h"
+#include "model/history/store/storedevents.h"
 
 #include <QSet>
 
@@ -26,8 +27,16 @@ static Ending endingOf(Change::Kind kind, FailureReason failure)
 
 FeedWriter::FeedWriter(Database &database, const HistorySource &source)
     : m_database(database)
-    , m_feed(Feed::current(database, source))
+    , m_feed(Feed::current(database, source, openEnd))
 {}
+
+void FeedWriter::loadSpansFrom(qint64 revision)
+{
+    if (std::ranges::any_of(std::as_const(m_feed.spans), [revision](const CoveredSpan &each) {
+            return each.isStandIn() && revision < each.last;
+        }))
+        m_feed = Feed::current(m_database, m_feed.source);
+}
 
 void FeedWriter::create()
 {
@@ -79,6 +88,7 @@ HistoryProbe FeedWriter::probe()
 
 bool FeedWriter::contradicts(const Baseline &baseline, qint64 time)
 {
+    loadSpansFrom(baseline.revision);
     // Another writer may be ahead of us, but not by long.
     constexpr qint64 maxLagMs = 2000;
     const auto wasFurther = [&](const CoveredSpan &span) {
@@ -201,9 +211,9 @@ const FeedWriter::SpanStarts &FeedWriter::narrowerSpans()
 {
     if (!m_narrowerSpans) {
         m_narrowerSpans = std::make_unique<SpanStarts>();
-        for (auto row = m_database.query(
-                 "SELECT prefix, first FROM spans WHERE feed = ? AND length(prefix) > length(?)",
-                 {m_feed.id, notNull(m_feed.source.prefix)});
+        for (auto row =
+                 m_database.query("SELECT prefix, first FROM spans WHERE feed = ? AND prefix > ?",
+                                  {m_feed.id, notNull(m_feed.source.prefix)});
              row.next();)
             (*m_narrowerSpans)[bytesOf(row.text(0))].insert(row.integer(1));
     }
@@ -287,6 +297,7 @@ void FeedWriter::write(const Baseline &baseline, qint64 time, GapReason gap)
 {
     create();
     const qint64 revision = baseline.revision;
+    loadSpansFrom(revision);
     const bool hasPast = !m_feed.spans.isEmpty() && m_feed.spans.first().first <= revision;
     QHash<QByteArray, qint64> stored; // the revision of each key that would exist
     const QByteArray prefix = bytesOf(m_feed.source.prefix);
@@ -318,6 +329,7 @@ void FeedWriter::write(const Baseline &baseline, qint64 time, GapReason gap)
 
 bool FeedWriter::write(const HistoryStep &step)
 {
+    loadSpansFrom(step.from);
     if (!m_feed.covers(step.from, step.from))
         return false;
     // Only the latest mark of other programs' writes is kept.
@@ -334,6 +346,7 @@ bool FeedWriter::write(const HistoryStep &step)
 
 void FeedWriter::writeChanges(const HistoryStep &step)
 {
+    loadSpansFrom(step.from);
     qint64 marked = 0;
     for (qsizetype i = step.changes.size(); i > 0; --i) {
         const RecordedChange *change = &step.changes[i - 1];
@@ -344,10 +357,8 @@ void FeedWriter::writeChanges(const HistoryStep &step)
     }
     for (const RecordedChange &change : step.changes) {
         if (const PackedInstance &gone = *change.instance; isGone(change.kind) && gone.ttl)
-            m_database.run("INSERT INTO ttls VALUES (?, ?, ?, ?) ON CONFLICT DO UPDATE SET ttl = "
-                           "excluded.ttl WHERE ttl < excluded.ttl",
-                           {m_feed.id, notNull(gone.nameSpace), notNull(gone.service),
-                            qint64(gone.ttl->count())});
+            storeTtl(m_database, m_feed.id, ServiceId::of(gone), *gone.ttl,
+                     change.time != 0 && change.kind != Change::Kind::Left ? change.revision : 0);
         if (isGone(change.kind))
             remove(bytesOf(change.instance->key()), change.revision,
                    step.isListing ? Ending::Vanished
@@ -384,17 +395,21 @@ void FeedWriter::endUnlisted(const HistoryStep &step)
 void FeedWriter::cover(const HistoryStep &step)
 {
     const auto extend = [&](qint64 began, qint64 ended) {
-        const qint64 id = m_database.integer(
-            "SELECT id FROM spans WHERE feed = ? AND prefix = ? AND first <= ? AND last >= ? AND "
-            "began <= ? AND ended >= ? ORDER BY id DESC LIMIT 1",
-            {m_feed.id, notNull(m_feed.source.prefix), step.from, step.from, began, began});
+        const qint64 id =
+            m_database.integer("SELECT id FROM spans INDEXED BY spans_by_end WHERE feed = ? AND "
+                               "prefix = ? AND first <= ? AND last >= ? AND "
+                               "began <= ? AND ended BETWEEN ? AND ? ORDER BY id DESC LIMIT 1",
+                               {m_feed.id, notNull(m_feed.source.prefix), step.from, step.from,
+                                began, began, began == 0 ? 0 : openEnd});
         if (id == 0)
             return addSpan({.first = step.from, .last = step.to, .began = began, .ended = ended});
         m_database.run("UPDATE spans SET last = max(last, ?), ended = max(ended, ?) WHERE id = ?",
                        {step.to, ended, id});
-        CoveredSpan &span = *std::ranges::find(m_feed.spans, id, &CoveredSpan::id);
-        span.last = std::max(span.last, step.to);
-        span.ended = std::max(span.ended, ended);
+        if (const auto span = std::ranges::find(m_feed.spans, id, &CoveredSpan::id);
+            span != m_feed.spans.end()) {
+            span->last = std::max(span->last, step.to);
+            span->ended = std::max(span->ended, ended);
+        }
     };
     if (step.began != 0)
         return extend(step.began, step.ended);
@@ -435,6 +450,7 @@ void FeedWriter::setGaps(qint64 from, qint64 to, GapReason reason)
     m_database.run("UPDATE spans SET gap = ? WHERE feed = ? AND first > ? AND first <= ? AND gap "
                    "IN (GapReason::Pending, GapReason::TooOld, GapReason::Unreadable)",
                    {int(reason), m_feed.id, from, to});
+    loadSpansFrom(from);
     if (!m_feed.covers(from, from)) // there is no earlier state to differ from
         return;
     m_database.run("UPDATE versions SET beginning = Beginning::JoinedUnseen WHERE feed = ? AND "

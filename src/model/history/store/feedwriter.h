@@ -83,6 +83,7 @@ private:
     using SpanStarts = std::map<QByteArray, std::set<qint64>>; ///< first revisions, by key prefix
 
     void create();
+    void loadSpansFrom(qint64 revision); ///< at first, only the latest ones are loaded
     bool isV2() const { return m_feed.source.registry.api() == Api::V2; }
     Version latest(const QByteArray &key, qint64 upTo);
     qint64 latestEnd(const QByteArray &key, qint64 revision, qint64 aliveAt);

@@ -87,12 +87,35 @@ QString HistoryGap::text() const
 std::optional<InstanceState> HistorySummary::sign() const
 {
     if (!isIncident)
-        return std::nullopt;
+        return kind == Kind::Silence ? std::optional(InstanceState::Unchecked) : std::nullopt;
     if (kind == Kind::Cluster)
         return InstanceState::Broken;
     return isOutage    ? InstanceState::Down
            : isTrouble ? InstanceState::Late
                        : InstanceState::Question;
+}
+
+QDateTime HistorySummary::lastHeartbeat() const
+{
+    const auto first = std::ranges::min_element(services, {}, [](const AffectedService &each) {
+        return each.firstSilent == 0 ? HealthClock::never : each.began.latest;
+    });
+    return first == services.end()
+                   || storedTime(first->began.latest - inMs(HealthRules::burst)) > when.latest
+               ? QDateTime()
+               : storedTime(first->firstSilent);
+}
+
+QStringList HistorySummary::story() const
+{
+    const QDateTime heartbeat = lastHeartbeat();
+    if (!heartbeat.isValid())
+        return background;
+    return background
+           + QStringList{
+               HistoryEventText::tr(
+                   "The first key to expire had its last heartbeat at %1, one TTL earlier.")
+                   .arg(clockText(heartbeat))};
 }
 
 QString lengthText(const TimeBounds &from, const TimeBounds &to)
@@ -109,7 +132,7 @@ QString lengthText(const TimeBounds &from, const TimeBounds &to)
 
 QString HistorySummary::lastedText(const QDateTime &now) const
 {
-    if (!isIncident)
+    if (!isIncident && kind != Kind::Silence)
         return {};
     if (isOngoing && !when.isExact())
         return HistoryEventText::tr("ongoing");
@@ -163,9 +186,11 @@ bool HistorySummary::affects(const ServiceId &service) const
 
 bool HistorySpan::isIncomplete() const
 {
-    return cutAt || std::ranges::any_of(gaps, [](const HistoryGap &each) {
-               return !each.revisions.lacksOnlyChanges();
-           });
+    return cutAt
+           || std::ranges::count(summaries, HistorySummary::Kind::Silence, &HistorySummary::kind)
+                  > 0
+           || std::ranges::any_of(
+               gaps, [](const HistoryGap &each) { return !each.revisions.lacksOnlyChanges(); });
 }
 
 QString HistorySpan::calmText() const

@@ -57,6 +57,10 @@ struct AffectedService
     Stamp cameBack{};
     bool isOngoing = false; ///< the present verdict still has it in this incident
     QList<Stamp> failures{};
+    /// Of an outage, or else of its first loss: one TTL before the expiry. 0: not known.
+    EpochMs lastHeartbeat = 0;
+    EpochMs firstSilent =
+        0; ///< the last heartbeat of the instance that expired first; 0: not known
 };
 
 /// "68 s" as "1 min 8 s", by the seconds that the times show. Empty unless both are exact.
@@ -65,7 +69,15 @@ QString lengthText(const TimeBounds &from, const TimeBounds &to);
 /// Events that belong together: an incident, or an ordinary change. Its texts are plain lines.
 struct HistorySummary
 {
-    enum class Kind : quint8 { Losses, Rollout, OwnAction, Cluster };
+    enum class Kind : quint8 {
+        Losses,
+        Condition, ///< an alarm about registered instances
+        Version,   ///< one appeared where another had run
+        Count,
+        OwnAction,
+        Cluster,
+        Silence, ///< etcd could not be observed, which is a gap
+    };
 
     Kind kind = Kind::Losses;
     bool isIncident = false;
@@ -86,6 +98,8 @@ struct HistorySummary
     QList<AffectedService> services{}; ///< those that were down first
 
     std::optional<InstanceState> sign() const;
+    QDateTime lastHeartbeat() const; ///< of the first loss; invalid: not known
+    QStringList story() const;       ///< the background, and when the heartbeats stopped
     /// "26 min", "26 min so far" or "unknown"; empty for an ordinary change.
     QString lastedText(const QDateTime &now = QDateTime::currentDateTimeUtc()) const;
     QString periodText(
@@ -107,6 +121,8 @@ struct HistorySpan
     QList<JournalEntry> notes{}; ///< see JournalTable::notes()
     QList<HistorySummary> summaries{};
     std::optional<TimeBounds> cutAt{}; ///< the summaries lack what happened before
+    QDateTime
+        recordedSince{}; ///< valid if the first recording is later than the period's beginning
 
     /// Whether joins or departures of the period may be missing, so that it cannot be called calm.
     bool isIncomplete() const;

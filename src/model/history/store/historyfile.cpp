@@ -68,14 +68,18 @@ constexpr std::array historySchema{
     "CREATE TABLE imports (name TEXT PRIMARY KEY, hash BLOB NOT NULL)",
 };
 
-// Releases up to 1.4.0 neither create nor read these, so a file that is only read may lack them.
+// Earlier releases neither create nor read these, so a file that is only read may lack them.
 //   ttls       the longest TTL in milliseconds with which an instance of a service has gone
+//   key_ttls   the TTL of the key that expired or went at a revision
 //   thinned    revisions at which some key has an earlier document, as its changes were deleted
 constexpr std::array optionalTables{
     "CREATE TABLE IF NOT EXISTS ttls (feed INTEGER, namespace TEXT, name TEXT, ttl INTEGER NOT "
     "NULL, PRIMARY KEY (feed, namespace, name)) WITHOUT ROWID",
     "CREATE TABLE IF NOT EXISTS thinned (feed INTEGER, last INTEGER, first INTEGER NOT NULL, "
     "PRIMARY KEY (feed, last)) WITHOUT ROWID",
+    "CREATE TABLE IF NOT EXISTS key_ttls (feed INTEGER, revision INTEGER, ttl INTEGER NOT NULL, "
+    "PRIMARY KEY (feed, revision)) WITHOUT ROWID",
+    "CREATE INDEX IF NOT EXISTS spans_by_end ON spans (feed, prefix, ended, last)",
 };
 
 Error historyError(const QString &message, const QString &path)

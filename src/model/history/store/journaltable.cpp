@@ -82,8 +82,8 @@ void JournalTable::append(Database &database, const QList<JournalEntry> &entries
                 continue;
             }
         }
-        database.run(insertEntry, {time, m_writer, entry.key.isEmpty(),
-                                   entry.toJson(JournalEntry::Form::Stored)});
+        database.run(insertEntry,
+                     {time, m_writer, entry.isNote(), entry.toJson(JournalEntry::Form::Stored)});
     }
     m_lastRead = database.integer("SELECT max(id) FROM entries");
 }

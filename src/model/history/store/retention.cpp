@@ -24,7 +24,7 @@ static void dropFeed(Database &database, qint64 feed)
          {"DELETE FROM versions WHERE feed = ?", "DELETE FROM services WHERE feed = ?",
           "DELETE FROM marks WHERE feed = ?", "DELETE FROM spans WHERE feed = ?",
           "DELETE FROM ttls WHERE feed = ?", "DELETE FROM thinned WHERE feed = ?",
-          "DELETE FROM feeds WHERE id = ?"})
+          "DELETE FROM key_ttls WHERE feed = ?", "DELETE FROM feeds WHERE id = ?"})
         database.run(statement, {feed});
 }
 
@@ -45,6 +45,7 @@ static void forgetUpTo(Database &database, qint64 feed, qint64 revision)
         "SELECT time FROM marks WHERE feed = ? AND revision >= ? ORDER BY time LIMIT 1",
         {feed, revision});
     database.run("DELETE FROM thinned WHERE feed = ? AND last < ?", {feed, revision});
+    database.run("DELETE FROM key_ttls WHERE feed = ? AND revision <= ?", {feed, revision});
     database.run("DELETE FROM marks WHERE feed = ? AND revision < ?", {feed, revision});
     database.run("DELETE FROM spans WHERE feed = ? AND last < ?", {feed, revision});
     database.run("UPDATE spans SET first = ?, began = iif(? BETWEEN began AND ended, ?, ended) "

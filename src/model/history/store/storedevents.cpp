@@ -224,6 +224,13 @@ HistoryEvent storedEnding(const Feed &feed, const Database::Cursor &row)
         last.failure =
             ending == Ending::CheckFailed ? FailureReason::Check : FailureReason::Command;
     const bool hasLeft = ending == Ending::Left || last.failure != FailureReason::None;
+    if (const qint64 ttl =
+            feed.hasKeyTtls && !hasLeft && row.integer(6) != 0
+                ? feed.database->integer("SELECT ttl FROM key_ttls WHERE feed = ? AND revision = ?",
+                                         {feed.id, row.integer(7)})
+                : 0;
+        ttl > 0)
+        last.ttl = std::chrono::milliseconds(ttl);
     return {.kind = hasLeft                     ? Change::Kind::Left
                     : ending == Ending::Expired ? Change::Kind::Expired
                                                 : Change::Kind::Gone,
@@ -305,6 +312,17 @@ ServicesByRow servicesOnHost(const Feed &feed, const ServicesByRow &services, co
             found.insert(service, services.value(service));
     }
     return found;
+}
+
+void storeTtl(Database &database, qint64 feed, const ServiceId &service,
+              std::chrono::milliseconds ttl, qint64 revision)
+{
+    database.run("INSERT INTO ttls VALUES (?, ?, ?, ?) ON CONFLICT DO UPDATE SET ttl = "
+                 "excluded.ttl WHERE ttl < excluded.ttl",
+                 {feed, notNull(service.nameSpace), notNull(service.name), inMs(ttl)});
+    if (revision != 0)
+        database.run("INSERT OR IGNORE INTO key_ttls VALUES (?, ?, ?)",
+                     {feed, revision, inMs(ttl)});
 }
 
 ServiceTtls storedTtls(const Feed &feed)

@@ -48,4 +48,8 @@ bool isOnHost(const Instance &instance, const QString &text);
 
 ServiceTtls storedTtls(const Feed &feed);
 
+/// For a key that has gone. With the `revision` of its end, storedEnding() returns the TTL too.
+void storeTtl(Database &database, qint64 feed, const ServiceId &service,
+              std::chrono::milliseconds ttl, qint64 revision);
+
 } // namespace EtcdRegistry
