@@ -44,6 +44,9 @@
 #   history-growth  events and summaries of one service: 50,000 against 5,000, in 12 times the CPU
 #   history-week   opening History on a week of 2,000 instances and 60,000 events: the longest stall,
 #                  against 100 ms, and the time, against a tenth of the events
+#   history-cron   `status --record` after 90 days of one run a minute, v2 and v3: against three times
+#                  that after one day. If BASELINE_COMMAND is set, that writes the files
+#   history-text   `history` as text on 236,000 events, against BASELINE_COMMAND
 #   history-start  `start` with those events in the history, against an empty one
 #   history-backfill  45,000 missed events, 1 and 100 to a revision: against 20,000 a second
 #   filter-100k, expand-100k, select-100k, palette-100k    until the window has painted it
@@ -115,7 +118,7 @@ names=("$@")
     select-100k palette-100k places-100k hold-10k-v3 hold-5k-v2 failover-list failover-write leases-10k
     status-follower first-verdict compacted-verdict distant-verdict kratos-verdict no-quorum doctor-hung
     ten-clusters overview-5k idle-guest keys-1m history-1m history-start history-backfill list-1m
-    history-week team-week team-heartbeats team-status checks
+    history-week history-cron team-week team-heartbeats team-status checks
     maintenance shared-store history-growth large-document changing-document highlight-10k join-10k
 )
 
@@ -229,6 +232,10 @@ for name in "${names[@]}"; do
     history-1m | history-start | history-growth | history-backfill)
         build bench_history
         build/ci/bin/bench_history "$name"
+        ;;
+    history-cron | history-text)
+        build bench_historycommand
+        build/ci/bin/bench_historycommand "$name"
         ;;
     history-week)
         build bench_historyview

@@ -20,6 +20,7 @@ set(long_tst_holding
     MOVED beatsWhileThousandsAreLeft leavesThousandsAtTheEnd doesNotStormAClusterInTrouble)
 set(long_tst_historynoise SCALED outageStaysFirst sizeLimitDeletesChangesFirst)
 set(long_tst_incidents SCALED agreesWithTheBanner isTheSameForEveryPeriodAndFilter)
+set(long_tst_truth SCALED saysNothingFalse)
 set(long_tst_hostileshells MOVED copies KEPT "copies:curl-v2 in sh" "copies:curl-v3 in bash"
     "copies:etcdctl in zsh" "copies:etcd-registry in bash")
 set(long_tst_hostiletexts SCALED becomesPlain prints keepsItsMeaning exports isToldOfInErrors)
@@ -43,6 +44,7 @@ foreach(class authchanges authenticatednodes clifailures clifindings cliinput co
 endforeach()
 
 # Slow variants
+set(long_tst_cliincidents MOVED aCutLinkIsNoOutage aPauseGivesNoEventTheTimeOfWaking)
 set(long_tst_clidiff MOVED comparesRevisions)
 set(long_tst_clilanguage MOVED printsEnglishForScripts)
 set(long_tst_cliscripts MOVED watchBeginsAnew watchReportsSilentNode printsWithoutALeader)

@@ -63,6 +63,10 @@ add_dependencies(bench_recorder etcd-registry)
 add_executable(bench_guest bench_guest.cpp)
 target_link_libraries(bench_guest PRIVATE measure testsupport)
 
+add_executable(bench_historycommand bench_historycommand.cpp)
+target_link_libraries(bench_historycommand PRIVATE EtcdRegistry::Model measure testsupport)
+add_dependencies(bench_historycommand etcd-registry)
+
 add_executable(bench_history bench_history.cpp)
 target_link_libraries(bench_history PRIVATE EtcdRegistry::Model measure testsupport)
 

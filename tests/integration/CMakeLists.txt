@@ -96,6 +96,7 @@ etcd_registry_tests(integration
         checks
         servingguide
         elections
+        cliincidents
         valuerules
         clilanguage
         replace

@@ -149,6 +149,8 @@ void TestPatroniPeer::replicasThatCannotStart()
         qPrintable(text));
     QVERIFY2(text.contains(u"degraded"_s), qPrintable(text));
     QTRY_VERIFY2((text = output(u"--layout patroni doctor"_s)).contains(quote), qPrintable(text));
+    text = output(u"--layout patroni history faultydb --incidents"_s);
+    QVERIFY2(text.contains(u"faultydb reported: state is start failed"_s), qPrintable(text));
 }
 
 void TestPatroniPeer::examine(const QString &store)

@@ -13,6 +13,8 @@ etcd_registry_tests(unit
     LIBRARIES EtcdRegistry::CommandLine
     SOURCES healthstory.cpp healthstory.h hostiletexts.cpp hostiletexts.h
         incidentstory.cpp incidentstory.h
+        truthchanges.cpp truthchecker.cpp truthchecker.h truthobserver.cpp truthobserver.h
+        truthplots.cpp truthplots.h truthworld.cpp truthworld.h
     LONG_SOURCES healthstory.cpp hostile.h hostileanswers.cpp hostileoperations.cpp hostiletexts.cpp
         simulatedfleet.cpp simulatedfleet.h
     CLASSES
@@ -38,6 +40,7 @@ etcd_registry_tests(unit
         historystore
         historytexts
         incidents
+        truth
         sharedhistory
         sharedstories
         journal
