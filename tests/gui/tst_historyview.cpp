@@ -150,7 +150,7 @@ private Q_SLOTS:
         QCOMPARE(lastColumnOf(incidents).constFirst(), u"<b>mail is gone"_s);
         incidents->setCurrentIndex(incidents->model()->index(1, 0));
         QTest::keyClick(incidents, Qt::Key_Right);
-        QCOMPARE(columnOf(incidents, 3).value(2), u"checkout went from v1 to v2"_s);
+        QCOMPARE(columnOf(incidents, 3).value(2), u"checkout went from v1 to v2, on 2 instances"_s);
         view.setPage(HistoryView::Page::Events);
         QTRY_COMPARE(events->model()->rowCount(), 5);
         QVERIFY(events->model()->index(0, 0).data().toString().startsWith(u"before "));
