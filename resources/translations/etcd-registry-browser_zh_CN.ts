@@ -1353,6 +1353,14 @@
         <source>%1, only for %2</source>
         <translation>%1，仅限 %2</translation>
     </message>
+    <message>
+        <source>No incident or change has an instance at %1. For a whole host, give its address as NAME.</source>
+        <translation>没有任何故障或变更涉及 %1 上的实例。要查看整台主机，请将其地址作为 NAME。</translation>
+    </message>
+    <message>
+        <source>%1; etcd is unavailable, so later events may be missing</source>
+        <translation>%1；etcd 不可用，因此可能缺少之后的事件</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Cli::ImportPlanCommand</name>

@@ -146,11 +146,13 @@ private Q_SLOTS:
         const auto *events = child<QTreeView>(view, u"historyEvents"_s);
         auto *incidents = child<QTreeView>(view, u"historyIncidents"_s);
         const QString loss = u"1 instance of <b>mail left or expired on a"_s;
-        QTRY_COMPARE(columnOf(incidents, 3), (QStringList{loss, u"1 deploy"_s}));
+        QTRY_COMPARE(columnOf(incidents, 3),
+                     (QStringList{loss, u"1 deploy and 2 other ordinary changes"_s}));
         QCOMPARE(lastColumnOf(incidents).constFirst(), u"<b>mail is gone"_s);
         incidents->setCurrentIndex(incidents->model()->index(1, 0));
         QTest::keyClick(incidents, Qt::Key_Right);
-        QCOMPARE(columnOf(incidents, 3).value(2), u"checkout went from v1 to v2, on 2 instances"_s);
+        QVERIFY2(columnOf(incidents, 3).contains(u"checkout went from v1 to v2, on 1 instance"_s),
+                 qPrintable(columnOf(incidents, 3).join(u'\n')));
         view.setPage(HistoryView::Page::Events);
         QTRY_COMPARE(events->model()->rowCount(), 5);
         QVERIFY(events->model()->index(0, 0).data().toString().startsWith(u"before "));

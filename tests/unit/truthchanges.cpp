@@ -113,7 +113,8 @@ void Checker::expectChanges(const QList<Statement> &rows)
                       });
         };
         expect(isCovered(key.began), u"no row has the join of %1 at %2"_s.arg(what).arg(key.began));
-        expect(isCovered(key.ended.value_or(-1)),
+        const auto listsIt = [&key](const Statement &row) { return row.lost.contains(&key); };
+        expect(isCovered(key.ended.value_or(-1)) || std::ranges::any_of(rows, listsIt),
                u"no row has the end of %1 at %2"_s.arg(what).arg(key.ended.value_or(-1)));
         const bool isNew = !versions.contains({process.service, process.version});
         versions.insert({process.service, process.version});

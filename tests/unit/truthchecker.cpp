@@ -5,6 +5,8 @@
 
 #include <QRegularExpression>
 
+#include <ranges>
+
 namespace EtcdRegistry::Truth {
 
 using namespace Qt::StringLiterals;
@@ -170,8 +172,9 @@ void Checker::checkPlace(const Statement &statement)
     require(!hasSurvivor || !background.first().toString().contains("probably"_L1), statement,
             "the place did not fail");
     // A key that had expired while its neighbours still renewed dates the incident too early.
-    const auto renewedLater = [first](const Registration *each) {
-        return each->why == Why::PowerLoss && each->lastBeat > first;
+    const auto renewedLater = [&](const Registration *each) {
+        return each->why == Why::PowerLoss && each->lastBeat > first
+               && !wasBlind(*each->ended, *each->ended);
     };
     if (statement.kind == "host"_L1 && statement.began.isExact()
         && std::ranges::min(statement.lost, {}, endOf)->why == Why::Crashed)
@@ -252,7 +255,10 @@ void Checker::checkEffects(const Statement &statement)
                 statement, "it was not down");
         require(!back.isExact() || !m_world.registeredAt(service, back.latest).isEmpty(), statement,
                 "it had not come back");
-        if ((*last)->ending != Change::Kind::Expired || (*last)->why == Why::Etcd
+        const auto ranUntilThen = [&](const Registration *key) {
+            return isNear(key) && key->ending != Change::Kind::Expired;
+        };
+        if (std::ranges::any_of(statement.lost, ranUntilThen) || (*last)->why == Why::Etcd
             || statement.kind == "etcd"_L1)
             continue;
         const Bounds beat = boundsOf(each.toObject(), u"lastHeartbeat"_s);
@@ -294,6 +300,27 @@ void Checker::checkNotedIncident(const Statement &statement)
         require(!faults({NoLeader, Unhealthy}).isEmpty(), statement, "it had a leader");
 }
 
+/// Whether events cannot tell this planned stop from what its host or etcd did at about that time.
+bool Checker::looksLikeALoss(const Registration &key) const
+{
+    const int end = *key.ended;
+    const auto wasRevokedThen = [end](const Registration &each) {
+        return each.why == Why::Etcd && each.ending == Change::Kind::Left
+               && std::abs(*each.ended - end) <= 2;
+    };
+    if (!wasBlind(end, end))
+        return std::ranges::any_of(m_world.registrations, wasRevokedThen);
+    const auto isInSameGap = [&](const Fault &stall) {
+        return std::ranges::all_of(
+            std::views::iota(std::min(end, stall.began), std::max(end, stall.began)),
+            [this](int second) { return wasBlind(second, second); });
+    };
+    return std::ranges::any_of(faultsOf({Fault::Kind::Stall}, end - 90, end + 90), isInSameGap)
+           || std::ranges::count(faultsOf({Fault::Kind::Host}, end, end + 90),
+                                 m_world.ownerOf(key).host, &Fault::subject)
+                  > 0;
+}
+
 void Checker::checkStatus()
 {
     const RowsUpdate &verdict = m_world.observer.verdict();
@@ -321,11 +348,17 @@ void Checker::checkStatus()
                                           + stateWord(stateOf(each))};
         if (stateOf(each) == ServiceState::Down)
             require(!wasServed(service, m_world.now), statement, "it is not down");
+        const bool isShort =
+            m_world.registeredAt(service, m_world.now).size() < m_world.services.at(service).size;
         const auto wasLost = [&](const Registration &key) {
-            return m_world.ownerOf(key).service == service && key.ended && key.why != Why::Stopped
-                   && key.why != Why::Removed
-                   && (m_world.ownerOf(key).version != 2 || key.began < *key.ended - 110
-                       || wasShort(key) || key.why != Why::Crashed);
+            const Process &process = m_world.ownerOf(key);
+            if (process.service != service || !key.ended)
+                return false;
+            if (key.why == Why::Stopped || key.why == Why::Removed)
+                return looksLikeALoss(key);
+            const bool wasExtra = process.version == 2 && key.why == Why::Crashed
+                                  && key.began >= *key.ended - 110 && !wasShort(key);
+            return !wasExtra || isShort;
         };
         if (each.counts.shortServices > 0 && each.reasons == Reason::Lost)
             require(std::ranges::any_of(m_world.registrations, wasLost), statement,

@@ -59,6 +59,7 @@ private:
     QList<Fault> faultsOf(std::initializer_list<Fault::Kind> kinds, int from, int to) const;
     bool wasBlind(int from, int to) const;
     bool wasServed(int service, int second) const;
+    bool looksLikeALoss(const Registration &key) const;
     bool wasShort(const Registration &key) const;
 
     void checkCause(const Statement &statement);

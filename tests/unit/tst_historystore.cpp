@@ -313,6 +313,26 @@ private Q_SLOTS:
         QCOMPARE(bytesInFile(path), before);
     }
 
+    void checksALargeFileForDamageOnceAnHour()
+    {
+        const QTemporaryDir folder;
+        QCOMPARE(OpenStore({folder.path()}).begin(), Outcome::Written);
+        const QString path = fileIn(folder);
+        const auto run = [&path](const char *statement) {
+            Database database(path, Database::Mode::ReadWrite);
+            return bool(database.write([&] { database.run(statement); }));
+        };
+        QVERIFY(run("INSERT INTO imports VALUES ('large', zeroblob(3000000))"));
+        constexpr qsizetype page = 4096;
+        QByteArray bytes = bytesInFile(path);
+        bytes.replace(bytes.size() - 9 * page, page, QByteArray(page, '.'));
+        QVERIFY(QFile::remove(path));
+        QCOMPARE(saveFile(path, bytes), QString());
+        QCOMPARE(OpenStore({folder.path()}).error, QString());
+        QVERIFY(run("UPDATE checked SET time = time - 3600000"));
+        QVERIFY(OpenStore({folder.path()}).error.contains("is damaged"_L1));
+    }
+
     void reportsAnUnusableFolder()
     {
         const QTemporaryDir folder;

@@ -275,6 +275,8 @@ private Q_SLOTS:
              u"checkout: v3 started beside v1, on 2 of 4 instances; v2 ended"_s});
         row("two deploys in a minute", "+2 -1 +2 -1 -2 -2 +3 +3",
             {deploy, u"checkout went from v2 to v3, on 2 instances"_s});
+        row("a crash after a deploy", "+2 -1 +2 -1 !2",
+            {deploy, u"1 instance of checkout expired on 10.0.0.2"_s});
         row("restart", "+1 -1 +1 -1", {u"checkout: 2 instances were replaced"_s});
         row("scaling", "+1 +1 +1 ~ -1 -1 -1",
             {u"checkout went from 2 to 5 instances"_s, u"checkout went from 5 to 2 instances"_s});
@@ -301,6 +303,14 @@ private Q_SLOTS:
         const QStringList rows = summariesAfter(u"+2 -1 +2 -1 !2 !2 ~ +2 +2"_s);
         QCOMPARE(rows.size(), 2);
         QCOMPARE(rows.first(), u"checkout went from v1 to v2, on 2 instances"_s);
+    }
+
+    void aVersionBeginsWithItsFirstInstance()
+    {
+        Story story({checkout(0, "v1"), checkout(1, "v1")});
+        story.happen(expired, checkout(0, "v1"), 1h);
+        story.happen(joined, checkout(2, "v0"), 40s);
+        QCOMPARE(spanOf(story.store).summaries.last().when.latest, storedTime(story.time));
     }
 
     void observedChangesKeepTheirTimes()

@@ -44,6 +44,31 @@ class TestTruth : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
+    void saysNothingFalseOfRareOverlaps_data()
+    {
+        QTest::addColumn<quint32>("seed");
+        QTest::addColumn<QStringList>("plots");
+        QTest::newRow("a planned stop amid revocations")
+            << 2997909290U << QStringList{u"power loss"_s, u"clean reboot"_s, u"frozen leader"_s};
+        QTest::newRow("an unobserved stop before its host dies")
+            << 4176140351U
+            << QStringList{u"cut link"_s, u"two crashes on a host"_s, u"zone loss"_s};
+        QTest::newRow("trouble after a cut link")
+            << 1948346224U << QStringList{u"cut link"_s, u"rollback"_s, u"frozen leader"_s};
+        QTest::newRow("a zone dies while our link is cut")
+            << 3691499354U
+            << QStringList{u"database without a leader"_s, u"cut link"_s, u"zone loss"_s};
+        QTest::newRow("a leader wakes while our link is cut")
+            << 1976553123U << QStringList{u"frozen leader"_s, u"power loss"_s, u"cut link"_s};
+    }
+
+    void saysNothingFalseOfRareOverlaps()
+    {
+        QFETCH(quint32, seed);
+        QFETCH(QStringList, plots);
+        QCOMPARE(play(seed, plots).falsehoods, QStringList());
+    }
+
     void saysNothingFalse()
     {
         QRandomGenerator seeds = seededRandom();

@@ -175,6 +175,7 @@ HistoryQuery HistoryCommand::query() const
             m_options.output == Options::Output::Markdown ? HistoryQuery::defaultMaxEvents : 1;
         query.maxSummarized = maxPrinted;
         query.foldsChanges = true;
+        query.host = m_options.name();
         query.isEnglish = !isForPeople(m_options) && m_options.output != Options::Output::Markdown;
     }
     if (!m_options.name().isEmpty() || m_options.coversOthers())
@@ -264,6 +265,12 @@ ExitStatus HistoryCommand::reportIncidents(HistorySpan span)
         complain(tr("The history has no events of %1 for this period.").arg(name));
         return NothingFound;
     }
+    if (!m_options.url.isEmpty() && span.summaries.isEmpty()) {
+        complain(tr("No incident or change has an instance at %1. For a whole host, give its "
+                    "address as NAME.")
+                     .arg(m_options.url));
+        return NothingFound;
+    }
     if (m_options.output == Options::Output::Markdown) {
         const QString now = dateTimeText(QDateTime::currentDateTime());
         QString period = m_options.moment.isNull()
@@ -271,6 +278,8 @@ ExitStatus HistoryCommand::reportIncidents(HistorySpan span)
                              : tr("From %1 to %2").arg(m_options.moment.toString(), now);
         if (!name.isEmpty())
             period = tr("%1, only for %2").arg(period, name);
+        if (m_session.status().error)
+            period = tr("%1; etcd is unavailable, so later events may be missing").arg(period);
         return print(markdownReport(span, m_options.connection.toString(), period).toUtf8())
                    ? Done
                    : Failed;

@@ -91,7 +91,8 @@ static QByteArray summaryJson(const HistorySummary &summary)
 
 QByteArray incidentsText(const HistorySpan &span, const Options &options)
 {
-    ResultTable table(options, {u"BEGAN"_s, u"TYPE"_s, u"LASTED"_s, u"WHAT HAPPENED"_s}, 3);
+    ResultTable table(options, {u"BEGAN"_s, u"TYPE"_s, u"LASTED"_s, u"WHAT HAPPENED"_s},
+                      Table::uncut);
     for (const HistorySummary &each : span.summaries)
         table.add(each.title,
                   {each.when.text(dateTimeText), typeWord(each), each.lastedText(), each.text},

@@ -66,7 +66,7 @@ QList<qsizetype> Table::widths() const
             widths[i] = std::max(widths[i], columnsOf(row.value(i)));
     }
     const auto terminal = terminalColumns();
-    if (!terminal)
+    if (!terminal || m_wide == uncut)
         return widths;
     for (qsizetype &width : widths)
         width = std::min(width, *terminal);

@@ -12,6 +12,8 @@ namespace EtcdRegistry::Cli {
 class Table
 {
 public:
+    static constexpr int uncut = -2; ///< for `wide`: the terminal wraps long rows instead
+
     /// `wide`: the column that tells rows apart, such as URLs, stays twice as wide as others.
     explicit Table(const QStringList &header, int wide = -1, Secrets secrets = Secrets::Masked)
         : m_rows{header}

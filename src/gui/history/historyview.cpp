@@ -22,6 +22,7 @@
 #include <QMessageBox>
 #include <QPushButton>
 #include <QSplitter>
+#include <QTextBlock>
 #include <QTextDocument>
 
 namespace EtcdRegistry {
@@ -351,6 +352,7 @@ static QByteArray htmlOf(const QString &markdown)
     QTextDocument document;
     document.setMarkdown(markdown,
                          {QTextDocument::MarkdownDialectGitHub, QTextDocument::MarkdownNoHTML});
+    document.setMetaInformation(QTextDocument::DocumentTitle, document.firstBlock().text());
     return document.toHtml().toUtf8();
 }
 

@@ -159,12 +159,16 @@ private:
             return each->isOpenLoss() && each->exit == Exit::Expired;
         };
         for (auto &[outage, group] : byOutage()) {
-            const bool isProven = m_provenOutages.contains(outage);
+            // The proof may have rested on losses that a place has explained since.
+            const bool isProven =
+                outage->lackedLeader
+                || (m_provenOutages.contains(outage) && provesStall(m_fleet, *outage, group));
             if (!isProven)
                 std::erase_if(group, [&, &election = *outage](const Process *each) {
                     return !election.hasElection || !(each->isLate || each->ended.isExact());
                 });
-            const bool isElection = !isProven || outage->isElection();
+            const bool isElection =
+                !isProven || outage->isElection() || hasHungLeaderIn(*outage, m_fleet.outages);
             if (!isLargeEnough(group) && !(isElection && std::ranges::any_of(group, isOpenExpiry)))
                 continue;
             add({.kind = Cause::Kind::Etcd, .where = u"etcd"_s, .isElection = isElection}, group);

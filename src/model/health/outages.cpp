@@ -14,7 +14,7 @@ EtcdOutage EtcdOutage::election(EpochMs time, std::optional<std::chrono::millise
 
 bool EtcdOutage::isElection() const
 {
-    return hasElection && (!hasSilence || ended - began <= inMs(HealthRules::maxElection));
+    return hasElection && (!lackedLeader || ended - began <= inMs(HealthRules::maxElection));
 }
 
 EpochMs EtcdOutage::settled() const
@@ -76,6 +76,13 @@ const EtcdOutage *outageBefore(const Process &process, const EtcdOutages &outage
     const bool mayHaveExpired =
         process.isLate || (process.hasFailed() && process.exit != Exit::Failed);
     return mayHaveExpired ? outageAt(process, outages) : nullptr;
+}
+
+bool hasHungLeaderIn(const EtcdOutage &outage, const EtcdOutages &outages)
+{
+    return std::ranges::any_of(outages, [&outage](const EtcdOutage &each) {
+        return each.hadHungLeader && each.began < outage.began && each.settled() >= outage.began;
+    });
 }
 
 std::vector<ProcessGroup> burstsIn(ProcessGroup departed, int minServices)

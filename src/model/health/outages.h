@@ -17,6 +17,9 @@ inline EpochMs endOf(const Process *process)
 /// The latest outage after which it failed when a key does that could not be renewed; null: none.
 const EtcdOutage *outageBefore(const Process &process, const EtcdOutages &outages);
 
+/// Whether a leader that had hung before it may have woken meanwhile, and revoked leases.
+bool hasHungLeaderIn(const EtcdOutage &outage, const EtcdOutages &outages);
+
 /// The runs of observed departures in which many services lost keys at once, on several hosts. Each
 /// is in the order of time.
 std::vector<ProcessGroup> burstsIn(ProcessGroup departed, int minServices);

@@ -189,7 +189,7 @@ private:
             m_all[previous].isSuperseded = true;
             return link(previous, index);
         }
-        if (previous >= 0 && mayBeRevoked(m_all[previous], m_cluster.outages))
+        if (previous >= 0 && !m_cluster.outages.isEmpty())
             m_all[previous].hasReturned = process.began.latest - m_all[previous].ended.latest
                                               <= inMs(HealthRules::shutdownWindow)
                                           && hasSameVersion(m_all[previous], process);

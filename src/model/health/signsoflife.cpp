@@ -53,12 +53,19 @@ bool provesStall(const Fleet &fleet, const EtcdOutage &outage, const ProcessGrou
 {
     const auto length =
         std::chrono::milliseconds(outage.ended - outage.began) + HealthRules::nodePolling;
-    const auto spared = std::ranges::count_if(fleet.healthy, [&](const PackedInstance *each) {
+    const auto wouldExpire = [&](const PackedInstance *each) {
         return each->ttl.value_or(fleet.pastOf(ServiceId::of(*each)).ttl.value_or(length))
                <= length;
-    });
+    };
+    const QSet<const Process *> lost(group.begin(), group.end());
+    const auto failedLater = [&](const Process *each) {
+        return !lost.contains(each) && (each->isLate || each->ended.earliest > outage.ended)
+               && wouldExpire(each->instance.get());
+    };
+    const auto spared = std::ranges::count_if(fleet.healthy, wouldExpire)
+                        + std::ranges::count_if(fleet.troubled, failedLater);
     const auto returned =
-        std::ranges::count_if(group, [](const Process *each) { return each->replacedAt != 0; });
+        std::ranges::count_if(group, [](const Process *each) { return each->hasReturned; });
     return outage.hasSilence && group.size() >= HealthRules::minCauseProcesses
            && std::ssize(group) > spared - returned;
 }
@@ -72,6 +79,8 @@ void noteRenewal(HostRenewals &renewals, const Lifetime &lost)
 bool diedBeforeItsHost(const Lifetime &lost, const HostRenewals &renewals)
 {
     const auto &ttl = lost.instance->ttl;
+    if (lost.exit == Exit::Unknown && !lost.ended.isExact() && lost.ended.latest != 0)
+        return lost.ended.latest < renewals.value(lost.instance->hostname());
     return ttl && lost.lastHeartbeat(*ttl) != 0
            && lost.lastHeartbeat(*ttl) + inMs(*ttl / 2 + HealthRules::burst)
                   < renewals.value(lost.instance->hostname());

@@ -26,7 +26,7 @@ bool provesStall(const Fleet &fleet, const EtcdOutage &outage, const ProcessGrou
 
 using HostRenewals = QHash<QString, EpochMs>; ///< the last heartbeat of each host's lost processes
 void noteRenewal(HostRenewals &renewals, const Lifetime &lost);
-/// Whether it had missed a heartbeat while others on its host still sent theirs.
+/// Whether it had missed a heartbeat, or gone, while others on its host still sent theirs.
 bool diedBeforeItsHost(const Lifetime &lost, const HostRenewals &renewals);
 
 } // namespace EtcdRegistry

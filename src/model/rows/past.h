@@ -113,7 +113,7 @@ struct EtcdOutage
 
     /// A new leader that was seen at `time`. `after`: how long ago the former one was last seen.
     static EtcdOutage election(EpochMs time, std::optional<std::chrono::milliseconds> after);
-    bool isElection() const; ///< and little else
+    bool isElection() const; ///< and no long time without a leader
     EpochMs settled() const; ///< its end, or when the former leader was last in trouble
     bool operator==(const EtcdOutage &) const = default;
 };

@@ -8,18 +8,13 @@ namespace EtcdRegistry {
 
 namespace {
 
-bool mayBeClose(const EventTrace &trace, qsizetype first, qsizetype second)
-{
-    return trace.pause(first, second) <= inMs(HistoryRules::changePause);
-}
-
 /// An event shares no row with one whose time is known in another way, or it would lose its own.
 bool areClose(const EventTrace &trace, qsizetype first, qsizetype second)
 {
     const Stamp &earlier = trace.events[first].when;
     const Stamp &later = trace.events[second].when;
     return earlier.isExact()
-               ? later.isExact() && mayBeClose(trace, first, second)
+               ? later.isExact() && trace.pause(first, second) <= inMs(HistoryRules::changePause)
                : !later.isExact() && (earlier.latest == 0 || later.earliest < earlier.latest);
 }
 
@@ -78,7 +73,8 @@ private:
         const auto absence = m_absences.constFind(step.arrived);
         return absence != m_absences.cend()
                && (!absence->hasOthers
-                   || (mayBeClose(m_trace, absence->since, step.event)
+                   || (m_trace.events[step.event].when.isExact()
+                       && areClose(m_trace, absence->since, step.event)
                        && (!m_row || m_row->version == step.arrived
                            || m_earlier.contains(step.arrived))));
     }
@@ -141,6 +137,12 @@ private:
     {
         if (!m_row)
             return;
+        // A failure just after a deploy is no part of it.
+        const auto isFailure = [this](const Step &step) {
+            return step.arrived.isEmpty() && m_trace.events[step.event].hasFailed();
+        };
+        while (m_decidedAt >= 0 && end > m_decidedAt + 1 && isFailure(m_steps[end - 1]))
+            --end;
         Counts running = m_running;
         for (qsizetype i = m_steps.size() - 1; i >= end; --i)
             count(running, m_steps[i].departed, 1);

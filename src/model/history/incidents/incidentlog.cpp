@@ -71,6 +71,19 @@ qsizetype IncidentLog::memberOf(const Cause &cause, const Lifetime &life, qsizet
     return index;
 }
 
+/// Otherwise the process recovered, and has gone for another reason.
+bool IncidentLog::endsLateness(qsizetype late, const TracedEvent &departure) const
+{
+    const Member &member = m_members.at(late);
+    Process process{
+        {.instance = departure.instance, .ended = departure.when, .exit = departure.exit}};
+    process.ttl = departure.instance->ttl.value_or(std::chrono::milliseconds(memoryOf(member)));
+    const qsizetype incident = m_tracker.incidentOf(late);
+    return departure.hasFailed() && departure.when.latest - member.namedAt <= inMs(process.ttl)
+           && (incident < 0 || !m_tracker.incidents().at(incident).cause.isElection
+               || outageBefore(process, m_trace.cluster.outages));
+}
+
 void IncidentLog::noteDeparture(qsizetype event)
 {
     const TracedEvent &departure = m_trace.events[event];
@@ -80,7 +93,7 @@ void IncidentLog::noteDeparture(qsizetype event)
     Member &member = m_members[*running];
     if (member.isLoopHead) {
         m_loopHeads.insert(event, *running);
-    } else if (!departure.isRoutine && departure.when.latest - member.namedAt <= memoryOf(member)) {
+    } else if (endsLateness(*running, departure)) {
         m_byEvent.insert(event, *running);
         member.event = event;
         member.life.ended = departure.when;
@@ -262,6 +275,14 @@ PastIncident IncidentLog::finished(const IncidentTracker::Incident &tracked) con
         incident.cause.where = host;
         incident.cause.placeSize = 0;
     }
+    // An unobserved departure is no longer evidence once it has lost its shared cause.
+    const auto isEvidence = [](const Lifetime &each) {
+        return each.exit != Exit::Unknown || each.ended.isExact();
+    };
+    if (incident.cause.kind == Cause::Kind::Service && !incident.services.constFirst().wasDown)
+        incident.cause.isConfirmed &=
+            (incident.present && incident.present->isConfirmed)
+            || std::ranges::any_of(std::as_const(incident.cause.members), isEvidence);
     countNeighbours(incident.cause);
     incident.recoveries.removeAll(-1);
     if (incident.cause.isLoop())

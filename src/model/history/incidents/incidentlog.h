@@ -53,6 +53,7 @@ private:
     };
 
     EpochMs memoryOf(const Member &member) const; ///< of one that was running
+    bool endsLateness(qsizetype late, const TracedEvent &departure) const;
     qsizetype recoveryOf(const Member &member) const;
     void addMember(PastIncident &incident, const Member &member,
                    QMap<ServiceId, AffectedService> &services, QSet<ServiceId> &incomplete) const;

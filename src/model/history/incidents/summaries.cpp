@@ -45,7 +45,7 @@ public:
         for (const ServiceChange &each : versions) {
             const bool isFirst = each.remaining.isEmpty() && each.ended.isEmpty();
             addChange(isFirst ? HistorySummary::Kind::Count : HistorySummary::Kind::Version,
-                      m_texts.change(each, m_isExplained), each.events);
+                      m_texts.change(each, m_isExplained), each.events, each.appeared);
         }
         for (const QList<ServiceChange> counts = findCountChanges(m_trace, m_isExplained);
              const ServiceChange &each : counts)
@@ -99,10 +99,15 @@ private:
         found.summary.last = event < 0 ? Moment() : m_trace.events[found.last].event->moment();
     }
 
-    void addChange(HistorySummary::Kind kind, const QString &text, const EventIndexes &events)
+    /// A version's row begins with its first instance, `appeared`, although it has earlier events.
+    void addChange(HistorySummary::Kind kind, const QString &text, const EventIndexes &events,
+                   qsizetype appeared = -1)
     {
         Found &found = add(kind, events);
         HistorySummary &summary = found.summary;
+        found.first = std::max(found.first, appeared);
+        if (const Stamp &began = m_trace.events[found.first].when; began.isExact())
+            summary.when = began.bounds();
         summary.title = summary.text = text;
         summary.cause.kind = Cause::Kind::Service;
         setEnd(found, events.last());
@@ -112,9 +117,10 @@ private:
             summary.cause.members.append(
                 {.instance = event.instance, .ended = event.when, .exit = event.exit});
             if (!services.contains(event.service))
-                summary.services.append({.service = m_trace.services[event.service].id,
-                                         .era = event.event->era,
-                                         .began = event.when});
+                summary.services.append(
+                    {.service = m_trace.services[event.service].id,
+                     .era = event.event->era,
+                     .began = appeared < 0 ? event.when : m_trace.events[appeared].when});
             services.insert(event.service);
         }
     }

@@ -72,6 +72,7 @@ constexpr std::array historySchema{
 //   ttls       the longest TTL in milliseconds with which an instance of a service has gone
 //   key_ttls   the TTL of the key that expired or went at a revision
 //   thinned    revisions at which some key has an earlier document, as its changes were deleted
+//   checked    the time of the last check for damage
 constexpr std::array optionalTables{
     "CREATE TABLE IF NOT EXISTS ttls (feed INTEGER, namespace TEXT, name TEXT, ttl INTEGER NOT "
     "NULL, PRIMARY KEY (feed, namespace, name)) WITHOUT ROWID",
@@ -80,6 +81,8 @@ constexpr std::array optionalTables{
     "CREATE TABLE IF NOT EXISTS key_ttls (feed INTEGER, revision INTEGER, ttl INTEGER NOT NULL, "
     "PRIMARY KEY (feed, revision)) WITHOUT ROWID",
     "CREATE INDEX IF NOT EXISTS spans_by_end ON spans (feed, prefix, ended, last)",
+    "CREATE INDEX IF NOT EXISTS own_entries ON entries (id) WHERE instr(json, '\"ours\"')",
+    "CREATE TABLE IF NOT EXISTS checked (id INTEGER PRIMARY KEY, time INTEGER NOT NULL)",
 };
 
 Error historyError(const QString &message, const QString &path)
@@ -155,14 +158,29 @@ bool checkHistory(Database &database)
     return false;
 }
 
+/// The check reads the whole file, which a run every minute cannot afford. In a very large file it
+/// would delay the recording, so there damage shows when it is reached.
+bool isCheckDue(Database &database, qint64 now)
+{
+    constexpr qint64 alwaysCheckedPages = 512;
+    constexpr qint64 maxCheckedPages = 16'384;
+    constexpr qint64 intervalMs = 3'600'000;
+    const qint64 pages = database.integer("PRAGMA page_count");
+    if (pages <= alwaysCheckedPages || pages > maxCheckedPages)
+        return pages <= maxCheckedPages;
+    return !database.hasTable("checked")
+           || std::abs(now - database.integer("SELECT max(time) FROM checked")) >= intervalMs;
+}
+
 Result<void> prepareForWriting(Database &database, const QSet<QString> &addresses)
 {
+    const qint64 now = QDateTime::currentMSecsSinceEpoch();
+    bool isChecked = false;
     Result<void> created = database.withoutTransaction([&] {
         if (checkHistory(database))
             database.run("PRAGMA auto_vacuum = INCREMENTAL");
-        // In a larger file the check would delay the recording: damage shows when it is reached.
-        constexpr qint64 maxCheckedPages = 16'384;
-        if (database.integer("PRAGMA page_count") > maxCheckedPages)
+        isChecked = isCheckDue(database, now);
+        if (!isChecked)
             return;
         if (auto row = database.query("PRAGMA quick_check(1)");
             row.next() && row.text(0) != "ok"_L1)
@@ -179,6 +197,8 @@ Result<void> prepareForWriting(Database &database, const QSet<QString> &addresse
         }
         for (const char *statement : optionalTables)
             database.run(statement);
+        if (isChecked)
+            database.run("REPLACE INTO checked VALUES (1, ?)", {now});
         for (const QString &address : addresses)
             database.run("INSERT OR IGNORE INTO addresses VALUES (?)", {address});
     });

@@ -165,8 +165,8 @@ TestJoins JournalTable::testJoins(Database &database)
     constexpr int maxSearched = 100'000;
     TestJoins joins;
     for (auto row = database.query("SELECT json FROM entries WHERE id > (SELECT max(id) FROM "
-                                   "entries) - ? AND instr(json, ?)",
-                                   {maxSearched, QByteArray("\"ours\"")});
+                                   "entries) - ? AND instr(json, '\"ours\"')", // as in the index
+                                   {maxSearched});
          row.next();) {
         const auto entry = JournalEntry::fromJson(row.bytes(0));
         if (entry && entry->what == JournalEntry::What::LetGo)
