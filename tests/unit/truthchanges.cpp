@@ -76,8 +76,13 @@ void Checker::checkChange(const Statement &statement)
                    || (isAtEdge(key.began)
                        && std::ranges::none_of(statement.registered, isListed)));
     };
+    // Within one second, the order is not known.
+    const auto beganThen = [&](const Registration *each) {
+        return each->began == statement.began.latest && each->ended == each->began;
+    };
     if (!statement.began.isExact() || !statement.ended.isExact()
-        || std::ranges::any_of(m_world.registrations, isOthers))
+        || std::ranges::any_of(m_world.registrations, isOthers)
+        || std::ranges::any_of(statement.lost, beganThen))
         return;
     const Keys before = m_world.registeredAt(service, statement.began.latest - 1);
     const Keys after = m_world.registeredAt(service, statement.ended.latest);

@@ -58,6 +58,12 @@ private Q_SLOTS:
         QTest::newRow("a zone dies while our link is cut")
             << 3691499354U
             << QStringList{u"database without a leader"_s, u"cut link"_s, u"zone loss"_s};
+        QTest::newRow("an unobserved stop before its zone dies")
+            << 3733823902U << QStringList{u"cut link"_s, u"rolling deploy"_s, u"zone loss"_s};
+        QTest::newRow("deploys while our link is cut")
+            << 1857158729U
+            << QStringList{u"cut link"_s, u"crash before its host dies"_s,
+                           u"blue/green of many services"_s};
         QTest::newRow("a leader wakes while our link is cut")
             << 1976553123U << QStringList{u"frozen leader"_s, u"power loss"_s, u"cut link"_s};
     }

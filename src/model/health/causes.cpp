@@ -282,6 +282,7 @@ private:
         const Process *last = std::ranges::max(group, {}, endOf);
         for (const ProcessGroup rest = unexplained(); const Process *each : rest) {
             if (hosts.contains(each->instance->hostname()) && areCloseInTime(*each, *last)
+                && !wasEarlier(*each, *last)
                 && std::ranges::count(traitsOf(*each->instance, trait.kind), trait.name,
                                       &Trait::name)
                        == 0)
@@ -394,6 +395,13 @@ private:
         return last.ended.earliest - first.ended.latest <= inMs(HealthRules::together + last.ttl);
     }
 
+    /// What had gone before the others missed a heartbeat was an earlier change.
+    static bool wasEarlier(const Process &first, const Process &last)
+    {
+        return !first.ended.isExact() && !first.isLate && (last.ended.isExact() || last.isLate)
+               && last.ended.latest - first.ended.latest > last.ttl.count();
+    }
+
     void keepLastBurst(ProcessGroup &group) const
     {
         const Process *last = std::ranges::max(group, {}, [this](const Process *each) {
@@ -401,11 +409,7 @@ private:
         });
         const qsizetype maxStarts = std::ssize(group) + std::ssize(starts()) / 10;
         std::erase_if(group, [&](const Process *each) {
-            // What had gone before the others missed a heartbeat was an earlier change.
-            const bool wasEarlier = !each->ended.isExact() && !each->isLate
-                                    && (last->ended.isExact() || last->isLate)
-                                    && last->ended.latest - each->ended.latest > last->ttl.count();
-            return !areCloseInTime(*each, *last) || wasEarlier
+            return !areCloseInTime(*each, *last) || wasEarlier(*each, *last)
                    || (!each->ended.isExact()
                        && startsAfter(*each) - startsAfter(*last) > maxStarts);
         });

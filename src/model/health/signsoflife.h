@@ -21,7 +21,7 @@ bool isUnproven(const Fleet &fleet, const PackedInstance &healthy, TimeSpan stop
 void countLaterStops(const Fleet &fleet, const std::map<Trait, ProcessGroup> &places,
                      Cause::Kind kind, std::map<Trait, int> &counts);
 
-/// Whether they are most of the keys that a stall as long as that silence would have expired.
+/// Whether they are two thirds of the keys that a stall as long as that silence would have expired.
 bool provesStall(const Fleet &fleet, const EtcdOutage &outage, const ProcessGroup &group);
 
 using HostRenewals = QHash<QString, EpochMs>; ///< the last heartbeat of each host's lost processes
