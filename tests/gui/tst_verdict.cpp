@@ -164,9 +164,11 @@ private Q_SLOTS:
         const auto span = session.history().span({});
         QTRY_VERIFY(span.isFinished());
         const QList<HistorySummary> summaries = span.result()->summaries;
-        QCOMPARE(std::ranges::count(summaries, session.update()->causes.first().text(),
-                                    &HistorySummary::text),
-                 1);
+        QStringList told;
+        std::ranges::transform(summaries, std::back_inserter(told), &HistorySummary::text);
+        const QString banner = session.update()->causes.first().text();
+        QVERIFY2(told.count(banner) == 1,
+                 qPrintable(banner + u'\n' + told.filter(u"127.4"_s).join(u'\n')));
         for (const ServiceCounts &each : session.services()) {
             const auto isOutage = [&](const HistorySummary &summary) {
                 return summary.isOutage
@@ -199,7 +201,7 @@ private Q_SLOTS:
         }
         inProblems.sort();
         inDoctor.sort();
-        QCOMPARE(inDoctor, inProblems);
+        QCOMPARE(inDoctor.join(u' '), inProblems.join(u' '));
         QVERIFY2(findings[0][u"what"].toString().contains(cause), QJsonDocument(findings).toJson());
         photograph(window, QString::fromLatin1(QTest::currentDataTag()));
 

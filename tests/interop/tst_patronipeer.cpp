@@ -150,7 +150,9 @@ void TestPatroniPeer::replicasThatCannotStart()
     QVERIFY2(text.contains(u"degraded"_s), qPrintable(text));
     QTRY_VERIFY2((text = output(u"--layout patroni doctor"_s)).contains(quote), qPrintable(text));
     text = output(u"--layout patroni history faultydb --incidents"_s);
-    QVERIFY2(text.contains(u"faultydb reported: state is start failed"_s), qPrintable(text));
+    // Patroni may report "crashed" before its first attempt to start.
+    QVERIFY2(text.contains(u"2 instances of Patroni/faultydb reported: state is "_s),
+             qPrintable(text));
 }
 
 void TestPatroniPeer::examine(const QString &store)

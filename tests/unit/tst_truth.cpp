@@ -64,6 +64,8 @@ private Q_SLOTS:
             << 1857158729U
             << QStringList{u"cut link"_s, u"crash before its host dies"_s,
                            u"blue/green of many services"_s};
+        QTest::newRow("a host dies while our link is cut")
+            << 3231919744U << QStringList{u"cut link"_s, u"crash before its host dies"_s};
         QTest::newRow("a leader wakes while our link is cut")
             << 1976553123U << QStringList{u"frozen leader"_s, u"power loss"_s, u"cut link"_s};
     }

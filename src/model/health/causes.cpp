@@ -425,10 +425,15 @@ private:
     {
         const qsizetype lost = std::ssize(group);
         const int unproven = m_unproven[trait];
-        return trait.kind == Cause::Kind::Host
-                   ? lost >= HealthRules::minCauseProcesses || 2 * lost >= unproven
-               : trait.kind == Cause::Kind::Field && locationRank(trait.name) < 0 ? unproven == 0
-                                                                                  : lost > unproven;
+        if (trait.kind == Cause::Kind::Host)
+            return lost >= HealthRules::minCauseProcesses || 2 * lost >= unproven;
+        if (unproven == 0 || (trait.kind == Cause::Kind::Field && locationRank(trait.name) < 0))
+            return unproven == 0;
+        // Nor is one dead host a sign of a dead zone.
+        QHash<QString, qsizetype> hosts;
+        for (const Process *each : group)
+            ++hosts[each->instance->hostname()];
+        return lost > unproven && 2 * (lost - std::ranges::max(hosts)) > unproven;
     }
 
     /// Those that have no process left that is known to live, while others do.
