@@ -68,7 +68,9 @@ private Q_SLOTS:
         QTest::qWait(int(inMs(12s)));
         QVERIFY(etcd.remove(Api::V3, fleet.key(0)) && etcd.remove(Api::V3, fleet.key(1)));
         relay.setBlocked(false);
-        QTRY_VERIFY(!rowsOf(u"gap"_s).value(0).value("ended"_L1).toString().isEmpty());
+        QTRY_COMPARE(linesOf(recorder), 2);
+        QTRY_COMPARE(rowsOf(u"gap"_s).value(0).value("title"_L1).toString(),
+                     u"etcd was unreachable from this machine"_s);
         QCOMPARE(rowsOf(u"incident"_s), QList<QJsonObject>());
         QCOMPARE(runAside(u"status"_s)->status(), 0);
     }
@@ -87,8 +89,7 @@ private Q_SLOTS:
             QVERIFY(etcd.remove(Api::V3, fleet.key(i)));
         }
         QCOMPARE(::kill(pid_t(recorder->processId()), SIGCONT), 0);
-        QTRY_VERIFY((recorder->output += recorder->readAllStandardOutput()).count('\n')
-                    >= 2 * size);
+        QTRY_COMPARE(linesOf(recorder), size);
         QCOMPARE(stop(recorder), 0);
         const QByteArray events = run(u"history --json"_s)->output;
         QVERIFY2(events.count(R"({"time":null)") == 2 * size, events.constData());
@@ -106,16 +107,16 @@ private:
         return cli;
     }
 
+    static qsizetype linesOf(const Process &cli)
+    {
+        return (cli->output += cli->readAllStandardOutput()).count('\n');
+    }
+
     /// Returns when it has had time to read every lease.
     Process startRecorder() const
     {
         Process recorder = start(u"watch --record"_s);
-        std::ignore = QTest::qWaitFor(
-            [&] {
-                return (recorder->output += recorder->readAllStandardOutput()).count('\n') >= size;
-            },
-            int(inMs(30s)));
-        QTest::qWait(int(inMs(3s)));
+        QTest::qWait(int(inMs(8s)));
         return recorder;
     }
 

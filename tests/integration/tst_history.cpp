@@ -141,10 +141,11 @@ private Q_SLOTS:
             QCOMPARE(shortageText(down), u"Gone, was 10"_s);
 
             const HistorySpan span = session.span();
-            QCOMPARE(span.summaries.size(), 2);
-            QCOMPARE(span.summaries[0].text,
+            QCOMPARE(std::ranges::count_if(span.summaries, &HistorySummary::isIncident), 1);
+            const QList<HistorySummary> latest = span.summaries.last(2);
+            QCOMPARE(latest[0].text,
                      u"10 instances of Kratos/payment left or expired; Kratos/payment went down"_s);
-            QCOMPARE(span.summaries[1].text, u"checkout went from v1.41.3 to v1.42.0"_s);
+            QCOMPARE(latest[1].text, u"checkout went from v1.41.3 to v1.42.0, on 3 instances"_s);
             QVERIFY(span.gaps.isEmpty() && !span.events.last().when.isExact());
             session.health().answer({down.id()});
         }

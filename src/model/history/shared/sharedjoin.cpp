@@ -18,11 +18,12 @@ namespace {
 void takeEnding(HistoryEvent &own, const HistoryEvent &shared)
 {
     own.kind = shared.kind;
-    if (shared.instance->failure == FailureReason::None)
+    if (shared.instance->failure == FailureReason::None && !shared.instance->ttl)
         return;
-    Instance failed = *own.instance;
-    failed.failure = shared.instance->failure;
-    own.instance = std::make_shared<const Instance>(std::move(failed));
+    Instance ended = *own.instance;
+    ended.failure = shared.instance->failure;
+    ended.ttl = shared.instance->ttl;
+    own.instance = std::make_shared<const Instance>(std::move(ended));
 }
 
 /// Whether the own history would have an event of this revision, or will have it in a moment.
