@@ -90,6 +90,7 @@ private Q_SLOTS:
         }
         QCOMPARE(::kill(pid_t(recorder->processId()), SIGCONT), 0);
         QTRY_COMPARE(linesOf(recorder), size);
+        QTest::qWait(int(inMs(7s))); // otherwise the next command seems to have ended the gap
         QCOMPARE(stop(recorder), 0);
         const QByteArray events = run(u"history --json"_s)->output;
         QVERIFY2(events.count(R"({"time":null)") == 2 * size, events.constData());

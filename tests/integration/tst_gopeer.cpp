@@ -198,7 +198,8 @@ void TestGoPeer::deploysAndCrashes()
     crash(old);
     QTRY_VERIFY(session.rows().size() == 1
                 && session.rows().first().instance->hostname() == u"10.0.0.2");
-    QTRY_COMPARE(serviceSummary(session.services().first()), u"1 instance"_s);
+    QTRY_COMPARE(serviceSummary(session.services().first()),
+                 u"1 instance · Expired on 10.0.0.1 after others had started"_s);
 
     for (int i = 0; i < 3; ++i) {
         crash(peer);

@@ -144,7 +144,8 @@ private Q_SLOTS:
             QCOMPARE(std::ranges::count_if(span.summaries, &HistorySummary::isIncident), 1);
             const QList<HistorySummary> latest = span.summaries.last(2);
             QCOMPARE(latest[0].text,
-                     u"10 instances of Kratos/payment left or expired; Kratos/payment went down"_s);
+                     u"10 instances of Kratos/payment left or expired on 127.0.0.1; "
+                     "Kratos/payment went down"_s);
             QCOMPARE(latest[1].text, u"checkout went from v1.41.3 to v1.42.0, on 3 instances"_s);
             QVERIFY(span.gaps.isEmpty() && !span.events.last().when.isExact());
             session.health().answer({down.id()});

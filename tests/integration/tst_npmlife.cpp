@@ -123,7 +123,9 @@ void TestNpmLife::deploys()
     QTRY_VERIFY(session.rows().size() == 2 && hasBeaten()); // the old one beats after its start
     stop(std::move(old));
     QTRY_COMPARE(session.rows().size(), 1);
-    QCOMPARE(serviceSummary(session.services().first()), u"1 instance"_s);
+    QCOMPARE(serviceSummary(session.services().first()),
+             leaves ? u"1 instance"_s
+                    : u"1 instance · Expired on 10.0.0.1 after others had started"_s);
     QVERIFY(!hasAlarmed);
 
     stop(std::move(next));
