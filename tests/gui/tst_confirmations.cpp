@@ -231,8 +231,10 @@ void TestConfirmations::undoesTheWholeAction()
     QCOMPARE(std::ranges::count(span.events, OwnChange::Restored, &HistoryEvent::ownChange),
              changed);
     QVERIFY(span.summaries.size() >= 2);
-    for (const HistorySummary &summary : span.summaries)
-        QVERIFY2(summary.text.contains(u"by this app"), qPrintable(summary.text));
+    for (const HistorySummary &summary : span.summaries) // the first instances were not observed
+        QVERIFY2(summary.text.contains(u"by this app")
+                     || (!summary.isIncident && summary.text.contains(u"went from 0 to")),
+                 qPrintable(summary.text));
 }
 
 QTEST_MAIN(TestConfirmations)

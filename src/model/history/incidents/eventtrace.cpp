@@ -102,7 +102,8 @@ Processes traceProcessesOf(const TracedService &service, EventTrace &trace,
             continue;
         const EventIndexes &own = *ended.insert(gone->instance.get(), running.take(instance.key));
         const Ownership ownership = ownershipOf(*gone, trace.cluster, spent);
-        each.isOurs = ownership.wasEnded;
+        // A drain is no OwnExit, as its service still lacks the instance.
+        each.isOurs = ownership.wasEnded || each.action == OwnChange::Drained;
         // The edit log adds only what was changed.
         if (isGone(each.kind) && (!each.isOurs || each.action == OwnChange::None))
             each.action = ownership.wasRemoved ? OwnChange::Deregistered : OwnChange::None;
