@@ -231,10 +231,14 @@ void TestConfirmations::undoesTheWholeAction()
     QCOMPARE(std::ranges::count(span.events, OwnChange::Restored, &HistoryEvent::ownChange),
              changed);
     QVERIFY(span.summaries.size() >= 2);
-    for (const HistorySummary &summary : span.summaries) // the first instances were not observed
-        QVERIFY2(summary.text.contains(u"by this app")
-                     || (!summary.isIncident && summary.text.contains(u"went from 0 to")),
+    for (const HistorySummary &summary : span.summaries) {
+        // The first instances have a row, and a drain of all of them is an alarm.
+        const bool isOurs = summary.text.contains(u"by this app");
+        QVERIFY2(isOurs
+                     || summary.text.contains(summary.isIncident ? u"went out of traffic"_s
+                                                                 : u"went from 0 to"_s),
                  qPrintable(summary.text));
+    }
 }
 
 QTEST_MAIN(TestConfirmations)
