@@ -31,7 +31,7 @@ private Q_SLOTS:
         const QDateTime crashed = QDateTime::currentDateTime();
         fleet.crash(0);
         QTRY_COMPARE(rowsOf(u"incident"_s).size(), 1);
-        const QJsonObject incident = rowsOf(u"incident"_s).first();
+        const QJsonObject incident = rowsOf(u"incident"_s).constFirst();
         QVERIFY2(incident["title"_L1].toString().endsWith("service-00 expired on 10.0.0.0"_L1),
                  qPrintable(incident["title"_L1].toString()));
         QVERIFY(incident["ongoing"_L1].toBool() && incident["ended"_L1].isNull());
@@ -61,7 +61,7 @@ private Q_SLOTS:
         QVERIFY2(etcd.start(), qPrintable(etcd.error()));
         LeaseFleet fleet(etcd, size, {10s}, services);
         QVERIFY(fleet.start());
-        SilencingRelay relay(etcd.endpoints().first());
+        SilencingRelay relay(etcd.endpoints().constFirst());
         m_connection = u"http://%1/load?api=v3&refresh=false"_s.arg(relay.host());
         const Process recorder = startRecorder();
         relay.setBlocked(true);

@@ -5,8 +5,6 @@
 
 #include <QRegularExpression>
 
-#include <ranges>
-
 namespace EtcdRegistry::Truth {
 
 using namespace Qt::StringLiterals;
@@ -311,9 +309,10 @@ bool Checker::looksLikeALoss(const Registration &key) const
     if (!wasBlind(end, end))
         return std::ranges::any_of(m_world.registrations, wasRevokedThen);
     const auto isInSameGap = [&](const Fault &stall) {
-        return std::ranges::all_of(
-            std::views::iota(std::min(end, stall.began), std::max(end, stall.began)),
-            [this](int second) { return wasBlind(second, second); });
+        int second = std::min(end, stall.began);
+        while (second < std::max(end, stall.began) && wasBlind(second, second))
+            ++second;
+        return second == std::max(end, stall.began);
     };
     return std::ranges::any_of(faultsOf({Fault::Kind::Stall}, end - 90, end + 90), isInSameGap)
            || std::ranges::count(faultsOf({Fault::Kind::Host}, end, end + 90),

@@ -247,7 +247,8 @@ bool Observer::assess(int second)
         || (!std::exchange(m_hasChanged, false) && !m_monitor.isUpdateDue(timeOf(second))))
         return false;
     Rows rows;
-    for (auto [id, row] : m_rows) {
+    for (const auto &[id, stored] : m_rows) {
+        Row row = stored;
         if (id.second == m_leader) {
             Instance leader = *row.instance;
             leader.siblings = R"({"leader":true})";
