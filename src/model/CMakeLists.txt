@@ -72,7 +72,9 @@ etcd_registry_library(model
         facts/places.cpp facts/places.h
         facts/statustext.cpp facts/statustext.h
         health/causes.cpp health/causes.h
+        health/deadplaces.cpp health/deadplaces.h
         health/expectedservices.cpp health/expectedservices.h
+        health/fleet.cpp health/fleet.h
         health/healthanswers.cpp
         health/healthmonitor.cpp health/healthmonitor.h
         health/healthsuccession.cpp

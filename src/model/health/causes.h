@@ -1,21 +1,10 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "model/health/outages.h"
+#include "model/health/fleet.h"
 #include "model/rows/verdict.h"
 
 namespace EtcdRegistry {
-
-/// The processes of a whole cluster. The pointers must stay valid while it is used.
-struct Fleet
-{
-    ProcessGroup troubled{};                       ///< failed or late, and not in a crash loop
-    ProcessGroup stopped{};                        ///< seen to leave cleanly, and not by our doing
-    std::vector<const PackedInstance *> healthy{}; ///< registered and not late, sorted by service
-    EtcdOutages outages{};
-    HealthClock clock{};
-    std::function<const ServicePast &(const ServiceId &)> pastOf{}; ///< of a healthy one's service
-};
 
 struct Explanation
 {

@@ -99,18 +99,17 @@ QList<Cause> formIncidents(const Explanation &explanation, const QList<ServiceCo
         own.members.removeIf(
             [&shared](const Lifetime &each) { return shared.contains(each.instance.get()); });
         // The evidence for the alarm may all belong to a cause.
-        const auto isEvidence = [&](const Lifetime &lost) {
-            const auto wentLater = [&lost](const Lifetime &each) {
-                return each.ended.latest > lost.ended.latest;
-            };
-            return provesFailure(lost.exit)
-                   || (lost.ended.isExact()
-                       && (lost.exit != Exit::Clean
-                           || (isDown && std::ranges::none_of(service.missing, wentLater))));
+        EpochMs lastEnd = 0;
+        for (const Lifetime &each : service.missing)
+            lastEnd = std::max(lastEnd, each.ended.latest);
+        const auto raisesAlarm = [&](const Lifetime &lost) {
+            return lost.exit == Exit::Clean
+                       ? isDown && lost.ended.isExact() && lost.ended.latest == lastEnd
+                       : lost.isEvidence();
         };
         own.isConfirmed &= service.expectation.minimum > 0
                            || own.members.size() == service.missing.size()
-                           || std::ranges::any_of(std::as_const(own.members), isEvidence);
+                           || std::ranges::any_of(std::as_const(own.members), raisesAlarm);
         addAffected(own, service);
         if (!own.members.isEmpty() || (isDown && service.missing.isEmpty()))
             incidents += own;

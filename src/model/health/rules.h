@@ -38,7 +38,9 @@ struct HealthRules
     static constexpr int minBurstServices = 4;
     static constexpr int minRevokedServices = 3;      ///< an election is further evidence
     static constexpr double maxExpectedPlaces = 0.01; ///< that etcd's trouble empties by chance
-    static constexpr int minKeptDepartures = 20;      ///< of a service; older ones may be forgotten
+    static constexpr int stallLossesPerSpared = 2;    ///< more prove that etcd stalled in a silence
+    static constexpr int unprovenPerLoss = 2; ///< keys not yet renewed, in a place that seems dead
+    static constexpr int minKeptDepartures = 20; ///< of a service; older ones may be forgotten
     static constexpr int minUsualSamples = 3;
     static constexpr int usualShare = 4;     ///< one in so many samples has a lower count
     static constexpr int recurringShare = 2; ///< one in so many has an absence

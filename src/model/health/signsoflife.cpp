@@ -67,7 +67,7 @@ bool provesStall(const Fleet &fleet, const EtcdOutage &outage, const ProcessGrou
     const auto returned =
         std::ranges::count_if(group, [](const Process *each) { return each->hasReturned; });
     return outage.hasSilence && group.size() >= HealthRules::minCauseProcesses
-           && std::ssize(group) > 2 * (spared - returned);
+           && std::ssize(group) > HealthRules::stallLossesPerSpared * (spared - returned);
 }
 
 void noteRenewal(HostRenewals &renewals, const Lifetime &lost)

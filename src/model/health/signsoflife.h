@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "model/health/causes.h"
+#include "model/health/fleet.h"
 #include "model/health/traits.h"
 
 namespace EtcdRegistry {

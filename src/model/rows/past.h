@@ -62,6 +62,7 @@ struct Lifetime
                             const Stamp &ended);
 
     bool hasFailed() const { return provesFailure(exit) || exit == Exit::Unknown; }
+    bool isEvidence() const { return exit != Exit::Unknown || ended.isExact(); } ///< of its end
     Exit keyExit() const; ///< `exit`, but Clean only if the key is known to have been deleted
     /// One TTL before its expiry; 0: it was not seen to expire.
     EpochMs lastHeartbeat(std::chrono::milliseconds ttl) const

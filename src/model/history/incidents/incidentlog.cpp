@@ -2,6 +2,7 @@
 #include "model/history/incidents/incidentlog.h"
 
 #include "layout/processidentity.h"
+#include "model/health/causes.h"
 #include "model/health/signsoflife.h"
 
 namespace EtcdRegistry {
@@ -276,13 +277,10 @@ PastIncident IncidentLog::finished(const IncidentTracker::Incident &tracked) con
         incident.cause.placeSize = 0;
     }
     // An unobserved departure is no longer evidence once it has lost its shared cause.
-    const auto isEvidence = [](const Lifetime &each) {
-        return each.exit != Exit::Unknown || each.ended.isExact();
-    };
     if (incident.cause.kind == Cause::Kind::Service && !incident.services.constFirst().wasDown)
         incident.cause.isConfirmed &=
             (incident.present && incident.present->isConfirmed)
-            || std::ranges::any_of(std::as_const(incident.cause.members), isEvidence);
+            || std::ranges::any_of(std::as_const(incident.cause.members), &Lifetime::isEvidence);
     countNeighbours(incident.cause);
     incident.recoveries.removeAll(-1);
     if (incident.cause.isLoop())
