@@ -230,13 +230,15 @@ void TestConfirmations::undoesTheWholeAction()
     const HistorySpan span = await(session().history().span({})).value();
     QCOMPARE(std::ranges::count(span.events, OwnChange::Restored, &HistoryEvent::ownChange),
              changed);
-    QVERIFY(span.summaries.size() >= 2);
+    QVERIFY(
+        std::ranges::count(span.summaries, HistorySummary::Kind::OwnAction, &HistorySummary::kind)
+        >= 2);
     for (const HistorySummary &summary : span.summaries) {
-        // The first instances have a row, and a drain of all of them is an alarm.
-        const bool isOurs = summary.text.contains(u"by this app");
-        QVERIFY2(isOurs
-                     || summary.text.contains(summary.isIncident ? u"went out of traffic"_s
-                                                                 : u"went from 0 to"_s),
+        // Only the first instances are not our doing. A drain of all of them is an incident.
+        const bool isStart = summary.kind == HistorySummary::Kind::Count && !summary.when.isExact();
+        QVERIFY2(summary.text.contains(isStart              ? u"went from 0 to"
+                                       : summary.isIncident ? u"drained by this app; "
+                                                            : u"by this app"),
                  qPrintable(summary.text));
     }
 }

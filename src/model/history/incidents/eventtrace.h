@@ -23,7 +23,7 @@ struct TracedEvent
     bool isLooping = false;
     bool isRoutine = false; ///< it ended a run of a job, or a key that another had superseded
     bool isYoung = false;   ///< it may be a rollback, as its process had only just started
-    bool isOurs = false;    ///< see ownershipOf()
+    bool isOurs = false;    ///< see ownershipOf(); or the edit log has it as a drain
     bool isTest = false;
     OwnChange action = OwnChange::None; ///< what this machine did to another program's instance
 

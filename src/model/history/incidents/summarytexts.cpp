@@ -239,6 +239,13 @@ QString SummaryTexts::lossesOf(const PastIncident &incident) const
                                            : exit);
     }
     if (cause.kind == Cause::Kind::Service) {
+        const auto isOwnAction = [&](qsizetype i) {
+            const OwnChange action = m_trace.events[i].action;
+            return action != OwnChange::None
+                   && action == m_trace.events[incident.events.first()].action;
+        };
+        if (std::ranges::count_if(incident.events, isOwnAction) == cause.members.size())
+            return ownAction(incident.events);
         const QString text = departedText(instancesOf(services), exits, hosts);
         const auto isByCheck = [](const Lifetime &each) {
             return each.instance->failure == FailureReason::Check;
