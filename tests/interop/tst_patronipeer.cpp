@@ -6,6 +6,7 @@
 
 #include <QDir>
 #include <QJsonDocument>
+#include <QRegularExpression>
 #include <QScopeGuard>
 #include <QTest>
 
@@ -151,8 +152,9 @@ void TestPatroniPeer::replicasThatCannotStart()
     QTRY_VERIFY2((text = output(u"--layout patroni doctor"_s)).contains(quote), qPrintable(text));
     text = output(u"--layout patroni history faultydb --incidents"_s);
     // Patroni may report "crashed" before its first attempt to start.
-    QVERIFY2(text.contains(u"2 instances of Patroni/faultydb reported: state is "_s),
-             qPrintable(text));
+    static const QRegularExpression incident(
+        u"2 instances of Patroni/faultydb reported: state is (crashed|start failed)\\b"_s);
+    QVERIFY2(text.contains(incident), qPrintable(text));
 }
 
 void TestPatroniPeer::examine(const QString &store)
