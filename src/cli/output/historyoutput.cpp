@@ -11,12 +11,28 @@ using namespace Qt::StringLiterals;
 
 namespace EtcdRegistry::Cli {
 
-/// In local time, without its offset.
-static QString eventTimeText(const QDateTime &time)
+namespace {
+
+/// Local times without their offset. Qt formats a time slowly, so it does that once a minute.
+class EventTimes
 {
-    constexpr qsizetype length = QLatin1StringView("2026-01-31T13:20:41.000").size();
-    return isoTimeText(time).left(length);
-}
+public:
+    QString text(const QDateTime &time)
+    {
+        constexpr qsizetype length = QLatin1StringView("2026-01-31T13:20:").size();
+        constexpr qint64 minuteMs = 60'000;
+        const qint64 ms = time.toMSecsSinceEpoch();
+        if (std::exchange(m_minute, ms / minuteMs) != ms / minuteMs)
+            m_prefix = isoTimeText(time).left(length);
+        return m_prefix + QString::number(ms % minuteMs).rightJustified(5, u'0').insert(2, u'.');
+    }
+
+private:
+    qint64 m_minute = -1;
+    QString m_prefix;
+};
+
+} // namespace
 
 static QByteArray eventJson(const HistoryEvent &event, const Options &options)
 {
@@ -36,11 +52,11 @@ static QByteArray eventJson(const HistoryEvent &event, const Options &options)
     return Json::object(fields);
 }
 
-static QStringList eventCells(const HistoryEvent &event, const Options &options)
+static QStringList eventCells(const HistoryEvent &event, const Options &options, EventTimes &times)
 {
     const Instance &instance = *event.instance;
     const TimeBounds &when = event.when;
-    QStringList cells{when.isExact() ? eventTimeText(when.latest) : when.text(dateTimeText),
+    QStringList cells{when.isExact() ? times.text(when.latest) : when.text(dateTimeText),
                       (event.isRevisionExact ? u"rev:%1"_s : u"rev<=%1"_s).arg(event.revision)};
     cells +=
         eventColumns(eventWord(event.kind), instance, event.before.get(), event.ownChange, options);
@@ -74,6 +90,7 @@ std::optional<QByteArray> historyText(const HistorySpan &span, Options options)
     ResultTable table(options,
                       {u"TIME"_s, u"REVISION"_s, u"EVENT"_s, u"NAME"_s, u"URL"_s, u"DETAILS"_s});
     QByteArray lines;
+    EventTimes times;
     bool hasEvents = !span.events.isEmpty();
     const auto add = [&](const QString &name, const QStringList &cells, const auto &json) {
         constexpr qsizetype details = 5;
@@ -86,7 +103,7 @@ std::optional<QByteArray> historyText(const HistorySpan &span, Options options)
     for (const JournalEntry &entry : span.notes) {
         if (entry.isNote() || entry.kind > JournalEntry::Kind::Late)
             continue;
-        QStringList cells{eventTimeText(entry.time), u"-"_s, kindWord(entry.kind).leftJustified(7),
+        QStringList cells{times.text(entry.time), u"-"_s, kindWord(entry.kind).leftJustified(7),
                           subjectText(entry), entry.instance};
         if (entry.kind == JournalEntry::Kind::Changed)
             cells += differenceText(entry.difference);
@@ -94,7 +111,8 @@ std::optional<QByteArray> historyText(const HistorySpan &span, Options options)
     }
     for (const HistoryEvent &event : span.events) {
         if (!isForPeople || !event.before || event.weight != ChangeWeight::Noise)
-            add(event.instance->service, isForPeople ? eventCells(event, options) : QStringList(),
+            add(event.instance->service,
+                isForPeople ? eventCells(event, options, times) : QStringList(),
                 [&] { return eventJson(event, options); });
     }
     if (!hasEvents)

@@ -22,18 +22,6 @@ bool isShortLife(const Process &process, std::chrono::minutes limit)
            && process.ended.latest - process.began.latest <= inMs(limit);
 }
 
-bool hasSameVersion(const Process &a, const Process &b)
-{
-    return versionOf(*a.instance) == versionOf(*b.instance);
-}
-
-/// A deploy asks the old process to stop. So a failure can be part of one only if the version
-/// changes, as when a sidecar outlives its service.
-bool mayMakeWayFor(const Process &old, const Process &arrival)
-{
-    return old.exit != Exit::Failed || !hasSameVersion(old, arrival);
-}
-
 bool isUnordered(const Process &process)
 {
     return process.lastSeen != 0 && process.instance->api == Api::V3 && !process.ended.isExact();
@@ -61,6 +49,7 @@ public:
                         ? cluster
                         : ClusterPast{.outages = cluster.outages}) // samples are v3 revisions
         , m_emptiesService(all.size())
+        , m_versions(all.size())
     {}
 
     ProcessTrace run(HealthClock *clock)
@@ -113,6 +102,23 @@ private:
         int last = -1;
     };
     using Ordered = std::set<std::pair<qint64, int>>; ///< revision, index
+
+    /// One process is compared with many, and its document is parsed only once.
+    bool hasSameVersion(const Process &a, const Process &b) const
+    {
+        const auto version = [this](const Process &each) -> const QString & {
+            std::optional<QString> &known = m_versions[&each - m_all.data()];
+            return known ? *known : known.emplace(versionOf(*each.instance));
+        };
+        return version(a) == version(b);
+    }
+
+    /// A deploy asks the old process to stop. So a failure can be part of one only if the version
+    /// changes, as when a sidecar outlives its service.
+    bool mayMakeWayFor(const Process &old, const Process &arrival) const
+    {
+        return old.exit != Exit::Failed || !hasSameVersion(old, arrival);
+    }
 
     /// A key that moved to a new lease keeps its createRevision, although a new process began.
     void markTakeovers()
@@ -472,7 +478,7 @@ private:
         for (const Process *each = predecessorOf(last);
              each && (each->isTakenOver || (each->hasFailed() && isInPlace(*each, last)))
              && !each->ended.isExact() && !each->isDismissed && !each->isOurs
-             && versionOf(*each->instance) == versionOf(*last.instance);
+             && hasSameVersion(*each, last);
              each = predecessorOf(*each))
             ++count;
         return count;
@@ -537,8 +543,7 @@ private:
                 each->replacedAt < each->ended.revision
                 && (each->exit == Exit::Clean
                     || (!isInPlace(*each, next) && !isShortLife(*each, HealthRules::shortLife)));
-            if ((!isPrompt && !isStale) || isDeploy
-                || versionOf(*each->instance) != versionOf(*head.instance))
+            if ((!isPrompt && !isStale) || isDeploy || !hasSameVersion(*each, head))
                 break;
             hasEnded |= each->isLate || each->exit != Exit::Running;
             const bool hasCrashed = each->hasFailed() && !each->isJobRun
@@ -568,6 +573,7 @@ private:
     Ordered m_spare;                          ///< those of them that replaced none
     Ordered m_open;                           ///< departures that none has replaced, by their end
     std::vector<bool> m_emptiesService;
+    mutable std::vector<std::optional<QString>> m_versions;
     bool m_wasSeen = false;               ///< a departed process was observed while it ran
     bool m_wasSeenRunning = false;        ///< the same, of the processes that are not ours
     bool m_wasSeenAbsent = false;         ///< between two of those

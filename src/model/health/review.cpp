@@ -298,9 +298,16 @@ Rows sortedRows(const QList<Instance> &instances)
     return rows;
 }
 
+static PackedInstancePtr packedWithoutDeadline(Instance instance)
+{
+    instance.expires.reset();
+    instance.cutShort = {};
+    return PackedInstancePtr(instance);
+}
+
 Lifetime *recordEvent(const std::function<ServicePast &(const ServiceId &)> &pastOf,
                       Change::Kind kind, const Instance &instance, const Instance *before,
-                      const Stamp &when)
+                      const Stamp &when, const PackedInstancePtr &packed)
 {
     const bool hasRestarted = before && isRestart(instance, before->lease);
     if (!isNews(kind) && !isGone(kind) && !hasRestarted)
@@ -311,13 +318,12 @@ Lifetime *recordEvent(const std::function<ServicePast &(const ServiceId &)> &pas
                                 && isTextRecord(*PackedInstancePtr(instance)));
     Lifetime *ended = nullptr;
     if (isGone(kind) || isReplaced) {
-        Instance last = isReplaced ? *before : instance;
-        last.expires.reset();
-        last.cutShort = {};
+        const Instance &last = isReplaced ? *before : instance;
         ServicePast &past = pastOf(ServiceId::of(last));
         ended = &past.departures.emplaceBack(Lifetime::endedBy(
             kind == Change::Kind::Forgotten || hasRestarted ? Change::Kind::Gone : kind,
-            PackedInstancePtr(last), past.starts.take(last.key), when));
+            packed && !isReplaced ? packed : packedWithoutDeadline(last),
+            past.starts.take(last.key), when));
     }
     ServicePast &past = pastOf(ServiceId::of(instance));
     if (kind == Change::Kind::Joined || isNew)

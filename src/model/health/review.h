@@ -55,10 +55,11 @@ QSet<ServiceId> unresolvableNames(const QList<ServiceCounts> &services, const Ro
 Rows sortedRows(const QList<Instance> &instances); ///< for a past moment: none is late
 
 /// Adds a live or stored event to the past of its service. Returns the lifetime that it has ended,
-/// which is valid until that past changes; null: none.
+/// which is valid until that past changes; null: none. `packed`: a stored `instance`, if the
+/// caller has packed it already.
 Lifetime *recordEvent(const std::function<ServicePast &(const ServiceId &)> &pastOf,
                       Change::Kind kind, const Instance &instance, const Instance *before,
-                      const Stamp &when);
+                      const Stamp &when, const PackedInstancePtr &packed = {});
 
 /// Turns rows and lifetimes into processes, with their ownership and etcd's outages. `rows`: of the
 /// whole cluster. Without a clock it is for the history: every process is notable, and crash loops

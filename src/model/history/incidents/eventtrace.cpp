@@ -97,7 +97,8 @@ Processes traceProcessesOf(const TracedService &service, EventTrace &trace,
         TracedEvent &each = events[i];
         const Instance &instance = *each.event->instance;
         running[instance.key] += i;
-        const Lifetime *gone = recordEvent(pastOf, each.kind, instance, each.before, each.when);
+        const Lifetime *gone =
+            recordEvent(pastOf, each.kind, instance, each.before, each.when, each.instance);
         if (!gone)
             continue;
         const EventIndexes &own = *ended.insert(gone->instance.get(), running.take(instance.key));

@@ -157,8 +157,8 @@ private:
         applyEvent(service.rows, event);
         service.review.reset();
         const auto pastOf = [&](const ServiceId &) -> ServicePast & { return service.record.past; };
-        if (const Lifetime *gone =
-                recordEvent(pastOf, event.kind, *event.event->instance, event.before, event.when)) {
+        if (const Lifetime *gone = recordEvent(pastOf, event.kind, *event.event->instance,
+                                               event.before, event.when, event.instance)) {
             m_eventOf.insert(gone->instance.get(), m_next);
             m_log.noteDeparture(m_next);
         }

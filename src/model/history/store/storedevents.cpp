@@ -18,8 +18,9 @@ namespace {
                   "Beginning::ChangedUnseen) THEN (SELECT p.value FROM "                           \
                   "versions p INDEXED BY versions_by_key"                                          \
                   " WHERE p.hash = v.hash AND p.revision < v.revision AND p.key = v.key ORDER BY " \
-                  "p.revision DESC LIMIT 1) END, service FROM versions v"
-#define ENDINGS ENTRY_COLUMNS ", ending, ended, until, service FROM versions"
+                  "p.revision DESC LIMIT 1) END, service, id FROM versions v"
+#define ENDINGS(ttl) ENTRY_COLUMNS ", ending, ended, until, service, id, " ttl " FROM versions v"
+#define KEY_TTL "(SELECT ttl FROM key_ttls k WHERE k.feed = v.feed AND k.revision = v.until)"
 #define BEGAN_BETWEEN                                                                              \
     " AND revision > ? AND revision <= ? AND (beginning IN (Beginning::Joined, "                   \
     "Beginning::JoinedUnseen) OR (? AND beginning IN (Beginning::Changed, "                        \
@@ -69,6 +70,32 @@ HistoryEvent beginningEvent(const Feed &feed, const Database::Cursor &row)
     return event;
 }
 
+HistoryEvent endingEvent(const Feed &feed, const Database::Cursor &row, InstancePtr last,
+                         qint64 ttlMs)
+{
+    const auto ending = Ending(row.integer(5));
+    const FailureReason failure = ending == Ending::CheckFailed  ? FailureReason::Check
+                                  : ending > Ending::CheckFailed ? FailureReason::Command
+                                                                 : last->failure; // of its lease
+    const bool hasLeft = ending == Ending::Left || failure != FailureReason::None;
+    const bool hasTtl = !hasLeft && ttlMs > 0 && row.integer(6) != 0;
+    if (hasTtl || failure != last->failure) {
+        const auto changed = std::make_shared<Instance>(*last);
+        changed->failure = failure;
+        if (hasTtl)
+            changed->ttl = std::chrono::milliseconds(ttlMs);
+        last = changed;
+    }
+    return {.kind = hasLeft                     ? Change::Kind::Left
+                    : ending == Ending::Expired ? Change::Kind::Expired
+                                                : Change::Kind::Gone,
+            .instance = std::move(last),
+            .era = feed.era,
+            .revision = row.integer(7),
+            .isRevisionExact = ending != Ending::Vanished,
+            .when = feed.timeOf(row.integer(7), row.integer(6))};
+}
+
 /// Collects events, the latest first.
 class EventCollector
 {
@@ -83,7 +110,10 @@ public:
     {
         for (qsizetype count = 0; count <= m_limits.major && row.next();) {
             if (m_services.contains(row.integer(serviceColumn))) {
-                m_result.events += storedEnding(m_feed, row);
+                const InstancePtr known = m_decoded.value(row.integer(idColumn));
+                m_result.events += endingEvent(
+                    m_feed, row, known ? known : storedInstance(m_feed, storedEntry(row)),
+                    row.integer(ttlColumn));
                 ++count;
             }
         }
@@ -115,7 +145,9 @@ public:
             ++counts[rating.weight];
             if (run)
                 run->events += m_result.events.size();
-            m_result.events.emplaceBack(beginningEvent(m_feed, row)).weight = rating.weight;
+            HistoryEvent &event = m_result.events.emplaceBack(beginningEvent(m_feed, row));
+            event.weight = rating.weight;
+            m_decoded.insert(row.integer(idColumn), event.instance);
         }
     }
 
@@ -135,6 +167,8 @@ public:
 
 private:
     static constexpr int serviceColumn = 8;
+    static constexpr int idColumn = 9;
+    static constexpr int ttlColumn = 10;
     static constexpr qsizetype maxUnfolded = 5;
 
     /// The changes of the same fields of one key.
@@ -149,6 +183,7 @@ private:
     const EventLimits m_limits;
     ChangeRater m_rater;
     QHash<std::pair<QByteArray, QString>, Run> m_runs;
+    QHash<qint64, InstancePtr> m_decoded; ///< by row ID, for the ending of the same version
     StoredEvents m_result;
 };
 
@@ -179,14 +214,18 @@ StoredEvents storedEvents(const Feed &feed, const ServicesByRow &services, bool 
         collector.addBeginnings(feed.database->query(BEGINNINGS " WHERE feed = ?" BEGAN_BETWEEN,
                                                      {feed.id, from, to, withChanges}));
         collector.addEndings(
-            feed.database->query(ENDINGS " WHERE feed = ?" ENDED_BETWEEN, {feed.id, from, to}));
+            feed.database->query(feed.hasKeyTtls ? ENDINGS(KEY_TTL) " WHERE feed = ?" ENDED_BETWEEN
+                                                 : ENDINGS("0") " WHERE feed = ?" ENDED_BETWEEN,
+                                 {feed.id, from, to}));
         return collector.take();
     }
     for (auto service = services.keyBegin(); service != services.keyEnd(); ++service) {
         collector.addBeginnings(feed.database->query(BEGINNINGS " WHERE service = ?" BEGAN_BETWEEN,
                                                      {*service, from, to, withChanges}));
-        collector.addEndings(
-            feed.database->query(ENDINGS " WHERE service = ?" ENDED_BETWEEN, {*service, from, to}));
+        collector.addEndings(feed.database->query(
+            feed.hasKeyTtls ? ENDINGS(KEY_TTL) " WHERE service = ?" ENDED_BETWEEN
+                            : ENDINGS("0") " WHERE service = ?" ENDED_BETWEEN,
+            {*service, from, to}));
     }
     return collector.take();
 }
@@ -218,27 +257,11 @@ QList<HistoryEvent> inHistoryOrder(QList<HistoryEvent> events)
 
 HistoryEvent storedEnding(const Feed &feed, const Database::Cursor &row)
 {
-    const auto ending = Ending(row.integer(5));
-    Instance last = decodedEntry(feed, storedEntry(row)); // in v3, its lease has the failure too
-    if (ending >= Ending::CheckFailed)
-        last.failure =
-            ending == Ending::CheckFailed ? FailureReason::Check : FailureReason::Command;
-    const bool hasLeft = ending == Ending::Left || last.failure != FailureReason::None;
-    if (const qint64 ttl =
-            feed.hasKeyTtls && !hasLeft && row.integer(6) != 0
-                ? feed.database->integer("SELECT ttl FROM key_ttls WHERE feed = ? AND revision = ?",
-                                         {feed.id, row.integer(7)})
-                : 0;
-        ttl > 0)
-        last.ttl = std::chrono::milliseconds(ttl);
-    return {.kind = hasLeft                     ? Change::Kind::Left
-                    : ending == Ending::Expired ? Change::Kind::Expired
-                                                : Change::Kind::Gone,
-            .instance = std::make_shared<const Instance>(std::move(last)),
-            .era = feed.era,
-            .revision = row.integer(7),
-            .isRevisionExact = ending != Ending::Vanished,
-            .when = feed.timeOf(row.integer(7), row.integer(6))};
+    const qint64 ttl =
+        feed.hasKeyTtls ? feed.database->integer(
+            "SELECT ttl FROM key_ttls WHERE feed = ? AND revision = ?", {feed.id, row.integer(7)})
+                        : 0;
+    return endingEvent(feed, row, storedInstance(feed, storedEntry(row)), ttl);
 }
 
 QList<Instance> storedState(const Feed &feed, qint64 revision)
@@ -341,6 +364,7 @@ ServiceTtls storedTtls(const Feed &feed)
 #undef ENTRY_COLUMNS
 #undef BEGINNINGS
 #undef ENDINGS
+#undef KEY_TTL
 #undef BEGAN_BETWEEN
 #undef ENDED_BETWEEN
 
