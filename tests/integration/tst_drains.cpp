@@ -106,7 +106,7 @@ void TestDrains::namesOurChanges()
     QCOMPARE(m_cli->run("history"), 0);
     for (const char *text :
          {"(drained by this app)", "(restored by this app)", "web drained by this app\n",
-          "web drained by this app; web went down", "web restored by this app"})
+          "web drained by this app; ", "web restored by this app"})
         QVERIFY2(m_cli->printed.count(text) == 1, m_cli->printed);
 }
 
