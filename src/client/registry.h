@@ -150,9 +150,10 @@ public:
     struct WrittenOnce
     {
         QString key;
-        InstancePtr replaced;  ///< somebody else's, with another document; null: none was there
-        InstancePtr skipped{}; ///< what is at the key if nothing was written
-        qint64 takenLease = 0; ///< see Registration
+        InstancePtr replaced;      ///< somebody else's, with another document; null: none was there
+        InstancePtr skipped{};     ///< what is at the key if nothing was written
+        qint64 takenLease = 0;     ///< see Registration
+        qint64 createRevision = 0; ///< see Registration. Since 2.0.0.
     };
     QFuture<Result<WrittenOnce>> write(const Service &service);
 

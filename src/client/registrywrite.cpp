@@ -52,8 +52,10 @@ QFuture<Result<Registry::WrittenOnce>> writeOnce(Connection &connection, const S
                     .decode(*written->found, connection.cluster().api, Instance::Clock::now()));
         }
         if (!written->refused)
-            return WrittenOnce{
-                .key = record->key, .replaced = found, .takenLease = written->takenLease()};
+            return WrittenOnce{.key = record->key,
+                               .replaced = found,
+                               .takenLease = written->takenLease(),
+                               .createRevision = written->createRevision};
         if (isSkipped(service, record->value, *found))
             return WrittenOnce{.key = record->key, .skipped = found};
         return Error{.code = Error::Code::Taken,
@@ -62,7 +64,8 @@ QFuture<Result<Registry::WrittenOnce>> writeOnce(Connection &connection, const S
     };
     return connection.withStore<WrittenOnce>([=, &connection] {
         return (service.isPermanent ? ready(Result<Lease>(Lease()))
-                                    : connection.store().grant(service.ttl, {mode}))
+                                    : connection.store().grant(
+                                        service.ttl, {.mode = mode, .isTest = service.isTest}))
                | then(context, put) | then(context, describe);
     });
 }

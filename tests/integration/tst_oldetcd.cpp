@@ -147,9 +147,11 @@ private Q_SLOTS:
         QVERIFY(await(keys.list()));
         put(SharedKeys::lockKey(), "{}", grant());
         const Entry lock = find(SharedKeys::lockKey());
-        QVERIFY(await(keys.write({.puts = {{.key = u"first"_s}}}, lock, {})));
+        QVERIFY(await(
+            keys.write({.puts = {{.key = u"first"_s}}}, lock, {}, SharedKeys::maxRequestBytes)));
         put(SharedKeys::lockKey(), "{}", grant());
-        QVERIFY(!await(keys.write({.puts = {{.key = u"second"_s}}}, lock, {})));
+        QVERIFY(!await(
+            keys.write({.puts = {{.key = u"second"_s}}}, lock, {}, SharedKeys::maxRequestBytes)));
     }
 
     void doctorAcceptsIt()

@@ -16,6 +16,7 @@ struct LeaseMark
     bool isSimulated = false;         ///< Restore: see Service::isSimulated
     bool isHandedOver = false;        ///< Join: its keys are deleted because they now are in v2
     FailureReason failure = FailureReason::None; ///< Join: why its key is deleted
+    bool isTest = false;                         ///< see Service::isTest
 
     bool isRenewed() const { return mode == WriteMode::Join || mode == WriteMode::Restore; }
 };

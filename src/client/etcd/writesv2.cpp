@@ -174,8 +174,9 @@ struct WritesV2::Put
     Lease lease;
     WhenThere whenThere;
     Written written{};
-    bool isThere = false;     ///< our value, at own.revision: only its TTL has to be renewed
-    bool isUncertain = false; ///< see HttpReply; of the latest request
+    bool isThere = false;      ///< our value, at own.revision: only its TTL has to be renewed
+    bool isUncertain = false;  ///< see HttpReply; of the latest request
+    bool createsAgain = false; ///< it replaces the key as npm's client does, without a condition
     int rounds = 0;
     qint64 createRevision = own.createRevision; ///< of the key at own.revision; 0: not known
 
@@ -207,13 +208,15 @@ struct WritesV2::Put
     HttpRequest request() const
     {
         const bool needsNode = own.revision > 0 && createRevision == 0;
-        if (isThere)
+        if (isThere && !createsAgain)
             return formRequest(key, refreshForm(lease) % '&' % prevIndex(own.revision));
-        return formRequest(key, "value=" % own.value.toPercentEncoding() % "&ttl="
-                                    % (lease.ttl > 0ms ? ttlSeconds(lease.ttl) : QByteArray())
-                                    % QByteArray(needsNode ? "&" : "&noValueOnSuccess=true&")
-                                    % (own.revision > 0 ? prevIndex(own.revision)
-                                                        : QByteArray("prevExist=false")));
+        return formRequest(key,
+                           "value=" % own.value.toPercentEncoding() % "&ttl="
+                               % (lease.ttl > 0ms ? ttlSeconds(lease.ttl) : QByteArray())
+                               % QByteArray(needsNode ? "" : "&noValueOnSuccess=true")
+                               % (createsAgain       ? QByteArray()
+                                  : own.revision > 0 ? QByteArray('&' % prevIndex(own.revision))
+                                                     : QByteArray("&prevExist=false")));
     }
 };
 
@@ -314,6 +317,13 @@ QFuture<Result<Written>> WritesV2::putOver(const std::shared_ptr<Put> &put)
                      notePut(*put, entry->modRevision, entry->createRevision);
                      return ready(Result<Written>(put->written));
                  }
+                 // A write with a condition keeps the key's creation index, by which it would
+                 // still be taken for another client's test.
+                 put->createsAgain = entry && entry->hasTtl && !put->own.yields
+                                     && !put->own.restores()
+                                     && entry->createRevision != put->own.createRevision;
+                 if (put->createsAgain)
+                     put->own.revision = 0;
                  return put->written.refused ? ready(Result<Written>(put->written)) : sendPut(put);
              });
 }

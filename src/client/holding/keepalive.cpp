@@ -52,7 +52,8 @@ std::shared_ptr<Heartbeat> KeepAlive::newHeartbeat(const Service &service)
         service.heartbeat > 0ms ? std::min(service.heartbeat, most) : most, shortestInterval);
     const LeaseMark mark{.mode = heldMode(service),
                          .interval = std::chrono::ceil<std::chrono::seconds>(interval),
-                         .isSimulated = service.isSimulated};
+                         .isSimulated = service.isSimulated,
+                         .isTest = service.isTest};
     auto heartbeat = std::make_shared<Heartbeat>(m_connection.store(), service.ttl, interval,
                                                  service.whenTaken, mark);
     if (const LayoutDescription *about = descriptionOf(m_connection.text());
@@ -86,7 +87,8 @@ std::shared_ptr<Heartbeat> KeepAlive::heartbeatFor(const Service &service)
     const bool isAuthenticated =
         !m_connection.text().user.isEmpty() || m_connection.transport().route().hasCertificate();
     const Sharers sharers{service.nameSpace, service.ttl,       service.heartbeat,
-                          service.whenTaken, heldMode(service), service.isSimulated};
+                          service.whenTaken, heldMode(service), service.isSimulated,
+                          service.isTest};
     std::erase_if(m_shared, [](const auto &shared) { return shared.second.expired(); });
     for (auto [shared, end] = m_shared.equal_range(sharers); shared != end; ++shared) {
         std::shared_ptr<Heartbeat> heartbeat = shared->second.lock();

@@ -79,7 +79,7 @@ private:
     Heartbeats m_heartbeats;
     /// What the services that share a heartbeat have in common.
     using Sharers = std::tuple<QString, std::chrono::milliseconds, std::chrono::milliseconds,
-                               Service::WhenTaken, WriteMode, bool>;
+                               Service::WhenTaken, WriteMode, bool, bool>;
     std::multimap<Sharers, std::weak_ptr<Heartbeat>> m_shared;
     QList<qint64> m_beaten; ///< registrations with beats that changed() has yet to tell
     QTimer m_reviewTimer;

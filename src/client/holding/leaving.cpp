@@ -100,7 +100,8 @@ Leaving::Leave Leaving::begin(HeldRegistration &held, FailureReason failure)
         leave.leases.append(*former);
     if (held.former)
         leave.leases.append(held.former->lease());
-    if (failure != FailureReason::None && !leave.leases.isEmpty()) {
+    if (failure != FailureReason::None && !leave.leases.isEmpty()
+        && !held.registration.service.isTest) {
         leave.report = {key, leave.kept, leave.leases, failure};
         if (heartbeat.store().api() == Api::V2) {
             leave.report->markedValue =

@@ -61,6 +61,9 @@ struct Service
     /// With `restores`, in v3: no real service stands behind it, as in a scenario. Its lease says
     /// so, and its departure is then no loss unless it was seen to expire. Since 1.5.0.
     bool isSimulated = false;
+    /// It is only a test, so its end raises no alarm, and it makes up for no lost instance. In v3
+    /// its lease says so; in v2 this library marks nothing. Since 2.0.0.
+    bool isTest = false;
 
     bool operator==(const Service &) const = default;
 };
