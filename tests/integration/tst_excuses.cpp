@@ -198,10 +198,11 @@ private Q_SLOTS:
         EtcdCluster twin({.peerRoute = route, .clientRoute = [port](quint16) { return port; }});
         QVERIFY2(twin.start(), qPrintable(twin.error()));
         const Layout::Record db = record(u"db"_s, 1);
-        QVERIFY(put(u"db"_s, 1, 0) && put(u"web"_s) && put(u"old"_s, 1, 0));
         QVERIFY(twin.put(m_api, db.key, db.value));
-        for (int i = 0; i < 10; ++i)
-            QVERIFY(twin.put(m_api, u"other"_s, "1"));
+        // A TTL in v2 advances the raft index by itself, so the twin needs one to stay ahead.
+        for (int i = 0; i < 30; ++i)
+            QVERIFY(twin.put(m_api, u"other"_s, "1", 900));
+        QVERIFY(put(u"db"_s, 1, 0) && put(u"web"_s) && put(u"old"_s, 1, 0));
         QCOMPARE(down(u"status --record"_s), u"0"_s);
         const auto leave = [&](const EtcdCluster &behind, const QString &name) {
             balancer.setTarget(behind.endpoints().constFirst().port());
