@@ -29,6 +29,9 @@ set(long_tst_longlisting WHOLE)
 set(long_tst_registry MOVED lists20000)
 set(long_tst_replace SCALED racesWithoutLosingAnEdit)
 set(long_tst_sharedstories SCALED visitorsAgreeWithTheRecorder)
+set(long_tst_teamstories SCALED allHomesAgreeAndNoDeathIsHidden)
+set(long_tst_teamanswers MOVED aFloodOfAnswersHidesNoHistory aRecorderDeletesOldTestMarks
+    aRecorderOfAnotherNamespaceLeavesTheLock)
 set(long_tst_sharedhistory MOVED staysWithinItsLimits)
 set(long_tst_savedlayouts SCALED otherFieldsChangeNoVerdict)
 set(long_tst_rewrites SCALED succeedsInProduction commandsOutrunAnOwner racesWithAnOwner)
@@ -39,7 +42,7 @@ foreach(class authchanges authenticatednodes clifailures clifindings cliinput co
         demobuttons demoeffects demonodes demooutages drains everywindow goodguest healthinvariants
         holdingfaults hostile hostilemodels hostilewindow incident invariants livecluster liveproof
         loading names newaddresses nodechanges npmlife npmreadme paging quiet referencewindow replay rotation
-        sharedstore siblings simulation stress teamfaults valuerules verdict windowguards wrongnodes)
+        sharedstore siblings simulation stress teamfaults teamwindow valuerules verdict windowguards wrongnodes)
     set(long_tst_${class} WHOLE)
 endforeach()
 
@@ -189,7 +192,8 @@ set(test_seconds
     tst_undo_long=40 tst_valuerules=40 tst_verdict=390 tst_wait=40 tst_windowguards=50 tst_wires=40
     tst_wrongnodes=90 tst_legibility=150 tst_crowdedpast=100 tst_elections=110 tst_historynoise_long=200
     tst_incidents_long=90 tst_team=90 tst_teamfaults=260 tst_sharedstories_long=90
-    tst_reload=40 tst_reload_long=100
+    tst_reload=40 tst_reload_long=100 tst_teamanswers=120 tst_teamanswers_long=150 tst_teamwindow=260
+    tst_teamstories_long=120
     tst_allowedfields=40 tst_passwords=30 tst_passwords_long=90 tst_otherskeys_long=120
     tst_sharedhistory_long=70 tst_manyresolvers_long=90 tst_upgrade_long=150
     tst_recovery=80 tst_recovery_long=1100 tst_newaddresses=40 tst_checks=80 tst_checks_long=150

@@ -59,11 +59,11 @@ groups:
         annotations:
           summary: "The metrics of {{ $labels.connection }} are no longer updated."
 
-      # The second part notices one missing recorder among several, for a day.
+      # It names the recorder for a day. After that it fires only if no recorder is left.
       - alert: EtcdRegistryMetricsMissing
         expr: >-
-          absent(etcd_registry_up) or
           (group by (connection) (last_over_time(etcd_registry_up[1d])) unless on (connection) etcd_registry_up)
+          or on () absent(etcd_registry_up)
         for: 5m
         labels: { severity: critical }
         annotations:

@@ -38,6 +38,12 @@ static QString serviceAdvice(const ServiceCounts &service)
     if (service.expectation.isFromFile && service.expectation.minimum > 0)
         return HealthFindingsText::tr("Check the service's processes and hosts, and its entry in "
                                       "the file of expected services.");
+    if (service.expectation.sharedBy && service.expectation.minimum > 0)
+        return forAudience(
+            HealthFindingsText::tr(
+                "Check its processes and hosts, or change the team's minimum with expect --share."),
+            HealthFindingsText::tr(
+                "Check its processes and hosts, or change the team's minimum with \"Must run\"."));
     if (releasedStateOf(service) == ServiceState::Down)
         return forAudience(
             HealthFindingsText::tr(

@@ -83,6 +83,7 @@ etcd_registry_library(gui
         journal/journalpanel.cpp journal/journalpanel.h
         journal/journalundo.cpp journal/journalundo.h
         journal/latestevent.cpp journal/latestevent.h
+        problems/answerdialog.cpp problems/answerdialog.h
         problems/answers.cpp problems/answers.h
         problems/clusterfindings.cpp problems/clusterfindings.h
         problems/monitoringdialog.cpp problems/monitoringdialog.h
@@ -90,6 +91,7 @@ etcd_registry_library(gui
         problems/problemmodel.cpp problems/problemmodel.h
         problems/problemmonitor.cpp problems/problemmonitor.h
         problems/problemsview.cpp problems/problemsview.h
+        problems/sharechoice.cpp problems/sharechoice.h
         problems/titleline.cpp problems/titleline.h
         keys/keycommands.cpp keys/keycommands.h
         keys/keydetails.cpp keys/keydetails.h

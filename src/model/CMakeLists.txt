@@ -114,6 +114,7 @@ etcd_registry_library(model
         history/shared/sharedfeed.cpp history/shared/sharedfeed.h
         history/shared/sharedhistory.cpp history/shared/sharedhistory.h
         history/shared/sharedjoin.cpp history/shared/sharedjoin.h
+        history/shared/sharedstatus.cpp history/shared/sharedstatus.h
         history/shared/sharedversion.cpp history/shared/sharedversion.h
         history/spanreader.cpp
         history/store/changerater.cpp history/store/changerater.h
@@ -190,6 +191,7 @@ etcd_registry_library(model
         rows/scope.cpp rows/scope.h
         rows/serviceid.cpp rows/serviceid.h
         rows/servicestate.cpp rows/servicestate.h
+        rows/sharedanswer.cpp rows/sharedanswer.h
         rows/servicestats.cpp rows/servicestats.h
         rows/similarnames.cpp rows/similarnames.h
         rows/summary.cpp rows/summary.h
@@ -216,17 +218,23 @@ etcd_registry_library(model
         session/session.cpp session/session.h
         session/sessionedits.cpp session/sessionedits.h
         session/sessionhealth.cpp session/sessionhealth.h
+        session/sessionteam.cpp session/sessionteam.h
         session/settings.cpp session/settings.h
         session/settingsfile.h
         session/settingsstore.cpp session/settingsstore.h
         session/storedlanguage.cpp session/storedlanguage.h
         session/storedname.h
         session/undostack.cpp session/undostack.h
+        sharing/answercache.cpp sharing/answercache.h
+        sharing/answerformat.cpp sharing/answerformat.h
+        sharing/answerwriter.cpp sharing/answerwriter.h
         sharing/publisher.cpp sharing/publisher.h
+        sharing/scopesurvey.cpp sharing/scopesurvey.h
         sharing/segmentcache.cpp sharing/segmentcache.h
         sharing/segmentchain.cpp sharing/segmentchain.h
         sharing/sharedkeys.cpp sharing/sharedkeys.h
         sharing/sharedreader.cpp sharing/sharedreader.h
+        sharing/testmarker.cpp sharing/testmarker.h
         transfer/importrecords.cpp transfer/importrecords.h
         transfer/recordplace.cpp transfer/recordplace.h
 )

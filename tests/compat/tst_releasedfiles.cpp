@@ -93,11 +93,19 @@ private Q_SLOTS:
                                                            each[u"value"].toString().toLatin1())});
         HistoryStore store;
         store.open({}, {});
-        etcd.readInto(store);
+        // As if it were an hour old, because a history ages
+        const EpochMs began = QDateTime::currentMSecsSinceEpoch() - 3'600'000;
+        etcd.readInto(store, {.clockAhead = 1'798'700'000'000 - began});
         const SharedStatus status = store.shared().status();
         QCOMPARE(status.recorder + status.warning, u"ops-1"_s);
-        QCOMPARE(status.since, 1'798'700'000'000);
-        QCOMPARE(status.optional, (QSet<ServiceId>{{source.registry, {}, u"job"_s}}));
+        QCOMPARE(status.since, began);
+        QCOMPARE(status.marks.size(), 2);
+        QVERIFY(status.marks.at({source.registry, {}, u"job"_s}).setting.value.isOptional);
+
+        SharedAnswers adopted = Publisher({}, etcd.keys.values()).formerMarks(1'798'700'000'000);
+        for (auto &[id, answer] : adopted)
+            answer.shiftTimes(began - 1'798'700'000'000);
+        QVERIFY(adopted == status.marks);
 
         const HistorySpan span = joinedSpan(store, {source});
         QStringList events;
@@ -109,8 +117,8 @@ private Q_SLOTS:
                                       u"9 15000 web changed"_s, u"10 15000 web joined"_s}));
         QCOMPARE(span.notes.value(0).what, JournalEntry::What::Leads);
         const RecentPast past = joinedPast(store, {source});
-        QVERIFY(past.answers.at({source.registry, {}, u"db"_s})
-                    .dismissal.covers({span.events.first().instance}));
+        QVERIFY(status.marks.at({source.registry, {}, u"db"_s})
+                    .accepted.value.covers({span.events.first().instance}));
         QCOMPARE(past.registries.first()
                      .services.at({source.registry, {}, u"mail"_s})
                      .departures.value(0)

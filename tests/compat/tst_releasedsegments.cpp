@@ -114,6 +114,13 @@ private Q_SLOTS:
         QVERIFY(laptop.output.contains("shelf") && !laptop.output.contains("stripped"));
         const QByteArray troubled = laptop.troubled();
         QVERIFY(troubled.contains("payment"));
+        const auto answers = [&laptop] {
+            laptop.run(u"status -v"_s);
+            return QString::fromUtf8(laptop.printed).split(u'\n').filter(u", for everyone."_s);
+        };
+        const QStringList marks = answers();
+        QCOMPARE(marks.filter(u"Accepted by vm"_s).size(), 4);
+        COMPARE_STATUS(laptop, "dismiss legacy --undo --share", 3);
         // The cache of a visit by another address
         const QDir cache(
             laptop.home.filePath(u"XDG_CACHE_HOME/etcd-registry-browser/shared-history"_s));
@@ -136,6 +143,12 @@ private Q_SLOTS:
                  laptop.output.constData());
         QCOMPARE(outdatedIn(cached()), 0);
         QCOMPARE(laptop.troubled().split('\n'), troubled.split('\n'));
+        QCOMPARE(answers(), marks);
+
+        // They can be taken back, and no later recorder shares them again.
+        COMPARE_STATUS(laptop, "dismiss legacy --undo --share", 0);
+        QVERIFY(TeamMachine(laptop.connection).shareOnce());
+        QVERIFY2(laptop.troubled().contains("legacy"), laptop.printed.constData());
     }
 
     void allowedLabelsStay()

@@ -53,6 +53,7 @@ etcd_registry_tests(gui
         startpage
         theme
         tour
+        teamwindow
         verdict
         wall
         nodesview

@@ -121,8 +121,8 @@ private Q_SLOTS:
                  "[\n{\"hostname\":\"10.4.7.2\",\"password\":null}\n]\n");
         QVERIFY(lost.constFirst().instance->isStripped);
 
-        // The open window follows the recorder's answers, and its end.
-        QCOMPARE(server.run(u"dismiss mail"_s), 0);
+        // The open window follows a shared answer, and the end of the recorder.
+        QCOMPARE(server.run(u"dismiss mail --share"_s), 0);
         QTRY_COMPARE(window->session()->counts().downServices, 0);
         server.recorder->terminate();
         QTRY_VERIFY(recorder->text().contains(u" until "));

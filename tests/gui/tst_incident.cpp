@@ -270,7 +270,7 @@ void TestIncident::remembersARegistryThatIsEmptyNow()
     the<Browser>().setScope(Scope::of(payment()));
     QVERIFY(trigger(u"required"_s));
     child<QSpinBox>(the<MonitoringDialog>(), u"minimum"_s)->setValue(2);
-    the<MonitoringDialog>().accept();
+    button(the<MonitoringDialog>(), u"Save"_s)->click();
     QTRY_COMPARE(stateOfService(payment()), u"degraded"_s);
     QVERIFY(etcd.remove(Api::V3, paymentKey));
     QTRY_COMPARE(session().rows().size(), 0);
@@ -285,7 +285,7 @@ void TestIncident::remembersARegistryThatIsEmptyNow()
     QCOMPARE(stateOfService(payment()), u"down"_s);
     QVERIFY(trigger(u"required"_s));
     the<MonitoringDialog>().propose(MonitoringDialog::Setting::Default);
-    the<MonitoringDialog>().accept();
+    button(the<MonitoringDialog>(), u"Save"_s)->click();
     QVERIFY(open(etcd.connectionString()));
     QCOMPARE(stateOfService(payment()), u"absent"_s);
 }

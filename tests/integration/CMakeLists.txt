@@ -124,6 +124,7 @@ etcd_registry_tests(integration
         pastdetection
         savedlayouts
         team
+        teamanswers
         teamfaults
         manyresolvers
         upgrade

@@ -170,7 +170,7 @@ private Q_SLOTS:
         QCOMPARE(laptop.events().size(), server.events().size());
         QCOMPARE(laptop.output.count("\"stripped\":true"), laptop.output.count('\n'));
 
-        QCOMPARE(server.run(u"dismiss mail --layout dubbo-interface"_s), 0);
+        QCOMPARE(server.run(u"dismiss mail --share --layout dubbo-interface"_s), 0);
         QTRY_VERIFY(!TeamMachine(server.connection).troubled().contains("dubbo-interface"));
         QCOMPARE(server.stopRecorder(), 0);
 
@@ -185,7 +185,9 @@ private:
     {
         QByteArray plain;
         for (const Entry &each : segments) {
-            plain += each.key.toUtf8();
+            plain += each.key.toUtf8() + each.value;
+            if (registryOfSegment(each.key).isNull())
+                continue;
             QDataStream stream(each.value.mid(44));
             for (qint64 size = 0; stream >> size, size > 0;)
                 plain += qUncompress(stream.device()->read(size));

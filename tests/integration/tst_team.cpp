@@ -13,21 +13,6 @@ using namespace std::chrono_literals;
 
 namespace TeamTests {
 
-QString withLogin(const EtcdCluster &etcd, const QString &login, const QString &suffix = {})
-{
-    return etcd.connectionString(suffix).replace("://"_L1, "://"_L1 + login + u'@');
-}
-
-/// Returns its lease; 0: it failed.
-qint64 joinKratos(EtcdCluster &etcd, const QByteArray &name, int ttl)
-{
-    QByteArray document = "{'id':'1','name':'" + name
-                          + "','version':'1','metadata':{},'endpoints':['grpc://10.4.7.9:1']}";
-    document.replace('\'', '"');
-    const qint64 lease = RawKeys::grant(etcd, ttl);
-    return RawKeys::put(etcd, "/microservices/" + name + "/1", document, lease) ? lease : 0;
-}
-
 /// watch --record --share, and the commands of other machines.
 class TestTeam : public QObject
 {
@@ -77,13 +62,13 @@ private Q_SLOTS:
         QVERIFY2(laptop.output.startsWith(detected.trimmed().chopped(2)),
                  laptop.output.constData());
 
-        QCOMPARE(server.run(u"dismiss mail"_s), 0);
-        QTRY_COMPARE(TeamMachine(server.connection).run(u"status"_s), 0);
+        QCOMPARE(server.run(u"dismiss mail --share"_s), 0);
+        QCOMPARE(TeamMachine(server.connection).run(u"status"_s), 0);
         QCOMPARE(server.stopRecorder(), 0);
         QVERIFY(!RawKeys::get(etcd, "/etcd-registry-browser/history/lock"));
         TeamMachine late(server.connection);
         QCOMPARE(late.run(u"status -v"_s), 0);
-        QVERIFY2(late.printed.contains("Dismissed on") && late.printed.contains(" until "),
+        QVERIFY2(late.printed.contains("Accepted by") && late.printed.contains(" until "),
                  late.printed.constData());
     }
 
@@ -102,8 +87,7 @@ private Q_SLOTS:
         QCOMPARE(own->end().status(), 0);
         QTRY_COMPARE(sharedEndsIn(etcd), 1);
         QCOMPARE(server.run(u"dismiss mail"_s), 0);
-        QVERIFY(server.printed.contains("reach the team"));
-        QTRY_COMPARE(TeamMachine(server.connection).run(u"status"_s), 0);
+        QVERIFY(server.printed.contains("only on this machine"));
 
         // A running recorder notices that its keys were deleted, without a further event.
         for (const auto all = sharedKeysIn(etcd); const Entry &each : all)
@@ -183,6 +167,9 @@ private Q_SLOTS:
             QByteArray printed = laptop.printed;
             QCOMPARE(laptop.run(u"history"_s), 0);
             printed += laptop.printed.replace("Events from the shared history", "");
+            QCOMPARE(
+                printed.count("read --prefix /etcd-registry-browser/history/answers/v3:native/"),
+                prefix == sharedHistoryPrefix ? 0 : 1);
             QVERIFY2(!printed.contains("payroll") && !printed.contains("denied")
                          && !printed.contains("shared history"),
                      printed.constData());

@@ -16,9 +16,7 @@ struct SharedSegments
     /// A new recorder process, which continues from the keys.
     void restart()
     {
-        publisher.emplace(
-            Publisher::Identity{recorder, qint64(qHash(recorder)), clusterId, ++lease},
-            keys.values());
+        publisher.emplace(Publisher::Identity{recorder, clusterId, ++lease}, keys.values());
     }
 
     /// Only the first `maxPuts` of its puts arrive.

@@ -30,6 +30,7 @@ struct TeamMachine
         QProcessEnvironment variables = QProcessEnvironment::systemEnvironment();
         for (const char *name : {"XDG_DATA_HOME", "XDG_CONFIG_HOME", "XDG_CACHE_HOME"})
             variables.insert(QLatin1StringView(name), home.filePath(QLatin1StringView(name)));
+        variables.insert(QStringLiteral("USER"), QStringLiteral("ann"));
         cli->setProcessEnvironment(variables);
         cli->setWorkingDirectory(home.path());
         return cli;
@@ -167,6 +168,22 @@ inline qint64 joinElsewhere(EtcdCluster &etcd, const QString &name, int host, in
                                 .port = 80});
     const qint64 lease = RawKeys::grant(etcd, ttl);
     return lease != 0 && RawKeys::put(etcd, record.key.toUtf8(), record.value, lease) ? lease : 0;
+}
+
+inline QString withLogin(const EtcdCluster &etcd, const QString &login, const QString &suffix = {})
+{
+    return etcd.connectionString(suffix).replace(QLatin1StringView("://"),
+                                                 QLatin1StringView("://") + login + u'@');
+}
+
+/// A Kratos instance. Returns its lease; 0: it failed.
+inline qint64 joinKratos(EtcdCluster &etcd, const QByteArray &name, int ttl)
+{
+    QByteArray document = "{'id':'1','name':'" + name
+                          + "','version':'1','metadata':{},'endpoints':['grpc://10.4.7.9:1']}";
+    document.replace('\'', '"');
+    const qint64 lease = RawKeys::grant(etcd, ttl);
+    return RawKeys::put(etcd, "/microservices/" + name + "/1", document, lease) ? lease : 0;
 }
 
 inline bool revokeLease(EtcdCluster &etcd, qint64 lease)

@@ -43,6 +43,9 @@ etcd_registry_tests(unit
         truth
         sharedhistory
         sharedstories
+        sharedanswers
+        sharedscope
+        teamstories
         journal
         journalentry
         journalmodel

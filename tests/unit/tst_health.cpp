@@ -590,7 +590,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QByteArray>("content");
         QTest::newRow("cut off") << "{"_ba;
-        QTest::newRow("newer") << R"({"version": 3, "services": []})"_ba;
+        QTest::newRow("newer") << R"({"version": 4, "services": []})"_ba;
         QTest::newRow("no registry") << R"({"version": 1, "services": [{}]})"_ba;
     }
 

@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: MIT
-#include "historyrecords.h"
 #include "layout/layouts.h"
 #include "layout/processidentity.h"
-#include "model/health/healthmonitor.h"
 #include "model/history/shared/sharedjoin.h"
 #include "model/history/shared/sharedversion.h"
 #include "model/history/timeline.h"
 #include "model/sharing/segmentcache.h"
-#include "sharedsegments.h"
+#include "sharedteam.h"
 #include "testmain.h"
 
 #include <QCryptographicHash>
@@ -22,141 +20,7 @@ using namespace std::chrono_literals;
 
 namespace SharedHistoryTests {
 
-EpochMs ago(std::chrono::milliseconds age)
-{
-    static const EpochMs start = QDateTime::currentMSecsSinceEpoch();
-    return start - age.count();
-}
-
-ServiceId serviceNamed(const QString &name)
-{
-    return {source().registry, {}, name};
-}
-
-/// A native v3 registry, its recorder and what that shares.
-struct Team
-{
-    explicit Team(std::chrono::milliseconds age = 2h)
-        : time(ago(age))
-    {
-        recorder.open({}, {});
-        recorder.write(source(), Baseline{revision}, time, GapReason::Pending);
-    }
-
-    void put(const Layout::Record &written)
-    {
-        const InstancePtr before = registered.value(written.key);
-        const InstancePtr after =
-            instance(written, ++revision, before ? before->createRevision : 0);
-        registered.insert(written.key, after);
-        changes.append({before ? Change::Kind::Changed : Change::Kind::Joined, after, revision});
-    }
-    void join(const QString &service, const QString &host) { put(record(service, host)); }
-    void end(const QString &service, const QString &host, Change::Kind kind = Change::Kind::Expired)
-    {
-        changes.append({kind, registered.take(record(service, host).key), ++revision});
-    }
-
-    /// Records the changes as of this time. Returns the step.
-    HistoryStep recordAt(EpochMs now)
-    {
-        HistoryStep step{.from = std::exchange(recorded, revision),
-                         .to = revision,
-                         .began = std::exchange(time, now),
-                         .ended = now,
-                         .changes = std::exchange(changes, {})};
-        for (RecordedChange &each : step.changes)
-            each.time = now;
-        recorder.write(source(), {step});
-        return step;
-    }
-    Publisher::Plan shareAt(EpochMs now, Publisher::Round round = {})
-    {
-        recordAt(now);
-        round.now = now;
-        return etcd.publish(recorder, {source()}, round);
-    }
-
-    Baseline baseline() const
-    {
-        Baseline all{revision};
-        for (const InstancePtr &each : registered)
-            all.instances += each;
-        return all;
-    }
-    Rows rows() const
-    {
-        QList<Instance> all;
-        for (const InstancePtr &each : registered)
-            all += *each;
-        return sortedRows(all);
-    }
-
-    HistoryStore recorder;
-    SharedSegments etcd;
-    QMap<QString, InstancePtr> registered;
-    QList<RecordedChange> changes;
-    qint64 revision = 1;
-    qint64 recorded = 1;
-    EpochMs time;
-};
-
-struct Visit
-{
-    explicit Visit(const Team &team, const SharedHistory::Context &context = {})
-    {
-        store.open({}, {});
-        store.write(source(), team.baseline(), ago(0s), GapReason::Compacted);
-        team.etcd.readInto(store, context);
-        monitor.setDevelopment(false);
-        monitor.setListed(source().registry, true);
-        judge(team);
-    }
-
-    void judge(const Team &team)
-    {
-        monitor.merge(joinedPast(store, {source()}), {});
-        verdict = monitor.update(verdict.rows, team.rows(), {});
-    }
-    ServiceCounts service(const QString &name) const
-    {
-        const QList<ServiceCounts> all = verdict.services + verdict.unlisted;
-        const auto found = std::ranges::find(all, name, &ServiceCounts::service);
-        return found == all.end() ? ServiceCounts() : *found;
-    }
-    QString state(const QString &name) const
-    {
-        return service(name).service.isEmpty() ? u"none"_s
-               : isQuestion(service(name))     ? u"question"_s
-               : !service(name).reasons        ? u"calm"_s
-                                               : stateWord(stateOf(service(name)));
-    }
-    QStringList events()
-    {
-        QStringList texts;
-        for (const HistorySpan span = joinedSpan(store, {source()});
-             const HistoryEvent &each : span.events)
-            texts += eventText(each).section(u" with"_s, 0, 0);
-        return texts;
-    }
-
-    HistoryStore store;
-    HealthMonitor monitor;
-    RowsUpdate verdict;
-};
-
-/// mail died 20 minutes ago, and web lost one of three 5 minutes ago.
-void addOutage(Team &team, qint64 clockAhead = 0)
-{
-    for (const QString &host : {u"a"_s, u"b"_s, u"c"_s})
-        team.join(u"web"_s, host);
-    team.join(u"mail"_s, u"m"_s);
-    team.shareAt(ago(90min) - clockAhead, {.clockAhead = clockAhead});
-    team.end(u"mail"_s, u"m"_s);
-    team.shareAt(ago(20min) - clockAhead, {.clockAhead = clockAhead});
-    team.end(u"web"_s, u"a"_s);
-    team.shareAt(ago(5min) - clockAhead, {.clockAhead = clockAhead});
-}
+using namespace EtcdRegistry::SharedTeam;
 
 /// A segment with this payload, under the key that it needs.
 Entry forged(const Entry &model, const QByteArray &value)
@@ -330,47 +194,6 @@ private Q_SLOTS:
         const QDateTime since = visit.service(u"mail"_s).downSince;
         QVERIFY(isKnown ? since == storedTime(ago(20min)) : since > storedTime(ago(20min)));
         QVERIFY(since < QDateTime::currentDateTime());
-    }
-
-    void answersAreNotes()
-    {
-        Team team;
-        team.join(u"job"_s, u"j"_s);
-        addOutage(team);
-        team.end(u"job"_s, u"j"_s);
-        team.shareAt(ago(4min));
-        Visit recorder(team);
-        recorder.monitor.dismiss(serviceNamed(u"mail"_s));
-        recorder.monitor.expect(serviceNamed(u"job"_s), {.isOptional = true});
-        recorder.judge(team);
-        team.shareAt(ago(3min), {.verdict = std::make_shared<const RowsUpdate>(recorder.verdict)});
-
-        Visit visit(team);
-        QCOMPARE(visit.state(u"mail"_s), u"calm"_s);
-        QCOMPARE(answerText(visit.service(u"mail"_s)), u"Dismissed on ops-1"_s);
-        QCOMPARE(answerText(visit.service(u"job"_s)), u"Marked optional on ops-1"_s);
-        QCOMPARE(visit.state(u"web"_s), u"degraded"_s);
-        QVERIFY(visit.monitor.takeChanges().dismissals.empty());
-        for (const QString &name : {u"mail"_s, u"job"_s})
-            visit.monitor.expect(serviceNamed(name), {.minimum = 1});
-        visit.judge(team);
-        QCOMPARE(visit.state(u"mail"_s), u"down"_s);
-        QCOMPARE(visit.state(u"job"_s), u"down"_s);
-
-        // A machine that saw them die keeps its alarms.
-        team.etcd.readInto(team.recorder);
-        HealthMonitor observer;
-        observer.setListed(source().registry, true);
-        observer.merge(joinedPast(team.recorder, {source()}), {});
-        QCOMPARE(observer.update({}, team.rows(), {}).counts.downServices, 2);
-
-        // Another recorder keeps them, and the first can take them back.
-        for (const QString &name : {u"ops-2"_s, u"ops-1"_s}) {
-            team.etcd.recorder = name;
-            team.etcd.restart();
-            team.shareAt(team.time + 5000);
-            QCOMPARE(Visit(team).state(u"mail"_s), name == u"ops-2" ? u"calm"_s : u"down"_s);
-        }
     }
 
     void aForgeryOverridesNoObservation()

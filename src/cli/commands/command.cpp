@@ -20,6 +20,7 @@
 #include "model/facts/detectionnotes.h"
 #include "model/session/ownrecords.h"
 #include "model/session/servicefile.h"
+#include "model/sharing/testmarker.h"
 #include "registryaccess.h"
 
 #include <QTimer>
@@ -209,7 +210,8 @@ void Command::noteClaims(KeyClaim::Kind kind) const
     for (const QList<Registration> all = m_registry.registrations();
          const Registration &each : all) {
         if (each.lastBeat.isValid() && !each.service.restores) // else it stands for a real service
-            keys.insert(each.key, {each.lease, each.createRevision, now, kind});
+            keys.insert(each.key, {each.lease, each.createRevision, now,
+                                   each.service.isTest ? KeyClaim::Kind::Test : kind});
     }
     std::ignore = addClaims(ServiceFile::defaultFolder(), keys);
 }
@@ -270,6 +272,11 @@ bool Command::tellBroken(const QList<Instance> &instances) const
 
 QFuture<void> Command::warnAbout(const Registrations &registrations)
 {
+    if (registrations.services.value(0).isTest && !m_testMarker) {
+        m_testMarker = std::make_unique<TestMarker>(m_registry);
+        connect(m_testMarker.get(), &TestMarker::failed, this,
+                [](const QString &warning) { complain(warning); });
+    }
     QStringList warnings;
     QHash<RegistryId, QList<Instance>> planned;
     for (const Service &service : registrations.services) {

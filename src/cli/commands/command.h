@@ -9,6 +9,10 @@
 #include <functional>
 #include <memory>
 
+namespace EtcdRegistry {
+class TestMarker;
+}
+
 namespace EtcdRegistry::Cli {
 
 class NameSearch;
@@ -82,6 +86,7 @@ protected:
 
     Options m_options;
     Registry m_registry;
+    std::unique_ptr<TestMarker> m_testMarker;         ///< set by warnAbout() for join --test
     std::unique_ptr<RegistrySearch> m_registrySearch; ///< null: reportSkipped() starts it
     bool m_isPartial = false;                         ///< see Snapshot::isPartial
 

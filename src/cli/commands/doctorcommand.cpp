@@ -267,7 +267,14 @@ void DoctorCommand::reportServices()
                          where,
                          {}};
     m_report.findings += found;
+    reportTeamNotes(m_session);
     reportAbsentServices(m_session, m_options);
+    for (const ServiceCounts &service : m_session.services()) { // the absent ones were reported
+        if (service.counts.total() == 0 || !isWanted(service.id()))
+            continue;
+        for (const QStringList answers = answerTexts(service); const QString &each : answers)
+            complain(u"%1: %2."_s.arg(plainLine(servicePath(service.id())), each));
+    }
 }
 
 void DoctorCommand::partDone()

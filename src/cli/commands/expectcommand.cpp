@@ -10,7 +10,6 @@
 #include "model/base/shellword.h"
 #include "model/health/expectedservices.h"
 #include "model/health/review.h"
-#include "model/history/history.h"
 #include "model/rows/permanentkeys.h"
 #include "model/rows/registrytitles.h"
 #include "model/rows/servicestate.h"
@@ -18,6 +17,20 @@
 using namespace Qt::StringLiterals;
 
 namespace EtcdRegistry::Cli {
+
+static ExpectCommand::Request withSharing(ExpectCommand::Request request, CommandLine &line)
+{
+    request.shares = line.isSet(u"share"_s);
+    request.comment = line.value(u"comment"_s);
+    if (line.isSet(u"comment"_s) && !request.shares)
+        line.fail(CommandLine::tr("%1 needs %2.").arg(u"--comment"_s, u"--share"_s));
+    if (request.comment.size() > Attribution::maxComment)
+        line.fail(CommandLine::tr("--comment can have at most %1 characters.")
+                      .arg(Attribution::maxComment));
+    if (request.shares && request.printsFile)
+        line.fail(CommandLine::tr("--share can't be used with --print."));
+    return request;
+}
 
 CommandFactory ExpectCommand::parseExpect(CommandLine &line)
 {
@@ -32,7 +45,7 @@ CommandFactory ExpectCommand::parseExpect(CommandLine &line)
     if (!request.printsFile && line.options.name().isEmpty())
         line.fail(CommandLine::tr("%1 needs %2.").arg(line.command, u"NAME"_s));
     line.options.scope.acceptsAll = request.printsFile;
-    return factoryOf<ExpectCommand>(request);
+    return factoryOf<ExpectCommand>(withSharing(request, line));
 }
 
 CommandFactory ExpectCommand::parseDismiss(CommandLine &line)
@@ -49,7 +62,7 @@ CommandFactory ExpectCommand::parseDismiss(CommandLine &line)
         line.fail(CommandLine::tr("--baseline can't be used with NAME or --undo."));
     if (!request.setsBaseline && !hasName)
         line.fail(CommandLine::tr("%1 needs %2.").arg(line.command, u"NAME"_s));
-    return factoryOf<ExpectCommand>(request);
+    return factoryOf<ExpectCommand>(withSharing(request, line));
 }
 
 ExpectCommand::ExpectCommand(const Options &options, const Request &request)
@@ -60,29 +73,66 @@ ExpectCommand::ExpectCommand(const Options &options, const Request &request)
              request.printsFile ? ServiceFile::Access::ReadOnly : ServiceFile::Access::ReadWrite);
 }
 
+/// The services that have something to dismiss, or to take back.
+QList<ServiceId> ExpectCommand::dismissCandidates() const
+{
+    const RowsUpdate &update = *m_session.update();
+    QList<ServiceId> all;
+    if (m_request.undoes) {
+        all = update.dismissals.keys();
+        for (const auto &[id, answer] : *update.sharedAnswers) {
+            if ((answer.accepted.isSet() || answer.permanent.isSet())
+                && !update.dismissals.contains(id))
+                all += id;
+        }
+        return all;
+    }
+    for (const auto verdicts = update.services + update.unlisted;
+         const ServiceCounts &each : verdicts) {
+        if (canDismiss(each)
+            && (each.departed + each.lost + each.restarts + each.unobservedRestarts > 0
+                || !m_request.shares))
+            all += each.id();
+    }
+    // What this machine has ended or dismissed may still be an alarm on others.
+    for (auto each = update.pasts.cbegin(); m_request.shares && each != update.pasts.cend();
+         ++each) {
+        const bool isSilencedHere = update.dismissals.contains(each.key())
+                                    || rowsOfService(update.registered, each.key()).empty();
+        if (isSilencedHere && !each->departures.isEmpty() && !all.contains(each.key()))
+            all += each.key();
+    }
+    return all;
+}
+
 QList<ServiceId> ExpectCommand::namedServices() const
 {
+    const auto isOther = [this](const ServiceId &id) { return !isSelected(id, m_options); };
     QList<ServiceId> named;
+    if (!m_request.expectation) {
+        named = dismissCandidates();
+        named.removeIf(isOther);
+        const auto lacksRow = [this](const ServiceId &id) {
+            return !findService(m_session.services(), id);
+        };
+        if (!m_request.undoes && !std::ranges::all_of(named, lacksRow))
+            named.removeIf(lacksRow);
+        return named;
+    }
     for (const ServiceCounts &service : m_session.services()) {
-        if (isSelected(service.id(), m_options) && (m_request.expectation || canDismiss(service)))
+        if (!isOther(service.id()))
             named += service.id();
     }
     for (const ServiceCounts &service : m_session.update()->unlisted) {
-        if (named.isEmpty() && isSelected(service.id(), m_options))
+        if (named.isEmpty() && !isOther(service.id()))
             named += service.id();
     }
-    if (m_request.undoes) {
-        named = m_session.update()->dismissals.keys();
-        named.removeIf([this](const ServiceId &id) { return !isSelected(id, m_options); });
-    }
-    if (!m_request.expectation)
-        return named;
     for (const ServiceId &id : m_session.update()->orphanedMinimums) {
         if (m_request.expectation == Expectation() && isSelected(id, m_options))
             return {id};
     }
     for (const ServiceId &id : m_session.update()->dormant) {
-        if (isSelected(id, m_options))
+        if (!isOther(id) && !named.contains(id))
             named += id;
     }
     if (named.isEmpty() && m_options.hasPath()) {
@@ -122,6 +172,11 @@ void ExpectCommand::surveyed()
 {
     if (!reportGaps())
         return finish(Failed);
+    if (const QString refusal = m_session.team().refusal();
+        m_request.shares && !refusal.isEmpty()) {
+        complain(tr("Nothing was shared. %1").arg(refusal));
+        return finish(Failed);
+    }
     if (m_request.printsFile)
         return printFile();
     if (m_request.setsBaseline)
@@ -158,14 +213,8 @@ void ExpectCommand::surveyed()
         service && service->expectation.isFromFile)
         complain(
             tr("%1 lists this service, and takes precedence.").arg(m_options.expectations.path));
-    if (m_request.undoes) {
-        m_session.health().undismiss(services.first());
-        return save({{services.first(), undoneText(services.first(), name)}});
-    }
-    if (!m_request.expectation) {
-        m_session.health().answer({services.first()});
-        return save({{services.first(), dismissedText(services.first(), name)}});
-    }
+    if (!m_request.expectation)
+        return dismiss(services);
     setExpectation(services.first(), name);
 }
 
@@ -200,17 +249,21 @@ void ExpectCommand::setExpectation(const ServiceId &service, const QString &name
         expectation == Expectation() && !patterns.isEmpty()) {
         const QString pattern = plainLine(patterns.first());
         const ServiceCounts *verdict = findService(m_session.services(), service);
-        if (!verdict || verdict->expectation.minimum == 0) {
-            complain(tr("Nothing was changed: the pattern %2 makes %1 optional. Give the service a "
-                        "minimum with --min N, or remove the pattern with: expect %3 --clear")
-                         .arg(name, pattern, shellWord(pattern)));
+        const bool removesShared =
+            m_request.shares && sharedAnswerOf(*m_session.update(), service).setting.isSet();
+        if ((!verdict || verdict->expectation.minimum == 0) && !removesShared) {
+            complain(
+                tr("Nothing was changed: the pattern %2 makes %1 optional. Give the service a "
+                   "minimum with --min N, or remove the pattern with: %3")
+                    .arg(name, pattern, patternRemoval(*m_session.update(), patterns.first())));
             return finish(WrongUsage);
         }
         confirmation =
             tr("%1 has no minimum, so the pattern %2 makes it optional.").arg(name, pattern);
     }
-    m_session.health().answer({service}, expectation);
-    save({{service, confirmation}});
+    if (!m_request.shares && expectation == Expectation() && !remainingAnswers(service).isEmpty())
+        confirmation = tr("%1 has no local minimum or optional mark.").arg(name);
+    expect({{service, confirmation}}, expectation);
 }
 
 /// A service may be expected before it exists, but its name may also be mistyped. Returns false if
@@ -275,9 +328,7 @@ void ExpectCommand::setPattern()
             return finish(WrongUsage);
         }
     }
-    m_session.health().answer(changed,
-                              Expectation{.isOptional = isOptional, .isPattern = isOptional});
-    save(confirmations);
+    expect(confirmations, {.isOptional = isOptional, .isPattern = isOptional});
 }
 
 void ExpectCommand::answerPattern()
@@ -287,30 +338,55 @@ void ExpectCommand::answerPattern()
     const QString pattern = m_options.name();
     Options scope = m_options;
     scope.arguments.clear();
-    const RowsUpdate &update = *m_session.update();
-    const RegistryTitles titles(m_session.services());
-    QMap<ServiceId, QString> confirmations;
-    QList<ServiceId> candidates = m_request.undoes ? update.dismissals.keys() : QList<ServiceId>();
-    for (const auto all = update.services + update.unlisted; const ServiceCounts &each : all) {
-        if (!m_request.undoes && canDismiss(each))
-            candidates += each.id();
-    }
-    const QRegularExpression names = namePattern(pattern);
-    for (const ServiceId &id : std::as_const(candidates)) {
-        if (!id.name.contains(names) || !isSelected(id, scope))
-            continue;
-        const QString name = plainLine(titles.service(id));
-        confirmations.insert(id, m_request.undoes ? undoneText(id, name) : dismissedText(id, name));
-        if (m_request.undoes)
-            m_session.health().undismiss(id);
-    }
-    if (confirmations.isEmpty()) {
+    QList<ServiceId> services = dismissCandidates();
+    services.removeIf([&scope, names = namePattern(pattern)](const ServiceId &id) {
+        return !id.name.contains(names) || !isSelected(id, scope);
+    });
+    if (services.isEmpty()) {
         complain(tr("Nothing matches %1. Run status to see the services.").arg(plainLine(pattern)));
         return finish(NothingFound);
     }
+    dismiss(services);
+}
+
+void ExpectCommand::dismiss(const QList<ServiceId> &services)
+{
+    const RegistryTitles titles(m_session.services());
+    Confirmations confirmations;
+    SessionTeam::Request request;
+    for (const ServiceId &id : services) {
+        const QString name = plainLine(titles.service(id));
+        confirmations.insert(id, m_request.undoes ? undoneText(id, name) : dismissedText(id, name));
+        if (m_request.undoes)
+            request.withdrawn += id;
+        else if (m_request.shares)
+            request.departures[id] = departuresToAccept(*m_session.update(), id);
+    }
+    if (m_request.shares)
+        return share(request, confirmations);
     if (!m_request.undoes)
-        m_session.health().answer(confirmations.keys());
+        m_session.health().answer(services);
     save(confirmations);
+}
+
+void ExpectCommand::expect(const Confirmations &confirmations, const Expectation &expectation)
+{
+    if (m_request.shares)
+        return share({.configured = confirmations.keys(), .setting = expectation}, confirmations);
+    m_session.health().answer(confirmations.keys(), expectation);
+    save(confirmations);
+}
+
+void ExpectCommand::share(SessionTeam::Request request, const Confirmations &confirmations)
+{
+    request.comment = m_request.comment;
+    request.consent = Consent::Production; // --share has asked for it
+    m_session.team().share(request) | then(this, [this, confirmations](const Result<void> &shared) {
+        if (shared)
+            return save(confirmations);
+        complain(tr("The answer was not shared. %1").arg(shared.error().message()));
+        finish(Failed);
+    });
 }
 
 /// Those of the named services that have not been accepted yet.
@@ -324,7 +400,14 @@ Rows ExpectCommand::rowsWithoutTtl() const
     }
     Rows rows = m_session.rows();
     rows.removeIf([&](const Row &row) {
-        return !canAcceptPermanent(row) || !isSelected(ServiceId::of(*row.instance), scope)
+        const ServiceId id = ServiceId::of(*row.instance);
+        const bool isOpen =
+            !m_request.shares
+                ? canAcceptPermanent(row)
+                : lacksTtl(*row.instance)
+                      && !sharedAnswerOf(*m_session.update(), id)
+                              .permanent.value.contains(keyDigest(row.instance->key()));
+        return !isOpen || !isSelected(id, scope)
                || (names && !row.instance->service.contains(*names));
     });
     return rows;
@@ -333,24 +416,26 @@ Rows ExpectCommand::rowsWithoutTtl() const
 void ExpectCommand::acceptPermanent()
 {
     QList<InstanceId> instances;
-    QMap<ServiceId, int> counts;
+    KeysByService keys;
     for (const Rows rows = rowsWithoutTtl(); const Row &row : rows) {
         instances += row.instance->id();
-        ++counts[ServiceId::of(*row.instance)];
+        keys[ServiceId::of(*row.instance)] += row.instance->key();
     }
     if (instances.isEmpty())
         return finishUnanswered(
             tr("No service named %1 has a key without a TTL left to accept. Run doctor to see "
                "such keys."),
             NothingFound);
-    if (!hasPattern() && refuseSeveral(counts.keys()))
+    if (!hasPattern() && refuseSeveral(QMap(keys).keys()))
         return;
     const RegistryTitles titles(m_session.services());
     QMap<ServiceId, QString> confirmations;
-    for (auto each = counts.cbegin(); each != counts.cend(); ++each)
-        confirmations.insert(each.key(),
-                             tr("Accepted %1 of %2 as permanent.")
-                                 .arg(instancesText(*each), plainLine(titles.service(each.key()))));
+    for (const auto &[id, accepted] : keys)
+        confirmations.insert(
+            id, tr("Accepted %1 of %2 as permanent.")
+                    .arg(instancesText(int(accepted.size())), plainLine(titles.service(id))));
+    if (m_request.shares)
+        return share({.permanentKeys = keys}, confirmations);
     m_session.health().acceptPermanent(instances);
     save(confirmations);
 }
@@ -359,6 +444,7 @@ QString ExpectCommand::dismissedText(const ServiceId &service, const QString &na
 {
     const ServiceCounts *verdict = findService(m_session.services(), service);
     if (!verdict || verdict->expectation.minimum == 0 || verdict->expectation.isFromFile
+        || verdict->expectation.sharedBy || m_request.shares
         || !rowsOfService(m_session.update()->registered, service).empty())
         return tr("Dismissed the losses of %1.").arg(name);
     return tr("Dismissed the losses of %1, and removed its minimum of %2. dismiss --undo restores "
@@ -368,6 +454,8 @@ QString ExpectCommand::dismissedText(const ServiceId &service, const QString &na
 
 QString ExpectCommand::undoneText(const ServiceId &service, const QString &name) const
 {
+    if (!remainingAnswers(service).isEmpty())
+        return tr("%1 has no local dismissal.").arg(name);
     const bool hasAcceptedKeys =
         std::ranges::any_of(rowsOfService(m_session.rows(), service), &Row::isAcceptedPermanent);
     return (hasAcceptedKeys ? tr("The losses of %1 and its keys without a TTL count again.")
@@ -375,22 +463,55 @@ QString ExpectCommand::undoneText(const ServiceId &service, const QString &name)
         .arg(name);
 }
 
+/// What still applies to the service, or takes precedence, after this command; in sentences.
+QStringList ExpectCommand::remainingAnswers(const ServiceId &service) const
+{
+    const SharedAnswer shared = sharedAnswerOf(*m_session.update(), service);
+    const ServiceCounts *verdict = findService(m_session.services(), service);
+    const Expectation present = verdict ? verdict->expectation : Expectation();
+    const QString name = plainLine(shellWord(fullNames({service}, m_options)));
+    const QString clear = u"expect %1 --clear"_s.arg(name);
+    const auto sentences = [](const SharedAnswer &answer, const QString &removal) {
+        QStringList all;
+        for (const QList<AnswerNote> notes = answer.notes(); const AnswerNote &each : notes)
+            all += tr("This still applies to everyone: %1. To take it back, run: etcd-registry %2 "
+                      "--share")
+                       .arg(each.text(), removal);
+        return all;
+    };
+    if (m_request.expectation) {
+        const bool isOverridden = m_request.shares || m_request.expectation->minimum > 0;
+        return isOverridden ? QStringList() : sentences({.setting = shared.setting}, clear);
+    }
+    if (m_request.undoes)
+        return m_request.shares
+                   ? QStringList()
+                   : sentences({.accepted = shared.accepted, .permanent = shared.permanent},
+                               u"dismiss %1 --undo"_s.arg(name));
+    if (m_request.acceptsPermanent || present.isFromFile || !verdict
+        || verdict->inTraffic >= present.minimum)
+        return {};
+    if (present.sharedBy)
+        return sentences({.setting = shared.setting}, clear);
+    return m_request.shares ? QStringList{tr("Its local minimum still applies here. To remove it, "
+                                             "run: etcd-registry %1")
+                                              .arg(clear)}
+                            : QStringList();
+}
+
 void ExpectCommand::setBaseline()
 {
-    const RegistryTitles titles(m_session.services());
-    QMap<ServiceId, QString> confirmations;
+    QList<ServiceId> services;
     for (const QList<ServiceCounts> changes = changesOf(*m_session.update());
          const ServiceCounts &each : changes) {
-        if (isSelected(each.id(), m_options))
-            confirmations.insert(each.id(),
-                                 dismissedText(each.id(), plainLine(titles.service(each.id()))));
+        if (canDismiss(each) && isSelected(each.id(), m_options))
+            services += each.id();
     }
-    if (confirmations.isEmpty()) {
+    if (services.isEmpty()) {
         complain(tr("There is no question or note to dismiss."));
         return finish(NothingFound);
     }
-    m_session.health().answer(confirmations.keys());
-    save(confirmations);
+    dismiss(services);
 }
 
 void ExpectCommand::printFile()
@@ -411,8 +532,18 @@ void ExpectCommand::printFile()
         | then(this, [this, isPrinted](ExitStatus status) { finish(isPrinted ? status : Failed); });
 }
 
-void ExpectCommand::save(const QMap<ServiceId, QString> &confirmations)
+void ExpectCommand::save(Confirmations confirmations)
 {
+    QStringList remarks;
+    for (auto each = confirmations.begin(); each != confirmations.end(); ++each) {
+        remarks += remainingAnswers(each.key());
+        if (m_request.undoes)
+            m_session.health().undismiss(each.key());
+        if (m_request.shares)
+            *each += u' ' + tr("This holds for everyone on the cluster.");
+    }
+    if (remarks.isEmpty() && !m_request.shares && m_session.team().hasSharedHistory())
+        remarks += tr("This holds only on this machine. For everyone on the cluster, add --share.");
     ResultTable table(m_options, {u"LAYOUT"_s, u"NAMESPACE"_s, u"NAME"_s, u"RESULT"_s});
     for (auto each = confirmations.cbegin(); each != confirmations.cend(); ++each) {
         const ServiceId &id = each.key();
@@ -427,15 +558,12 @@ void ExpectCommand::save(const QMap<ServiceId, QString> &confirmations)
         m_options.output == Options::Output::Default
             ? QStringList(confirmations.cbegin(), confirmations.cend()).join(u'\n').toUtf8() + '\n'
             : table.text();
-    m_session.health().save() | then(this, [this, output](const QString &error) {
+    m_session.health().save() | then(this, [this, output, remarks](const QString &error) {
         if (!error.isEmpty())
             complain(error);
         const bool isDone = error.isEmpty() && print(output);
-        if (const SharedStatus &shared = m_session.history().shared();
-            isDone && !shared.recorder.isEmpty() && shared.until == 0)
-            complain(tr("Dismissals and optional marks reach the team within seconds from the "
-                        "recorder's data folder on %1. Elsewhere they stay local.")
-                         .arg(plainLine(shared.recorder)));
+        if (isDone)
+            std::ranges::for_each(remarks, complainOnce);
         finish(isDone ? Done : Failed);
     });
 }

@@ -2,10 +2,12 @@
 #pragma once
 
 #include "cli/commands/survey.h"
+#include "model/session/sessionteam.h"
 
 namespace EtcdRegistry::Cli {
 
-/// The commands `expect NAME` and `dismiss NAME`. They write the services file, and never to etcd.
+/// The commands `expect NAME` and `dismiss NAME`. They write the services file, and only with
+/// --share to etcd.
 class ExpectCommand : public SurveyCommand
 {
     Q_OBJECT
@@ -18,6 +20,8 @@ public:
         bool setsBaseline = false;
         bool acceptsPermanent = false;
         bool undoes = false;
+        bool shares = false;
+        QString comment{};
     };
 
     static CommandFactory parseExpect(CommandLine &line);
@@ -39,9 +43,16 @@ private:
     void setExpectation(const ServiceId &service, const QString &name);
     Rows rowsWithoutTtl() const;
     void acceptPermanent();
+    QList<ServiceId> dismissCandidates() const;
+    void dismiss(const QList<ServiceId> &services);
     QString dismissedText(const ServiceId &service, const QString &name) const;
     QString undoneText(const ServiceId &service, const QString &name) const;
-    void save(const QMap<ServiceId, QString> &confirmations);
+    QStringList remainingAnswers(const ServiceId &service) const;
+
+    using Confirmations = QMap<ServiceId, QString>;
+    void expect(const Confirmations &confirmations, const Expectation &expectation);
+    void share(SessionTeam::Request request, const Confirmations &confirmations);
+    void save(Confirmations confirmations);
 
     const Request m_request;
 };

@@ -14,15 +14,18 @@
 #include "cli/output/resulttable.h"
 #include "cluster/connection.h"
 #include "cluster/nodes.h"
+#include "etcd/leaseid.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
 #include "layout/servicenames.h"
+#include "model/base/shellword.h"
 #include "model/base/translation.h"
 #include "model/edit/deregistration.h"
 #include "model/health/review.h"
 #include "model/rows/countdown.h"
 #include "model/rows/registrytitles.h"
 #include "model/session/sessionedits.h"
+#include "model/sharing/sharedkeys.h"
 #include "process/terminal.h"
 #include "registryaccess.h"
 
@@ -343,6 +346,21 @@ bool LeaveCommand::hasMatch(const Snapshot &own) const
                                [this](const Instance &each) { return accepts(each); });
 }
 
+/// The services that have real instances among `leaving`, and no others among `all`.
+static QList<ServiceId> emptiedServices(QList<Instance> all, const QList<Instance> &leaving)
+{
+    all.removeIf([](const Instance &each) { return markOf(each.lease).isTest; });
+    QSet<InstanceId> ids;
+    for (const Instance &each : leaving)
+        ids += each.id();
+    QList<ServiceId> services = servicesOf(all);
+    for (const Instance &each : std::as_const(all)) {
+        if (!ids.contains(each.id()))
+            services.removeOne(ServiceId::of(each));
+    }
+    return services;
+}
+
 void LeaveCommand::selected(const Snapshot &snapshot)
 {
     QList<Instance> named = snapshot.instances;
@@ -358,6 +376,7 @@ void LeaveCommand::selected(const Snapshot &snapshot)
         if (const Result<void> writable = checkWritable(connection); !writable)
             return fail(writable.error());
     }
+    m_emptied = emptiedServices(named, instances);
     reportSkipped() | then(this, [this, instances] {
         if (m_options.dryRun) {
             complain(tr("This would deregister instances of %1. Nothing was deleted.")
@@ -459,7 +478,25 @@ void LeaveCommand::tellWhatIsGone()
     gone.removeIf([](const Instance &instance) { return !instance.hasTtl; });
     m_instances = gone;
     m_since.start();
-    lookForOwners();
+    if (m_emptied.isEmpty())
+        return lookForOwners();
+    remindOfTeam() | then(this, [this] { lookForOwners(); });
+}
+
+QFuture<void> LeaveCommand::remindOfTeam()
+{
+    m_sharedKeys = std::make_shared<SharedKeys>(RegistryAccess::connectionTo(m_registry, {}),
+                                                SharedKeys::Access::Read);
+    return m_sharedKeys->list({m_emptied.constFirst().registry})
+           | then(this, [this](const Result<SharedListing> &listed) {
+                 for (const ServiceId &id : std::as_const(m_emptied)) {
+                     if (listed && listed->hasHistoryOf(id.registry))
+                         complain(tr("Colleagues will see an alarm for %1. To accept it for "
+                                     "everyone, run: etcd-registry dismiss %2 --share")
+                                      .arg(plainLine(id.name),
+                                           plainLine(shellWord(fullNames({id}, m_options)))));
+                 }
+             });
 }
 
 void LeaveCommand::lookForOwners()

@@ -6,6 +6,10 @@
 
 #include <QElapsedTimer>
 
+namespace EtcdRegistry {
+class SharedKeys;
+}
+
 namespace EtcdRegistry::Cli {
 
 /// The command `list [NAME]`: prints the instances that are registered.
@@ -71,12 +75,15 @@ private:
     void leaveNext();
     void noteExits();
     void tellWhatIsGone();
+    QFuture<void> remindOfTeam();
     void lookForOwners();
 
     QList<Instance> m_instances; ///< to be deleted; later those whose owners may put them back
-    QList<bool> m_isGone;        ///< whether each of them was deleted
-    OwnExits m_exits;            ///< the deletions that etcd has confirmed
-    QList<QUrl> m_members;       ///< further addresses at which those count
+    std::shared_ptr<SharedKeys> m_sharedKeys;
+    QList<ServiceId> m_emptied; ///< services that lose their last real instance
+    QList<bool> m_isGone;       ///< whether each of them was deleted
+    OwnExits m_exits;           ///< the deletions that etcd has confirmed
+    QList<QUrl> m_members;      ///< further addresses at which those count
     qsizetype m_next = 0;
     qsizetype m_pending = 0; ///< deletions that have not been answered
     std::optional<Error> m_error;

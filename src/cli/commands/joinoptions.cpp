@@ -155,6 +155,12 @@ std::optional<Service> readService(CommandLine &line, int port)
     service.name = line.options.name();
     service.hostname = line.value(u"hostname"_s);
     service.port = port;
+    if (line.isSet(u"test"_s)) {
+        if (service.isPermanent || service.whenThere == WhenThere::TakeOver)
+            line.fail(CommandLine::tr("--test can't be used with --no-ttl or --take-over."));
+        service.isTest = service.yieldsToOwner = true;
+        service.whenThere = WhenThere::Refuse;
+    }
     if (!readDocument(line, service.document))
         return {};
     const Result<Service> checked = withCheckedAddress(service, layoutOf(line.options.connection));

@@ -113,6 +113,7 @@ bool StatusCommand::printMetrics(const std::vector<ServiceStatus> &services) con
 /// The notes about services without a row; with --verbose, also the evidence for each row.
 void StatusCommand::explain(const std::vector<ServiceStatus> &rows) const
 {
+    reportTeamNotes(m_session);
     if (!m_options.verbose) {
         reportAbsentServices(m_session, m_options);
         if (std::ranges::any_of(rows, isQuestion, &ServiceStatus::service))
@@ -131,6 +132,17 @@ void StatusCommand::explain(const std::vector<ServiceStatus> &rows) const
     for (const ServiceCounts &each : std::as_const(services)) {
         if (const QString evidence = evidenceText(each); !evidence.isEmpty())
             complain(u"%1: %2"_s.arg(plainLine(titles.service(each.id())), evidence));
+    }
+    // Patterns, and the settings of services that have neither a row nor a note
+    for (const auto &[id, answer] : *m_session.update()->sharedAnswers) {
+        const bool isPattern = answer.setting.value.isPattern;
+        if (!answer.setting.isSet() || std::ranges::count(services, id, &ServiceCounts::id) > 0
+            || !isSelected(id, m_options))
+            continue;
+        complain(tr("%1: %2, for everyone.")
+                     .arg(plainLine(isPattern ? tr("Pattern %1").arg(servicePath(id))
+                                              : titles.service(id)),
+                          SharedAnswer{.setting = answer.setting}.notes().constFirst().text()));
     }
 }
 

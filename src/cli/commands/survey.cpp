@@ -84,6 +84,10 @@ QList<ServiceId> SurveyCommand::knownServices() const
     QList<ServiceId> known = update.dormant + update.dismissals.keys();
     for (const auto all = update.services + update.unlisted; const ServiceCounts &each : all)
         known += each.id();
+    for (const auto &[id, answer] : *update.sharedAnswers) {
+        if (!answer.setting.value.isPattern)
+            known += id;
+    }
     return known;
 }
 

@@ -10,6 +10,7 @@
 #include "cli/output/registrationreporter.h"
 #include "model/edit/edittexts.h"
 #include "model/join/copyas.h"
+#include "model/sharing/testmarker.h"
 #include "registryaccess.h"
 
 #include <algorithm>
@@ -117,6 +118,8 @@ void WriteCommand::writeNext()
                   return finish(Failed);
               }
               RegistrationReporter::reportWrite(service, *written);
+              if (m_testMarker)
+                  m_testMarker->markWritten(service, *written);
               m_skipped += bool(written->skipped);
               const bool isInPlace =
                   !written->skipped || RegistrationReporter::isInPlace(service, *written->skipped);
@@ -150,7 +153,10 @@ void WriteCommand::finishWriting()
                     "again: %1. To keep them alive, import without --write-only.")
                      .arg(m_expiring));
     RegistrationReporter::reportUnwritten(m_unwritten);
-    finish(m_unwritten > 0 ? Failed : Done);
+    if (m_testMarker)
+        m_testMarker->settled() | then(this, [this] { finish(Done); });
+    else
+        finish(m_unwritten > 0 ? Failed : Done);
 }
 
 CommandFactory CopyAsCommand::parse(CommandLine &line)

@@ -381,6 +381,7 @@ void WatchCommand::reportGaps()
     const QStringList before = std::exchange(
         m_reportedGaps, (m_session ? m_session->errors() + m_session->health().pastProblems()
                                          + m_session->history().shared().warnings()
+                                         + m_session->history().shared().notices
                                    : m_registries.errors())
                             + m_registries.gaps() + m_registries.limits());
     for (const QString &gap : std::as_const(m_reportedGaps)) {

@@ -5,6 +5,7 @@
 #include "cli/commands/historycommands.h"
 #include "cli/output/output.h"
 #include "model/history/history.h"
+#include "model/session/sessionteam.h"
 
 #include <utility>
 
@@ -24,6 +25,7 @@ WatchOutputs::WatchOutputs(Session &session, const Options &options, const Reque
     } else if (!request.files.isEmpty() || !options.expectations.path.isEmpty()) {
         readPast(session);
     }
+    session.team().forgetEventsWhileWatching();
     if (options.isDevelopment)
         session.health().setDevelopment(*options.isDevelopment);
     if (request.shares)

@@ -89,8 +89,14 @@ void addFieldLabels(Labels &labels, RegistryId registry, const QByteArray &allow
 QByteArray connectionLabel(const Options &options)
 {
     const InEnglish english;
-    return labelsText({{u"connection"_s, options.profile.isEmpty() ? clusterName(options.connection)
-                                                                   : options.profile}});
+    // Two recorders must differ in it, or node_exporter drops the series of one.
+    const ConnectionString &connection = options.connection;
+    QString name = clusterName(connection);
+    if (!connection.root.isEmpty())
+        name += " at "_L1 + connection.root;
+    if (!connection.tunnel.isEmpty() && !name.contains(connection.tunnel))
+        name += " via "_L1 + connection.tunnel;
+    return labelsText({{u"connection"_s, options.profile.isEmpty() ? name : options.profile}});
 }
 
 QByteArray gaugeHeader(const QByteArray &metric, const char *help)
@@ -183,7 +189,7 @@ QByteArray sharingMetrics(const HistorySharer &sharer, const Options &options)
                           + (value ? "} 1\n" : "} 0\n"));
     };
     return gauge("etcd_registry_share_ok",
-                 "Whether every registry is shared, or another recorder is sharing.",
+                 "Whether this recorder or another one shares all that this one records.",
                  sharer.isComplete())
            + gauge("etcd_registry_share_writer", "Whether this recorder writes the shared history.",
                    sharer.state() == HistorySharer::State::Writing);

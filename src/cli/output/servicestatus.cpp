@@ -8,6 +8,7 @@
 #include "layout/usability.h"
 #include "model/base/translation.h"
 #include "model/health/review.h"
+#include "model/history/history.h"
 #include "model/rows/registrytitles.h"
 
 #include <algorithm>
@@ -62,6 +63,9 @@ QString ServiceStatus::details() const
     const InEnglish english;
     QStringList parts = shortageTexts(service).mid(0, 1) + stateCountTexts(service)
                         + noteTexts(service) + namesakeNotes(service);
+    if (service.hasOthersTests)
+        parts +=
+            service.testsInTraffic == 1 ? u"1 test"_s : u"%1 tests"_s.arg(service.testsInTraffic);
     if (isQuestion(service))
         parts += u"not confirmed"_s;
     return parts.join(u", "_s);
@@ -143,14 +147,25 @@ void reportAbsentServices(const Session &session, const Options &options)
     constexpr qsizetype maxNames = 10;
     QList<ServiceCounts> absent = absentServices(session, options);
     const RegistryTitles titles(session.services() + absent);
-    const auto isAnswered = [](const ServiceCounts &each) { return !each.answeredOn.isEmpty(); };
-    qsizetype answered = 0;
+    qsizetype noted = 0;
     for (const ServiceCounts &each : std::as_const(absent)) {
-        if (isAnswered(each) && ++answered <= maxNames)
-            complain(ServiceStatusText::tr("%1 is no longer registered. %2.")
-                         .arg(plainLine(titles.service(each.id())), answerText(each)));
+        if (!hasTeamNote(each) || ++noted > maxNames)
+            continue;
+        const QString name = plainLine(titles.service(each.id()));
+        const QStringList answers = answerTexts(each);
+        complain(answers.isEmpty()
+                     ? ServiceStatusText::tr("A test registration of %1 has ended.").arg(name)
+                     : ServiceStatusText::tr("%1 is no longer registered. %2.")
+                           .arg(name, answers.join(u". ")));
     }
-    absent.removeIf(isAnswered);
+    if (noted > maxNames)
+        complain(ServiceStatusText::tr(
+                     "%1 more absent services have such a note. See them with status -v.")
+                     .arg(noted - maxNames));
+    absent.removeIf([](const ServiceCounts &each) {
+        return each.departed == 0 || !answerTexts(each).isEmpty();
+    });
+
     std::array<QStringList, 2> groups;
     auto &[clean, failed] = groups;
     for (const ServiceCounts &each : std::as_const(absent)) {
@@ -171,6 +186,11 @@ void reportAbsentServices(const Session &session, const Options &options)
     if (!clean.isEmpty())
         complain(ServiceStatusText::tr("No longer registered, with no sign of a failure: %1.")
                      .arg(clean.join(u", ")));
+}
+
+void reportTeamNotes(const Session &session)
+{
+    std::ranges::for_each(session.history().shared().notes(), complainOnce);
 }
 
 bool isSearchComplete(const Session &session)

@@ -39,4 +39,6 @@ void reportAbsentServices(const Session &session, const Options &options); ///< 
 /// Whether the search for registries has covered all that the verdict depends on.
 bool isSearchComplete(const Session &session);
 
+void reportTeamNotes(const Session &session); ///< on stderr; see SharedStatus::notes()
+
 } // namespace EtcdRegistry::Cli

@@ -141,8 +141,8 @@ QList<CommandInfo> CommandTable::commands()
          .options = service
                     + QStringList{u"check"_s, u"check-path"_s, u"check-grpc"_s, u"check-command"_s,
                                   u"check-interval"_s, u"check-failures"_s}
-                    + QStringList{u"wait"_s, u"slack"_s, u"write-only"_s, u"no-ttl"_s} + output
-                    + QStringList{u"verbose"_s},
+                    + QStringList{u"wait"_s, u"slack"_s, u"write-only"_s, u"no-ttl"_s, u"test"_s}
+                    + output + QStringList{u"verbose"_s},
          .handler = parseJoin,
          .scope = Scopes::registration,
          .traits = CommandInfo::RunsProgram,
@@ -313,22 +313,24 @@ QList<CommandInfo> CommandTable::commands()
          .summary = tr("accept a service's losses, or that it is gone"),
          .text =
              tr("Ends the alarm for the instances that it has lost so far, here and in the window. "
-                "Later losses count again. An absent service also loses its minimum. Nothing is "
-                "written to etcd. In NAME, * stands for any text. The exit status is 1 if there is "
-                "nothing to dismiss."),
+                "Later losses count again. An absent service also loses its local minimum. Without "
+                "--share, nothing is written to etcd. In NAME, * stands for any text. The exit "
+                "status is 1 if there is nothing to dismiss."),
          .most = 1,
-         .options = QStringList{u"baseline"_s, u"permanent"_s, u"undo"_s} + output,
+         .options = QStringList{u"baseline"_s, u"permanent"_s, u"undo"_s, u"share"_s, u"comment"_s}
+                    + output,
          .handler = ExpectCommand::parseDismiss,
          .scope = Scopes::answer},
         {.name = u"expect"_s,
          .arguments = u"[NAME]"_s,
          .summary = tr("set a service's minimum, or mark it as optional"),
-         .text = tr(
-             "The choice is stored on this machine, and applies to status, doctor and the window. "
-             "Nothing is written to etcd. With --optional and --clear, * in NAME stands for any "
-             "text, and also covers future services."),
+         .text = tr("The choice applies to status, doctor and the window. Without --share, it is "
+                    "stored on this machine, and nothing is written to etcd. With --optional and "
+                    "--clear, * in NAME stands for any text, and also covers future services."),
          .most = 1,
-         .options = QStringList{u"min"_s, u"optional"_s, u"clear"_s, u"print"_s} + output,
+         .options =
+             QStringList{u"min"_s, u"optional"_s, u"clear"_s, u"print"_s, u"share"_s, u"comment"_s}
+             + output,
          .handler = ExpectCommand::parseExpect,
          .scope = Scopes::answer},
         {.name = u"list"_s,

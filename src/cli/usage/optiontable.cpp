@@ -7,6 +7,8 @@ using namespace Qt::StringLiterals;
 
 QList<OptionInfo> CommandTable::options()
 {
+    const QString shareText = tr("Do this for everyone on the cluster, by a key in etcd that names "
+                                 "you. The exit status is 3 without v3 or the permission.");
     QList<OptionInfo> table{
         {.name = u"etcd"_s,
          .letter = u"e"_s,
@@ -70,6 +72,9 @@ QList<OptionInfo> CommandTable::options()
          .text = tr(
              "Do not re-register if another client deletes or overwrites the key. In v3, an edit "
              "that keeps the lease is never reverted.")},
+        {.name = u"test"_s,
+         .text = tr("Register a test. On every machine its end is no outage, and it makes up for "
+                    "no lost instance. It never takes an existing key.")},
         {.name = u"take-over"_s,
          .text = tr("Replace a permanent entry at the key. join also takes a running instance's "
                     "key for good, instead of giving it back.")},
@@ -237,7 +242,11 @@ QList<OptionInfo> CommandTable::options()
                                       "has gone. The exit status is 3 if that fails.")}}},
         {.name = u"share"_s,
          .text = tr("With --record, also leave the history in etcd, where windows, status and "
-                    "history find it. The exit status is 3 without v3 or the permission.")},
+                    "history find it. The exit status is 3 without v3 or the permission."),
+         .textFor = {{u"dismiss"_s, shareText}, {u"expect"_s, shareText}}},
+        {.name = u"comment"_s,
+         .value = u"TEXT"_s,
+         .text = tr("With --share, say why, in at most 200 characters.")},
         {.name = u"until"_s,
          .value = u"EVENT"_s,
          .text = tr("Exit when EVENT occurs: joined, changed, left, expired, late or gone."),

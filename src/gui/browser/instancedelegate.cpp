@@ -42,7 +42,9 @@ QString addressSuffix(const QModelIndex &index)
 
 QString badgeAt(const QModelIndex &index)
 {
-    return index.data(InstanceModel::OursRole).toBool() ? InstanceDelegate::tr("yours") : QString();
+    return index.data(InstanceModel::OursRole).toBool()   ? InstanceDelegate::tr("yours")
+           : index.data(InstanceModel::TestRole).toBool() ? InstanceDelegate::tr("test")
+                                                          : QString();
 }
 
 } // namespace

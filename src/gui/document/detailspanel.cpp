@@ -140,7 +140,8 @@ void DetailsPanel::showParts()
     m_ui->one->setVisible(!isSeveral);
     m_ui->top->setVisible(!m_isEditing);
     m_ui->properties->setVisible(!m_isEditing);
-    m_ui->badge->setVisible(m_row && m_row->ours);
+    m_ui->badge->setText(m_row && m_row->isTest ? tr("test") : tr("yours"));
+    m_ui->badge->setVisible(m_row && (m_row->ours || m_row->isTest));
     m_editButton->setVisible(m_row && !m_isEditing);
     if (m_review)
         m_review->setVisible(m_isEditing);

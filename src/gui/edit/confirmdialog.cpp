@@ -115,6 +115,12 @@ void ConfirmDialog::addPart(QWidget *part, int stretch)
     }
 }
 
+QWidget *ConfirmDialog::addChoice(QWidget *part)
+{
+    m_ui->column->insertWidget(m_ui->column->indexOf(m_ui->outcome), part);
+    return m_notes;
+}
+
 QAbstractButton *ConfirmDialog::addDetails(QWidget *part, const QString &title)
 {
     m_ui->column->insertWidget(m_ui->column->indexOf(m_ui->outcome), part, 1);

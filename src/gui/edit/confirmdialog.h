@@ -66,6 +66,7 @@ protected:
 
     /// Adds a widget below the question. The first one gets the focus.
     void addPart(QWidget *part, int stretch = 0);
+    QWidget *addChoice(QWidget *part); ///< below the warnings, which it returns
     QAbstractButton *
     addDetails(QWidget *part,
                const QString &title); ///< returns the switch that shows it and the notes

@@ -32,6 +32,7 @@ EditCommands::EditCommands(Session &session, NoticeBar *notice, QWidget *window)
                                overwrittenText(addressText(edit.instance), edit.isDrain)));
     });
     connect(&session.model(), &RegistryModel::tookOver, this, &EditCommands::warn);
+    connect(&session.model(), &RegistryModel::notMarkedAsTest, this, &EditCommands::warn);
     connect(&session.model(), &RegistryModel::cannotUndo, this,
             [this](const QString &reason) { warn(noUndoWarning(reason)); });
     UndoStack *stack = &session.edits().undoStack();

@@ -1,14 +1,20 @@
 // SPDX-License-Identifier: MIT
 #include "gui/problems/answers.h"
 
-#include "gui/edit/confirmdialog.h"
+#include "base/continuation.h"
+#include "gui/problems/answerdialog.h"
 #include "gui/problems/monitoringdialog.h"
+#include "gui/problems/sharechoice.h"
+#include "model/health/expectedservices.h"
 #include "model/rows/headline.h"
+#include "model/rows/permanentkeys.h"
 #include "model/rows/servicestate.h"
 #include "model/session/session.h"
 #include "model/session/sessionedits.h"
 
 #include <algorithm>
+
+#include <QPointer>
 
 namespace EtcdRegistry {
 
@@ -29,6 +35,12 @@ QList<const ServiceCounts *> Answers::verdictsOf(const Selection &selection) con
     return verdicts;
 }
 
+bool Answers::hasSharedAnswer(const Selection &selection) const
+{
+    return std::ranges::any_of(verdictsOf(selection),
+                               [](const ServiceCounts *each) { return !each->answers.isEmpty(); });
+}
+
 QString Answers::refusal(Kind kind, const Selection &selection) const
 {
     const QList<const ServiceCounts *> verdicts = verdictsOf(selection);
@@ -37,6 +49,9 @@ QString Answers::refusal(Kind kind, const Selection &selection) const
         return {};
     if (verdicts.isEmpty())
         return tr("Select a service first.");
+    if (kind == Kind::Withdraw)
+        return hasSharedAnswer(selection) ? m_session.team().refusal()
+                                          : tr("No shared answer applies.");
     if (kind == Kind::Accept)
         return std::ranges::any_of(verdicts,
                                    [](const ServiceCounts *each) { return canDismiss(*each); })
@@ -62,8 +77,31 @@ QString Answers::namesOf(const QList<ServiceId> &services) const
 
 void Answers::give(Kind kind, const Selection &selection)
 {
-    if (refusal(kind, selection).isEmpty())
-        kind == Kind::Accept ? accept(selection) : changeMonitoring(kind, selection);
+    if (!refusal(kind, selection).isEmpty())
+        return;
+    if (kind == Kind::Accept)
+        accept(selection);
+    else if (kind == Kind::Withdraw)
+        withdraw(selection);
+    else
+        changeMonitoring(kind, selection);
+}
+
+template <typename Dialog>
+void Answers::share(Dialog *dialog, const SessionTeam::Request &request, const QString &success)
+{
+    dialog->showWriting();
+    m_session.team().share(request)
+        | then(this, [this, open = QPointer(dialog), success](const Result<void> &shared) {
+              const QString message =
+                  shared ? success
+                         : tr("The answer was not shared. %1").arg(shared.error().message());
+              if (open && open->isVisible() && !shared)
+                  return open->failed(message);
+              if (open)
+                  open->accept();
+              Q_EMIT done(message);
+          });
 }
 
 void Answers::accept(const Selection &selection)
@@ -97,19 +135,69 @@ void Answers::accept(const Selection &selection)
                 .arg(failed);
     const bool isStored = !changed.isEmpty() || !selection.withoutTtl.isEmpty();
     const QString names = !isStored ? failed : changed.isEmpty() ? keys : namesOf(changed);
-    const auto store = [=, this] {
+    // What the user has seen, and not what may go while the dialog is open
+    SessionTeam::Request request{.permanentKeys =
+                                     keysToAccept(m_session.rows(), selection.withoutTtl),
+                                 .consent = m_session.writeGuard().requiredConsent()};
+    for (const ServiceId &id : std::as_const(changed))
+        request.departures[id] = departuresToAccept(*m_session.update(), id, selection.losses);
+
+    auto *dialog = new AnswerDialog(
+        m_session,
+        {tr("Accept the state of %1 on %2 as normal?").arg(names, m_session.writeGuard().title()),
+         tr("&Accept as normal"), effect},
+        isStored, m_window);
+    connect(dialog, &ConfirmDialog::confirmed, this, [=, this]() mutable {
         m_session.edits().reachability().dismiss(selection.unreachable);
+        if (isStored && dialog->choice()->isShared()) {
+            request.comment = dialog->choice()->comment();
+            return share(
+                dialog, request,
+                tr("Accepted as normal for everyone: %1. Edit > Undo takes this back.").arg(names));
+        }
+        dialog->accept();
         if (!isStored)
             return Q_EMIT done(tr("Accepted as normal: %1.").arg(names));
         m_session.health().acceptPermanent(selection.withoutTtl);
         m_session.health().answer(changed, std::nullopt, selection.losses, true);
         Q_EMIT done(tr("Accepted as normal: %1. Edit > Undo takes this back.").arg(names));
-    };
-    ConfirmDialog::ask(
-        m_session.writeGuard(),
-        {tr("Accept the state of %1 on %2 as normal?").arg(names, m_session.writeGuard().title()),
-         tr("&Accept as normal"), effect},
-        m_window, store);
+    });
+    dialog->open();
+}
+
+void Answers::withdraw(const Selection &selection)
+{
+    SessionTeam::Request request{.consent = m_session.writeGuard().requiredConsent()};
+    EditPlan effect;
+    for (const auto verdicts = verdictsOf(selection); const ServiceCounts *service : verdicts) {
+        const ServiceId id = service->id();
+        const SharedAnswer answer = sharedAnswerOf(*m_session.update(), id);
+        if (answer.accepted.isSet() || answer.permanent.isSet())
+            request.withdrawn += id;
+        if (answer.setting.isSet())
+            request.configured += id;
+        for (const QList<AnswerNote> notes = answer.notes(); const AnswerNote &each : notes)
+            effect.warnings += tr("%1: %2.").arg(namesOf({id}), each.text());
+        if (const QStringList patterns = patternsCovering(id, m_session.update()->patterns);
+            !patterns.isEmpty())
+            effect.warnings +=
+                tr("%1 stays optional. To remove its pattern, run: etcd-registry %2")
+                    .arg(namesOf({id}), patternRemoval(*m_session.update(), patterns.constFirst()));
+    }
+    const QString names = namesOf(selection.services);
+    const bool isEmpty = request.withdrawn.isEmpty() && request.configured.isEmpty();
+    auto *dialog = new AnswerDialog(m_session,
+                                    {.question = tr("Take back the shared answers for %1 on %2?")
+                                                     .arg(names, m_session.writeGuard().title()),
+                                     .button = tr("&Take back"),
+                                     .plan = effect,
+                                     .blocker = isEmpty ? tr("Only a pattern applies.") : QString(),
+                                     .hint = tr("For everyone on this cluster.")},
+                                    false, m_window);
+    connect(dialog, &ConfirmDialog::confirmed, this, [=, this] {
+        share(dialog, request, tr("Took back the shared answers for %1.").arg(names));
+    });
+    dialog->open();
 }
 
 void Answers::changeMonitoring(Kind kind, const Selection &selection)
@@ -118,16 +206,25 @@ void Answers::changeMonitoring(Kind kind, const Selection &selection)
     for (const auto found = verdictsOf(selection); const ServiceCounts *each : found)
         verdicts += *each;
     const QString names = namesOf(selection.services);
-    auto *dialog = new MonitoringDialog(verdicts, m_session.update()->patterns, names,
-                                        m_session.writeGuard().title(), m_window);
+    auto *dialog = new MonitoringDialog(m_session, verdicts, names, m_window);
     if (kind != Kind::Monitoring)
         dialog->propose(kind == Kind::Optional ? MonitoringDialog::Setting::ComesAndGoes
                                                : MonitoringDialog::Setting::MustRun);
-    connect(dialog, &QDialog::accepted, this, [this, dialog, names, services = selection.services] {
-        const QString setting = monitoringText(dialog->expectation());
-        m_session.health().answer(services, dialog->expectation());
-        Q_EMIT done(tr("Monitoring of %1: %2. Edit > Undo takes this back.")
-                        .arg(names, setting.isEmpty() ? tr("Default") : setting));
+    const Consent consent = m_session.writeGuard().requiredConsent();
+    connect(dialog, &MonitoringDialog::confirmed, this, [=, this, services = selection.services] {
+        const Expectation wanted = dialog->expectation();
+        const QString setting = wanted == Expectation() ? tr("Default") : monitoringText(wanted);
+        if (dialog->choice().isShared())
+            return share(dialog,
+                         {.configured = services,
+                          .setting = wanted,
+                          .comment = dialog->choice().comment(),
+                          .consent = consent},
+                         tr("Monitoring of %1 for everyone: %2. Edit > Undo takes this back.")
+                             .arg(names, setting));
+        dialog->accept();
+        m_session.health().answer(services, wanted);
+        Q_EMIT done(tr("Monitoring of %1: %2. Edit > Undo takes this back.").arg(names, setting));
     });
     dialog->open();
 }

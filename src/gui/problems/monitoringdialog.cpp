@@ -2,10 +2,11 @@
 #include "gui/problems/monitoringdialog.h"
 
 #include "base/plaintext.h"
+#include "gui/problems/sharechoice.h"
 #include "gui/style/measures.h"
-#include "model/base/shellword.h"
 #include "model/health/expectedservices.h"
 #include "model/rows/servicestate.h"
+#include "model/session/session.h"
 #include "ui_monitoringdialog.h"
 
 #include <QButtonGroup>
@@ -13,23 +14,45 @@
 
 namespace EtcdRegistry {
 
-static bool hasSetting(const ServiceCounts &service, const Expectation &expectation)
+constexpr int monitoringWidth = 84; // in characters
+
+static bool isSameSetting(const Expectation &a, const Expectation &b)
 {
-    return service.expectation.minimum == expectation.minimum
-           && service.expectation.isOptional == expectation.isOptional;
+    return a.minimum == b.minimum && a.isOptional == b.isOptional;
 }
 
-MonitoringDialog::MonitoringDialog(QList<ServiceCounts> services, QList<ServiceId> patterns,
-                                   const QString &names, const QString &cluster, QWidget *parent)
+/// Lines about the first few, with the names of their services if there are several.
+static QString sharedAnswersText(const QList<ServiceCounts> &services)
+{
+    constexpr qsizetype maxLines = 5;
+    QStringList lines;
+    for (const ServiceCounts &service : services) {
+        for (const AnswerNote &each : service.answers)
+            lines +=
+                services.size() == 1
+                    ? each.text()
+                    : MonitoringDialog::tr("%1: %2").arg(plainLine(service.service), each.text());
+    }
+    if (const qsizetype more = lines.size() - maxLines; more > 0)
+        lines = lines.first(maxLines) << MonitoringDialog::tr("and %L1 more").arg(more);
+    return lines.join(u'\n');
+}
+
+MonitoringDialog::MonitoringDialog(Session &session, QList<ServiceCounts> services,
+                                   const QString &names, QWidget *parent)
     : QDialog(parent)
     , m_ui(std::make_unique<Ui::MonitoringDialog>())
     , m_services(std::move(services))
-    , m_patterns(std::move(patterns))
+    , m_update(session.update())
+    , m_choice(new ShareChoice(session))
 {
     m_ui->setupUi(this);
     Measures::fit(*this);
     setAttribute(Qt::WA_DeleteOnClose);
-    m_ui->headline->setText(tr("Monitoring of %1 on %2").arg(names, cluster));
+    m_ui->headline->setText(tr("Monitoring of %1 on %2").arg(names, session.writeGuard().title()));
+    m_ui->sharedAnswers->setHelp(sharedAnswersText(m_services));
+    m_ui->column->insertWidget(m_ui->column->indexOf(m_ui->effect), m_choice);
+    m_choice->followInTabOrder(m_ui->optional);
     m_ui->standardHelp->setHelp(tr("Losing instances raises an alarm or a question."));
     m_ui->requiredHelp->setHelp(tr("Having fewer instances in traffic always raises an alarm."));
     m_ui->optionalHelp->setHelp(tr("For jobs: being absent raises no alarm."));
@@ -38,14 +61,15 @@ MonitoringDialog::MonitoringDialog(QList<ServiceCounts> services, QList<ServiceI
 
     int proposal = Expectation::maxMinimum; // that every service has reached
     for (const ServiceCounts &each : std::as_const(m_services)) {
-        const int usual = each.inTraffic - each.oursInTraffic + each.lost;
+        const int usual = each.inTraffic - each.testsInTraffic + each.lost;
         proposal =
             std::min(proposal, each.expectation.minimum > 0 ? each.expectation.minimum : usual);
     }
     m_ui->minimum->setRange(1, Expectation::maxMinimum);
     m_ui->minimum->setValue(proposal);
     const Expectation first = m_services.constFirst().expectation;
-    if (std::ranges::all_of(m_services, [&](const auto &each) { return hasSetting(each, first); }))
+    if (std::ranges::all_of(
+            m_services, [&](const auto &each) { return isSameSetting(each.expectation, first); }))
         propose(first.minimum > 0  ? Setting::MustRun
                 : first.isOptional ? Setting::ComesAndGoes
                                    : Setting::Default);
@@ -58,7 +82,8 @@ MonitoringDialog::MonitoringDialog(QList<ServiceCounts> services, QList<ServiceI
         m_ui->required->setChecked(true);
         showEffect();
     });
-    connect(m_ui->buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
+    connect(m_ui->buttons, &QDialogButtonBox::accepted, this, &MonitoringDialog::confirmed);
+    connect(m_choice, &ShareChoice::toggled, this, &MonitoringDialog::showEffect);
     connect(m_ui->buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     showEffect();
 }
@@ -80,13 +105,36 @@ Expectation MonitoringDialog::expectation() const
             .isOptional = m_ui->optional->isChecked()};
 }
 
+void MonitoringDialog::showWriting()
+{
+    m_ui->effect->say(FieldMessage::Kind::Help, tr("Writing to etcd..."));
+    m_ui->buttons->button(QDialogButtonBox::Save)->setEnabled(false);
+}
+
+void MonitoringDialog::failed(const QString &error)
+{
+    showEffect();
+    m_ui->effect->say(FieldMessage::Kind::Error, error);
+    Measures::resizeOnScreen(*this, monitoringWidth);
+}
+
+/// Sharing the present setting is a change too, unless it is shared already.
+bool MonitoringDialog::isChange() const
+{
+    const Expectation wanted = expectation();
+    return std::ranges::any_of(m_services, [&](const ServiceCounts &each) {
+        return !isSameSetting(each.expectation, wanted)
+               || (m_choice->isShared()
+                   && !isSameSetting(sharedAnswerOf(*m_update, each.id()).setting.value, wanted));
+    });
+}
+
 void MonitoringDialog::showEffect()
 {
     const Expectation wanted = expectation();
     const auto isAny = [this](const auto &is) { return std::ranges::any_of(m_services, is); };
     const bool isChosen = wanted != Expectation() || m_ui->standard->isChecked();
-    const bool isChange =
-        isChosen && isAny([&](const ServiceCounts &each) { return !hasSetting(each, wanted); });
+    const bool isChange = isChosen && this->isChange();
     QStringList warnings;
     if (wanted.isOptional && isChange)
         warnings += tr("If all instances crash, nothing will raise an alarm: not here, not in "
@@ -103,19 +151,29 @@ void MonitoringDialog::showEffect()
         warnings += tr("Fewer are in traffic now, so this raises an alarm.");
     QString refusal;
     for (const ServiceCounts &each : std::as_const(m_services)) {
-        const QStringList patterns = patternsCovering(each.id(), m_patterns);
+        const SharedAnswer shared = sharedAnswerOf(*m_update, each.id());
+        if (shared.setting.isSet() && !m_choice->isShared() && wanted.minimum == 0 && isChange) {
+            const QString text =
+                tr("The shared setting of %1 takes precedence, unless you change it for everyone.")
+                    .arg(plainLine(each.service));
+            if (each.expectation.sharedBy)
+                refusal = text;
+            else
+                warnings += text;
+        }
+        const QStringList patterns = patternsCovering(each.id(), m_update->patterns);
         if (!m_ui->standard->isChecked() || patterns.isEmpty())
             continue;
         const QString name = plainLine(each.service);
         const QString pattern = plainLine(patterns.first());
-        if (each.expectation.minimum > 0) {
+        if (each.expectation.minimum > 0 || (m_choice->isShared() && shared.setting.isSet())) {
             warnings += tr("The pattern %2 then makes %1 optional: if all instances crash, nothing "
                            "will raise an alarm.")
                             .arg(name, pattern);
         } else {
             refusal = tr("The pattern %2 makes %1 optional. Set a minimum, or remove the pattern "
-                         "with: etcd-registry expect %3 --clear")
-                          .arg(name, pattern, shellWord(pattern));
+                         "with: etcd-registry %3")
+                          .arg(name, pattern, patternRemoval(*m_update, patterns.first()));
         }
     }
     if (refusal.isEmpty())
@@ -123,7 +181,8 @@ void MonitoringDialog::showEffect()
     else
         m_ui->effect->say(FieldMessage::Kind::Error, refusal);
     m_ui->buttons->button(QDialogButtonBox::Save)->setEnabled(isChange && refusal.isEmpty());
-    Measures::resizeOnScreen(*this, 84); // a window does not grow for wrapped text by itself
+    Measures::resizeOnScreen(*this,
+                             monitoringWidth); // a window does not grow for wrapped text by itself
 }
 
 } // namespace EtcdRegistry

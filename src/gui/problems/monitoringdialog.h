@@ -9,6 +9,9 @@
 
 namespace EtcdRegistry {
 
+class Session;
+class ShareChoice;
+
 namespace Ui {
 class MonitoringDialog;
 }
@@ -21,21 +24,29 @@ class MonitoringDialog : public QDialog
 public:
     enum class Setting : quint8 { Default, MustRun, ComesAndGoes };
 
-    /// `services` must not be empty. `names` and `cluster` are plain lines for the headline.
-    /// `patterns`: see RowsUpdate.
-    MonitoringDialog(QList<ServiceCounts> services, QList<ServiceId> patterns, const QString &names,
-                     const QString &cluster, QWidget *parent);
+    /// `services` must not be empty. `names` is a plain line for the headline. The session must
+    /// outlive it.
+    MonitoringDialog(Session &session, QList<ServiceCounts> services, const QString &names,
+                     QWidget *parent);
     ~MonitoringDialog() override;
 
     void propose(Setting setting);
     Expectation expectation() const;
+    const ShareChoice &choice() const { return *m_choice; }
+    void showWriting();
+    void failed(const QString &error);
+
+Q_SIGNALS:
+    void confirmed(); ///< the dialog stays open
 
 private:
+    bool isChange() const;
     void showEffect();
 
     std::unique_ptr<Ui::MonitoringDialog> m_ui;
     QList<ServiceCounts> m_services;
-    QList<ServiceId> m_patterns;
+    RowsUpdatePtr m_update; ///< when it was opened
+    ShareChoice *m_choice;
 };
 
 } // namespace EtcdRegistry

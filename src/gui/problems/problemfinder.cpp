@@ -129,6 +129,13 @@ std::vector<Problem> ProblemFinder::find(const Input &input)
     std::vector<Problem> all = m_inRows;
     for (const Finding &finding : input.cluster)
         all.push_back(problemOf(finding));
+    for (const QString &note : input.teamNotes) {
+        Problem &problem = all.emplace_back(problemOf({.check = Finding::Check::Registries,
+                                                       .severity = Finding::Severity::Unknown,
+                                                       .what = note,
+                                                       .where = tr("Shared history")}));
+        problem.section = Problem::Section::Notes;
+    }
     for (const InstanceId &id : input.contested) {
         Finding finding = contestedKeys({id.key}).constFirst();
         finding.instances += PackedInstancePtr(Instance{.key = id.key, .registry = id.registry});
@@ -307,8 +314,10 @@ void ProblemFinder::addChanges(const RowsUpdate &update)
         finding.nameSpace = each.nameSpace;
         finding.service = each.service;
         finding.what = whatHappenedTo(each, plainLine(each.service));
-        finding.advice =
-            isAsked ? questionAdvice() : tr("Small or usual changes. They need no answer.");
+        finding.advice = isAsked ? questionAdvice()
+                         : !answerTexts(each).isEmpty()
+                             ? tr("If this answer is wrong, use \"Take back\".")
+                             : tr("Small or usual changes. They need no answer.");
         Problem &problem = m_inRows.emplace_back(problemOf(finding, each.registry, titles));
         problem.section = isAsked ? Problem::Section::Questions : Problem::Section::Notes;
         problem.identity.prepend(each.inTraffic == 0 ? u'1' : u'2'); // what is gone first

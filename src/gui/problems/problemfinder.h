@@ -54,6 +54,7 @@ public:
         ConnectionString connection;
         RowsUpdatePtr rows{}; ///< null: unchanged since the last call
         Findings cluster{};
+        QStringList teamNotes{}; ///< see SharedStatus::notes()
         QList<InstanceId> contested{};
         QHash<RegistryId, EpochMs> rebuilds{}; ///< see Session
     };

@@ -3,6 +3,7 @@
 
 #include "base/continuation.h"
 #include "gui/problems/clusterfindings.h"
+#include "model/history/history.h"
 #include "model/session/session.h"
 
 #include <algorithm>
@@ -21,6 +22,7 @@ ProblemMonitor::ProblemMonitor(Session &session, QObject *parent)
     connect(&session, &Session::silenceChanged, this, &ProblemMonitor::schedule);
     connect(&session.model(), &RegistryModel::registrationsChanged, this,
             &ProblemMonitor::schedule);
+    connect(&session.history(), &History::statusChanged, this, &ProblemMonitor::schedule);
     for (const auto changed : {&Session::freshnessChanged, &Session::nodesChanged})
         connect(&session, changed, this, &ProblemMonitor::schedule);
     schedule();
@@ -55,6 +57,7 @@ void ProblemMonitor::run()
 {
     ProblemFinder::Input input{.connection = m_session.connection(),
                                .cluster = clusterFindings(m_session),
+                               .teamNotes = m_session.history().shared().notes(),
                                .rebuilds = m_session.rebuilds()};
     if (std::ranges::any_of(m_session.registry().registrations(), &Registration::contested)) {
         const QList<Registration> ours =

@@ -161,8 +161,8 @@ QWidget *ProblemsView::createList()
     auto *row = new QHBoxLayout;
     row->setSpacing(Measures::gap());
     column->addLayout(row);
-    for (const QString &label :
-         {tr("&Accept as normal..."), tr("Comes an&d goes..."), tr("Mu&st run...")}) {
+    for (const QString &label : {tr("&Accept as normal..."), tr("Comes an&d goes..."),
+                                 tr("Mu&st run..."), tr("Ta&ke back...")}) {
         const auto kind = Answers::Kind(m_answerButtons.size());
         auto *button = m_answerButtons.emplaceBack(new QPushButton(label));
         connect(button, &QPushButton::clicked, this,
@@ -252,12 +252,14 @@ void ProblemsView::showDetails()
     const QStringList effects{
         tr("Forget this change. Later ones count again, and a minimum stays."),
         tr("Never report that the service is absent."),
-        tr("Set a minimum, below which the service raises an alarm.")};
+        tr("Set a minimum, below which the service raises an alarm."),
+        tr("Remove the answers that were given for everyone.")};
     for (int i = 0; i < m_answerButtons.size(); ++i) {
         showRefusal(m_answerButtons[i], m_answers->refusal(Answers::Kind(i), selected));
         if (m_answerButtons[i]->isEnabled())
             m_answerButtons[i]->setToolTip(effects[i]);
     }
+    m_answerButtons.last()->setVisible(m_answers->hasSharedAnswer(selected));
     Q_EMIT selectionChanged();
 }
 

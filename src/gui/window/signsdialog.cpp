@@ -61,6 +61,8 @@ SignsDialog::SignsDialog(QWidget *parent)
     add(tr("yours"), tr("The instance is registered and kept alive by this app. The filter %1 "
                         "shows only these instances.")
                          .arg("held:yes"_L1));
+    add(tr("test"), tr("A test registration of another program. Its end raises no alarm, and it "
+                       "makes up for no lost instance."));
     add(tr("Pale row"), tr("Last known value: the instance is no longer registered, or the cluster "
                            "is not responding."));
     for (int column = 0; column < InstanceColumn::count(); ++column) {

@@ -170,16 +170,18 @@ QList<Fact> moreFacts(const Row &row, const SeenTimes &times, Instance::Clock::t
                       {InstanceFactsText::tr("Lease ID"), leaseText(instance)}};
     if (row.state == InstanceState::Down)
         return withoutEmptyFacts(facts);
-    facts += QList<Fact>{
-        {InstanceFactsText::tr("Expires in"),
-         isSilent ? InstanceFactsText::tr("unknown") : timeLeftText(instance, now)},
-        {InstanceFactsText::tr("Heartbeats"), beatsText(row)},
-        {InstanceFactsText::tr("Registered by"),
-         row.ours ? InstanceFactsText::tr("this app") : InstanceFactsText::tr("external client")},
-        {InstanceFactsText::tr("Last changed"), times.changed},
-        {InstanceFactsText::tr("Loaded"),
-         InstanceFactsText::tr("%1 ago").arg(
-             durationText(duration_cast<milliseconds>(now - instance.observed)))}};
+    facts +=
+        QList<Fact>{{InstanceFactsText::tr("Expires in"),
+                     isSilent ? InstanceFactsText::tr("unknown") : timeLeftText(instance, now)},
+                    {InstanceFactsText::tr("Heartbeats"), beatsText(row)},
+                    {InstanceFactsText::tr("Registered by"),
+                     row.ours     ? InstanceFactsText::tr("this app")
+                     : row.isTest ? InstanceFactsText::tr("another program, as a test")
+                                  : InstanceFactsText::tr("external client")},
+                    {InstanceFactsText::tr("Last changed"), times.changed},
+                    {InstanceFactsText::tr("Loaded"),
+                     InstanceFactsText::tr("%1 ago").arg(
+                         durationText(duration_cast<milliseconds>(now - instance.observed)))}};
     return withoutEmptyFacts(facts);
 }
 

@@ -9,6 +9,7 @@
 #include "layout/servicenames.h"
 #include "layout/succession.h"
 #include "layout/titledlayout.h"
+#include "model/base/shellword.h"
 #include "model/health/review.h"
 #include "model/rows/namefit.h"
 #include "model/rows/registrytitles.h"
@@ -59,6 +60,15 @@ QStringList patternsCovering(const ServiceId &service, const QList<ServiceId> &p
     }
     names.removeDuplicates();
     return names;
+}
+
+QString patternRemoval(const RowsUpdate &update, const QString &pattern)
+{
+    const bool isShared = std::ranges::any_of(*update.sharedAnswers, [&pattern](const auto &each) {
+        return each.second.setting.value.isPattern && each.first.name == pattern;
+    });
+    return plainLine(u"expect %1 --clear"_s.arg(shellWord(pattern)))
+           + (isShared ? " --share"_L1 : ""_L1);
 }
 
 QStringList namesOf(const ServiceId &id)

@@ -43,6 +43,9 @@ ExpectedService patternEntry(const ServiceId &pattern); ///< for a stored Expect
 /// The names of those stored patterns that make this service optional, unless it has a minimum.
 QStringList patternsCovering(const ServiceId &service, const QList<ServiceId> &patterns);
 
+/// The arguments of the command that removes a pattern with this name. A plain line.
+QString patternRemoval(const RowsUpdate &update, const QString &pattern);
+
 QStringList namesOf(const ServiceId &id); ///< several if hasSharedKeys()
 
 /// Whether two services that share a name are one: in both stores, or with shared keys.

@@ -8,7 +8,7 @@ namespace EtcdRegistry {
 
 // How the monitor takes the user's answers and expectations.
 
-constexpr qsizetype maxFingerprints = 5000;
+constexpr qsizetype maxAcceptedDepartures = 5000;
 
 ServiceRecords HealthMonitor::recordsOf(const QList<ServiceId> &services)
 {
@@ -46,16 +46,14 @@ void HealthMonitor::dismiss(const ServiceId &id, const QList<Lifetime> &only, bo
     Tracked &service = touch(id);
     Dismissal &dismissal = service.dismissal;
     const bool isAbsent = rowsOfService(m_rows, id).empty();
-    if (only.isEmpty() && dismissal.fingerprints.size() > maxFingerprints)
-        dismissal = {.permanentKeys = dismissal.permanentKeys};
+    dismissal.departures.keepLatest(maxAcceptedDepartures);
     for (const Lifetime &each :
          only.isEmpty() || isAbsent ? std::as_const(service.past.departures) : only) {
         if (each.exit != Exit::Running && ServiceId::of(*each.instance) == id)
-            dismissal.add(each);
+            dismissal.departures.add(AcceptedDeparture::of(each));
     }
     if (isAbsent && only.isEmpty() && !keepsMinimum && service.expectation.minimum > 0) {
         dismissal.removedMinimum = service.expectation.minimum;
-        dismissal.revision = std::max<qint64>(dismissal.revision, 1);
         expect(id, {});
     }
     m_changes.dismissals[id] = dismissal;
@@ -79,14 +77,39 @@ void HealthMonitor::setPermanent(const KeysByService &keys, bool isAccepted)
     }
 }
 
-void HealthMonitor::setRecorderAnswers(const std::map<ServiceId, RecorderAnswer> &answers)
+void HealthMonitor::setTeamRecords(const TeamRecords &records)
 {
-    for (auto &[id, service] : m_services) {
-        const auto found = answers.find(id);
-        const RecorderAnswer answer = found == answers.end() ? RecorderAnswer() : found->second;
-        if (service.recorderAnswer != answer)
-            touch(id).recorderAnswer = answer;
+    const auto former = std::exchange(m_shared, std::make_shared<SharedAnswers>(records.answers));
+    const auto assign = [this](const ServiceId &id, const SharedAnswer *answer) {
+        Tracked &service = touch(id);
+        service.shared = answer;
+        service.acceptedByTeam = answer ? answer->accepted.value : AcceptedDepartures();
+    };
+    for (const auto &[id, answer] : *former)
+        assign(id, nullptr);
+    for (const auto &[id, answer] : *m_shared)
+        assign(id, &answer);
+    m_hasOwnNews |= std::exchange(m_cluster.sharedTests, records.tests) != records.tests;
+    m_isDirty = true;
+    m_explainedAt = 0;
+}
+
+/// The first that is set: a file, the user's minimum, the team's setting, and the optional marks.
+Expectation HealthMonitor::settingOf(const ServiceId &id, const Tracked &service,
+                                     const ResolvedExpectations &resolved) const
+{
+    const auto found = resolved.services.find(id); // or else by a pattern
+    const bool isResolved = found != resolved.services.end();
+    if (isResolved && found->second.isFromFile)
+        return found->second;
+    if (service.expectation.minimum > 0)
+        return service.expectation;
+    if (service.shared && service.shared->setting.isSet()) {
+        Expectation setting = service.shared->setting.value;
+        setting.sharedBy = service.shared->setting.by;
+        return setting;
     }
+    return isResolved ? found->second : service.expectation;
 }
 
 /// Evidence from a shared history is never stored as this machine's own.
@@ -103,17 +126,35 @@ void HealthMonitor::setStale(const QSet<RegistryId> &registries)
     m_isDirty |= std::exchange(m_stale, registries) != registries;
 }
 
-/// `rows` has the order of m_rows.
-void HealthMonitor::markPermanent(Rows &rows, const ServiceId &id, const QSet<QString> &keys) const
+/// Marks the keys that are accepted as permanent, replaced or tests. `rows` has the order of
+/// m_rows.
+void HealthMonitor::markRows(Rows &rows, const ServiceId &id, Tracked &service) const
 {
     using enum InstanceState;
+    const ServiceReview &review = service.review;
+    const QSet<QString> &permanent = service.dismissal.permanentKeys;
+    const bool hasShared = service.shared && service.shared->permanent.isSet();
+    service.hasSharedPermanent = false;
+    if (!hasShared && permanent.size() + review.replacedKeys.size() + review.testKeys.size() == 0)
+        return;
     for (const Row &registered : rowsOfService(m_rows, id)) {
-        if (!lacksTtl(*registered.instance) || !keys.contains(registered.instance->key()))
-            continue;
-        Row &row = rows[&registered - m_rows.constData()];
-        row.isAcceptedPermanent = true;
-        if (row.state == NoTtl)
-            row.state = m_stale.contains(id.registry) ? Unchecked : Alive;
+        const QString key = registered.instance->key();
+        const auto row = [&]() -> Row & { return rows[&registered - m_rows.constData()]; };
+        if (lacksTtl(*registered.instance)
+            && (permanent.contains(key)
+                || (hasShared && service.shared->permanent.value.contains(keyDigest(key))))) {
+            service.hasSharedPermanent |= !permanent.contains(key);
+            row().isAcceptedPermanent = true;
+            if (registered.state == NoTtl)
+                row().state = m_stale.contains(id.registry) ? Unchecked : Alive;
+        }
+        if (review.replacedKeys.contains(key))
+            row() = {registered, Alive, registered.ours, registered.reach, true};
+        if (review.testKeys.contains(key)) {
+            row().isTest = true;
+            if (registered.state == Late || registered.state == Expiring)
+                row().state = Paused;
+        }
     }
 }
 
@@ -129,23 +170,21 @@ ResolvedExpectations HealthMonitor::trackExpected(const QList<ServiceCounts> &re
     for (const auto &[id, service] : m_services) {
         if (service.expectation.isPattern)
             entries += patternEntry(id);
+        if (service.shared && service.shared->setting.value.isPattern)
+            entries.emplaceBack(patternEntry(id)).expectation.sharedBy = service.shared->setting.by;
     }
     if (entries.isEmpty())
         return {};
     QList<ServiceId> departed;
     for (const auto &[id, service] : m_services) {
-        const bool isKnown =
-            !service.past.departures.isEmpty() || service.expectation != Expectation();
-        if (isKnown && !service.expectation.isPattern && m_listed.contains(id.registry)
-            && !findService(registered, id))
+        const Expectation shared = service.shared ? service.shared->setting.value : Expectation();
+        const bool isKnown = !service.past.departures.isEmpty()
+                             || service.expectation != Expectation() || shared != Expectation();
+        if (isKnown && !service.expectation.isPattern && !shared.isPattern
+            && m_listed.contains(id.registry) && !findService(registered, id))
             departed += id;
     }
     ResolvedExpectations resolved = resolveExpectations(entries, registered, departed);
-    std::erase_if(resolved.services, [this](const auto &each) { // a name wins over a pattern
-        const auto own = m_services.find(each.first);
-        return !each.second.isFromFile && own != m_services.end()
-               && own->second.expectation.minimum > 0;
-    });
     for (const auto &entry : resolved.services)
         m_services.try_emplace(entry.first);
     return resolved;

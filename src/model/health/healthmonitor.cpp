@@ -156,7 +156,8 @@ void HealthMonitor::merge(const RecentPast &past, const HealthClock &clock)
     }
     m_cluster.testJoins = past.testJoins;
     m_recording = past.recording;
-    setRecorderAnswers(past.answers);
+    for (const RegistryId registry : past.abandoned)
+        forgetShared(registry);
     for (const RegistryPast *registry : std::as_const(latest)) {
         // With a margin for another program that was ahead of our recorder.
         if (!registry->observed.isEmpty())
@@ -170,7 +171,27 @@ void HealthMonitor::merge(const RecentPast &past, const HealthClock &clock)
     for (const EtcdOutage &outage : past.outages)
         recordOutage(outage);
     m_explainedAt = 0;
-    m_isDirty = m_needsSamples = m_mayHaveMoved = true;
+    m_isDirty = m_needsSamples = m_mayHaveMoved = m_hasNewPast = true;
+}
+
+/// The departures that only a shared history has shown.
+void HealthMonitor::forgetShared(RegistryId registry)
+{
+    for (auto &[id, service] : m_services) {
+        const auto isShared = std::mem_fn(&Lifetime::isShared);
+        if (id.registry != registry || service.past.departures.removeIf(isShared) == 0)
+            continue;
+        service.stored.expected -= int(service.stored.departures.removeIf(isShared));
+        touch(id);
+    }
+}
+
+Stamp HealthMonitor::startOf(const PackedInstance &instance) const
+{
+    const auto service = m_services.find(ServiceId::of(instance));
+    return service == m_services.end() || service->second.past.starts.isEmpty()
+               ? Stamp()
+               : service->second.past.starts.value(instance.key());
 }
 
 void HealthMonitor::restore(const ServiceRecords &records)
@@ -401,7 +422,7 @@ void HealthMonitor::dropOldestAbsent()
     for (const auto &[id, service] : m_services) {
         if (!service.review.hasKeys && service.review.validUntil != 0
             && service.review.testProcesses == 0 && !service.past.departures.isEmpty()
-            && service.expectation == Expectation())
+            && service.expectation == Expectation() && !service.shared)
             absent.emplace_back(-service.past.departures.constLast().ended.latest, id);
     }
     std::ranges::sort(absent, {}, [](const auto &each) { return each.first; });
@@ -435,23 +456,13 @@ RowsUpdate HealthMonitor::update(const Rows &before, const Rows &registered, Hea
     for (auto &[id, service] : m_services) {
         if (!m_listed.contains(id.registry))
             continue;
-        const auto inFile = expected.services.find(id);
-        const bool hasMinimum =
-            (inFile == expected.services.end() ? service.expectation : inFile->second).minimum > 0;
+        const bool hasMinimum = settingOf(id, service, expected).minimum > 0;
         if (std::exchange(service.hasMinimum, hasMinimum) != hasMinimum || hasOwnNews
             || clock.now >= service.review.validUntil
             || (m_isDirty && service.review.dependsOnOthers))
             review(id, service, clock);
         clock.nextChange = std::min(clock.nextChange, service.review.validUntil);
-        if (!service.dismissal.permanentKeys.isEmpty())
-            markPermanent(rows, id, service.dismissal.permanentKeys);
-        if (service.review.replacedKeys.isEmpty())
-            continue;
-        for (const Row &row : rowsOfService(registered, id)) {
-            if (service.review.replacedKeys.contains(row.instance->key()))
-                rows[&row - registered.constData()] = {row, InstanceState::Alive, row.ours,
-                                                       row.reach, true};
-        }
+        markRows(rows, id, service);
     }
     reviewRevocations(clock);
     explainLosses(rows, clock);
@@ -481,28 +492,39 @@ RowsUpdate HealthMonitor::update(const Rows &before, const Rows &registered, Hea
             verdict.stats = service.stats;
             verdict.hasInvalidRecord = unresolvable.contains(id);
             verdict.hasRecorder = m_recording.contains(id.registry);
-            verdict.expectation = isInFile ? expected.services.at(id) : service.expectation;
+            verdict.expectation = settingOf(id, service, expected);
+            if (service.shared && service.shared->accepted.isSet())
+                verdict.answers.append(
+                    {AnswerNote::Kind::Accepted, service.shared->accepted.by, 0, true});
+            if (service.hasSharedPermanent)
+                verdict.answers.append(
+                    {AnswerNote::Kind::Permanent, service.shared->permanent.by, 0, true});
             const bool isShown =
                 judgeService(verdict, service.review, m_explanation, isDevelopment, clock);
             remember(service, verdict, clock);
+            const bool isDormant =
+                !isShown && verdict.expectation.isOptional && !verdict.expectation.isPattern;
+            if (isDormant)
+                dormant.append(id);
             if (isShown)
                 services.append(std::move(verdict));
-            else if (verdict.expectation.isOptional && !verdict.expectation.isPattern)
-                dormant.append(id);
-            else if (verdict.departed > 0
-                     && clock.isWithin(verdict.lastDeparture.latest, HealthRules::lossLifetime))
+            else if (hasTeamNote(verdict)
+                     || (!isDormant && verdict.departed > 0
+                         && clock.isWithin(verdict.lastDeparture.latest,
+                                           HealthRules::lossLifetime)))
                 unlisted.append(std::move(verdict));
         }
         if (!service.dismissal.isEmpty())
             dismissals.insert(id, service.dismissal);
-        if (service.expectation.isPattern)
+        if (service.expectation.isPattern
+            || (service.shared && service.shared->setting.value.isPattern))
             patterns += id;
         if (service.expectation.minimum > 0 && !m_listed.contains(id.registry)
             && id.registry != nativeLayout().id(id.registry.api()) && !descriptionOf(id.registry))
             orphanedMinimums += id;
         const bool isUnused = !isPresent && !isInFile && service.past.departures.isEmpty()
-                              && service.expectation == Expectation()
-                              && service.dismissal.isEmpty();
+                              && service.expectation == Expectation() && service.dismissal.isEmpty()
+                              && !service.shared;
         if (isUnused)
             m_pasts.remove(id);
         each = isUnused ? m_services.erase(each) : std::next(each);
@@ -524,6 +546,7 @@ RowsUpdate HealthMonitor::update(const Rows &before, const Rows &registered, Hea
     update.pasts = m_pasts;
     update.cluster = m_cluster;
     update.dismissals = dismissals;
+    update.sharedAnswers = m_shared;
     update.patterns = patterns;
     update.orphanedMinimums = orphanedMinimums;
     update.unlisted = unlisted;

@@ -26,6 +26,12 @@ public:
     void rewind(RegistryId registry, qint64 revision, EpochMs now);
     void merge(const RecentPast &past, const HealthClock &clock);
     void restore(const ServiceRecords &records);
+    bool takeHasNewPast() { return std::exchange(m_hasNewPast, false); } ///< from merge()
+    Stamp startOf(const PackedInstance &instance) const; ///< of a registered key; null: unknown
+
+    /// Replaces all shared answers and test marks. They are never stored. A file of expectations
+    /// and a minimum from expect() take precedence over a shared setting.
+    void setTeamRecords(const TeamRecords &records);
 
     /// Dismisses some departures of a service, by default all, and the minimum of an absent one.
     void dismiss(const ServiceId &id, const QList<Lifetime> &only = {}, bool keepsMinimum = false);
@@ -51,6 +57,8 @@ private:
     struct Tracked : ServiceRecord
     {
         Expectation expectation;
+        const SharedAnswer *shared = nullptr; ///< in m_shared
+        bool hasSharedPermanent = false;      ///< a key's state depends on that
         ServiceStats stats;
         ServiceReview review;
         bool isRestored = false; ///< and not reviewed since
@@ -64,14 +72,16 @@ private:
     void followAnswers();
     void handOver(const ServiceId &from, const ServiceId &to);
 
-    void setRecorderAnswers(const std::map<ServiceId, RecorderAnswer> &answers);
+    void forgetShared(RegistryId registry);
     void sampleStarts();
     void reviewRevocations(const HealthClock &clock);
     bool isAllLocal() const;
     void explainLosses(const Rows &rows, HealthClock &clock);
     void remember(Tracked &service, ServiceCounts &verdict, const HealthClock &clock);
     void dropOldestAbsent();
-    void markPermanent(Rows &rows, const ServiceId &id, const QSet<QString> &keys) const;
+    void markRows(Rows &rows, const ServiceId &id, Tracked &service) const;
+    Expectation settingOf(const ServiceId &id, const Tracked &service,
+                          const ResolvedExpectations &resolved) const;
     ResolvedExpectations trackExpected(const QList<ServiceCounts> &registered);
 
     std::map<ServiceId, Tracked> m_services;
@@ -79,11 +89,13 @@ private:
     QSet<RegistryId> m_stale;
     QSet<RegistryId> m_recording; ///< see RecentPast
     ExpectedServices m_expected;
+    std::shared_ptr<const SharedAnswers> m_shared = std::make_shared<SharedAnswers>();
     ClusterPast m_cluster;
     QHash<ServiceId, ServicePast> m_pasts; ///< as of their last review; see RowsUpdate
     bool m_needsSamples = false; ///< only unobserved departures do, so observed events add none
     bool m_mayHaveMoved = false; ///< some keys may belong to another registry now
     bool m_hasNewServices = false;
+    bool m_hasNewPast = false;
     bool m_hasOwnNews = false; ///< a key or an exit may have turned out to be ours
     std::optional<bool> m_isDevelopment;
     Rows m_rows; ///< registered, as of the last update

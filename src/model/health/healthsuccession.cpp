@@ -49,10 +49,10 @@ void HealthMonitor::handOver(const ServiceId &from, const ServiceId &to)
         expect(from, {});
     if (const Dismissal dismissal = std::exchange(former.dismissal, {}); !dismissal.isEmpty()) {
         Dismissal &both = current.dismissal;
-        both = {std::max(both.revision, dismissal.revision),
-                both.fingerprints + dismissal.fingerprints,
-                std::max(both.removedMinimum, dismissal.removedMinimum),
-                both.permanentKeys + dismissal.permanentKeys};
+        for (const AcceptedDeparture &each : dismissal.departures.all())
+            both.departures.add(each);
+        both.removedMinimum = std::max(both.removedMinimum, dismissal.removedMinimum);
+        both.permanentKeys += dismissal.permanentKeys;
         m_changes.dismissals[from] = {};
         m_changes.dismissals[to] = both;
     }

@@ -74,8 +74,8 @@ void addHealthy(Fleet &fleet, std::span<const Row> rows)
 {
     for (const Row &row : rows) {
         // A permanent key says nothing about its host.
-        if (row.instance->hasTtl && !row.ours && !row.isReplaced && row.state != InstanceState::Late
-            && row.state != InstanceState::Expiring)
+        if (row.instance->hasTtl && !row.ours && !row.isTest && !row.isReplaced
+            && row.state != InstanceState::Late && row.state != InstanceState::Expiring)
             fleet.healthy.push_back(row.instance.get());
     }
 }

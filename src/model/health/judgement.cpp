@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "model/health/judgement.h"
 
+#include "etcd/leaseid.h"
+
 namespace EtcdRegistry {
 
 namespace {
@@ -76,6 +78,7 @@ void countDeparture(ServiceCounts &service, const Process &departure, Rule rule)
     service.rule = std::max(service.rule, rule);
     service.lastDeparture = departure.ended;
     service.lastExit = departure.keyExit();
+    service.wasSimulated = markOf(departure.instance->lease).isSimulated;
     ++service.departed;
 }
 
@@ -111,7 +114,7 @@ Outcome judgeLosses(ServiceCounts &service, const ServiceReview &review, const E
         }
     }
     const qsizetype rest =
-        service.inTraffic + service.counts[InstanceState::Drained] + review.symptoms.lifeless;
+        review.trace.running + service.counts[InstanceState::Drained] + review.symptoms.lifeless;
     const auto certain = std::ranges::count_if(service.missing, [](const Lifetime &each) {
         return each.ended.isExact() || each.exit == Exit::Failed;
     });
@@ -146,7 +149,6 @@ Outcome judgeAbsence(ServiceCounts &service, const ServiceReview &review, const 
                                       }).began.revision;
     Outcome outcome = Outcome::Note;
     Outcome storedOutcome = Outcome::Note;
-    bool isOwnAlarm = false; // which the recorder's user cannot answer
     QList<Lifetime> stored;
     for (const Process &each : review.notable) {
         if (review.wasAbsent && each.isStored && !each.isDismissed && !each.isOurs) {
@@ -165,13 +167,9 @@ Outcome judgeAbsence(ServiceCounts &service, const ServiceReview &review, const 
         countDeparture(service, each, rule);
         service.missing.append(each);
         outcome = std::max(outcome, evidence.asLast(each, rule));
-        isOwnAlarm |= each.wasObservedHere() && evidence.asLast(each, rule) == Outcome::Alarm;
     }
-    isOwnAlarm |= std::ranges::any_of(stored, &Lifetime::wasObservedHere);
-    if (service.expectation.isOptional || (review.isOptionalThere && !isOwnAlarm)) {
+    if (service.expectation.isOptional) {
         service.rule = Rule::Optional;
-        if (!service.expectation.isOptional)
-            service.answeredOn = review.recorder;
         return Outcome::Note;
     }
     if (outcome == Outcome::Question) // an observed end is stored only with an alarm
@@ -186,18 +184,49 @@ Outcome judgeAbsence(ServiceCounts &service, const ServiceReview &review, const 
     return std::max(outcome, storedOutcome);
 }
 
-/// A dismissal on the recorder's machine leaves a note, as nobody here has seen the loss.
-void noteDismissals(ServiceCounts &service, const ServiceReview &review, HealthClock &clock)
+/// Whether a shared acceptance hides a loss or a restart. Unlike the user's own, it leaves a note.
+bool noteAcceptance(ServiceCounts &service, const ServiceReview &review, HealthClock &clock)
 {
-    if (service.departed > 0 || service.expectation.minimum > 0)
-        return;
+    const bool isCounted = service.departed == 0;
+    bool isHiding = false;
     for (const Process &each : review.notable) {
-        if (each.isDismissedThere && each.isOpen()
-            && clock.isWithin(each.ended.latest, HealthRules::lossLifetime)) {
-            countDeparture(service, each, Rule::Dismissed);
-            service.answeredOn = review.recorder;
+        if (!each.isAcceptedByTeam)
+            continue;
+        if (!each.isOpen()) {
+            isHiding |= review.trace.running > 0 && each.hasFailed()
+                        && clock.isWithin(each.ended.latest, HealthRules::restartWindow);
+        } else if (service.expectation.minimum == 0 // which decides by itself
+                   && (review.trace.running == 0
+                       || clock.isWithin(each.ended.latest, HealthRules::lossLifetime))) {
+            isHiding = true;
+            if (isCounted)
+                countDeparture(service, each, Rule::Dismissed);
         }
     }
+    return isHiding;
+}
+
+/// Keeps the shared answers that apply, and marks those on which the verdict depends.
+void weighAnswers(ServiceCounts &service, const ServiceReview &review, HealthClock &clock)
+{
+    using enum AnswerNote::Kind;
+    if (const Expectation &setting = service.expectation; setting.sharedBy)
+        service.answers.append(
+            {setting.isOptional ? Optional : Minimum, *setting.sharedBy, setting.minimum,
+             setting.isOptional
+                 ? service.rule == Rule::Optional
+                 : !service.missing.isEmpty() || review.trace.running < setting.minimum});
+    const bool isHiding = noteAcceptance(service, review, clock);
+    service.answers.removeIf(
+        [&](const AnswerNote &each) { return each.kind == Accepted && !isHiding; });
+}
+
+/// The processes that count towards a minimum. A user's own tests do for a service that has had
+/// nothing else.
+int countedProcesses(const ServiceReview &review)
+{
+    const bool isOnlyTested = review.trace.running == 0 && review.notable.empty();
+    return isOnlyTested ? review.testProcesses - review.othersTests : review.trace.running;
 }
 
 /// What the departures of a service mean.
@@ -249,7 +278,8 @@ Reasons downReasons(const ServiceCounts &service, const ServiceReview &review,
     if (review.lacksWeight || service.hasInvalidRecord
         || (needsAddress && !finding.isUp && service.inTraffic == 0 && service.counts.total() > 0))
         return finding.reasons | Reason::Unusable;
-    if (!finding.reasons && hasMinimum && service.counts.total() == 0 && !finding.mayRestart)
+    if (!finding.reasons && hasMinimum && service.counts.total() == review.othersTests
+        && !finding.mayRestart)
         return Reason::Absent;
     return finding.reasons;
 }
@@ -262,7 +292,7 @@ Reasons shortageReasons(const ServiceCounts &service, const ServiceReview &revie
         return {};
     return Reasons()
         .setFlag(Reason::Lost, service.lost > 0 && finding.outcome != Outcome::Note)
-        .setFlag(Reason::BelowMinimum, service.inTraffic < service.expectation.minimum)
+        .setFlag(Reason::BelowMinimum, countedProcesses(review) < service.expectation.minimum)
         .setFlag(Reason::NoLeader, review.symptoms.lacksLeader && !maySwitchOver)
         .setFlag(Reason::Busy, finding.isUp && review.trace.running == 0)
         .setFlag(Reason::PartlyUsable, review.symptoms.unusable > 0);
@@ -312,7 +342,10 @@ bool judgeService(ServiceCounts &service, const ServiceReview &review,
     service.symptoms = review.symptoms;
     service.symptoms.failed += stuckMembers(review, clock);
     service.inTraffic = review.trace.running + review.testProcesses;
-    service.oursInTraffic = review.testProcesses;
+    service.testsInTraffic = review.testProcesses;
+    service.hasOthersTests = review.othersTests > 0;
+    service.hasEndedTest = review.othersTestEnded != 0
+                           && clock.isWithin(review.othersTestEnded, HealthRules::finishedShown);
     service.hasOthersKeys = review.hasOthersKeys;
     service.lacksWeight = review.lacksWeight;
     service.restarts = review.trace.restarts;
@@ -322,10 +355,10 @@ bool judgeService(ServiceCounts &service, const ServiceReview &review,
                                && !clock.isWithin(changed, HealthRules::stalledRollout);
 
     Finding finding = judgeDepartures(service, review, {review.trace, explanation}, clock);
-    noteDismissals(service, review, clock);
+    weighAnswers(service, review, clock);
     if (minimum > 0) // it overrides the rules in both directions
         finding.outcome =
-            finding.isUp && service.inTraffic >= minimum ? Outcome::Note : Outcome::Alarm;
+            finding.isUp && countedProcesses(review) >= minimum ? Outcome::Note : Outcome::Alarm;
     service.lost = finding.mayRestart ? 0 : int(service.missing.size()) + review.symptoms.lifeless;
     service.expected = minimum > 0 ? minimum
                                    : service.inTraffic + counts[Drained]

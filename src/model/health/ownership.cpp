@@ -51,6 +51,19 @@ static bool isJournalledTest(const Lifetime &life, const QString &key, const Clu
     return std::any_of(first, last, [&](EpochMs time) { return time > after && time <= until; });
 }
 
+/// By the mark that every machine can read. v2 shows no restart, so a lifetime that began before
+/// the marked key was created may include a real owner's.
+static bool isMarkedTest(const Lifetime &life, const QString &key, const ClusterPast &cluster)
+{
+    const PackedInstance &instance = *life.instance;
+    if (instance.api == Api::V3)
+        return markOf(instance.lease).isTest;
+    const qint64 began = life.began.revision > 0 ? life.began.revision : instance.modRevision;
+    return latestClaim(life, key, cluster.sharedTests)
+           && (life.exit == Exit::Running
+               || std::min(began, instance.modRevision) >= instance.createRevision);
+}
+
 /// Whether the exit may have ended this lifetime. `isJoin`: the command had registered it.
 static bool fits(const OwnExit &exit, const Lifetime &life, bool isJoin)
 {
@@ -102,13 +115,16 @@ Ownership ownershipOf(const Lifetime &life, const ClusterPast &cluster, SpentExi
     const bool isRunning = life.exit == Exit::Running;
     const bool isScenario = markOf(life.instance->lease).isSimulated;
     const bool hasRecords =
-        !cluster.claims.isEmpty()
+        cluster.claims.size() + cluster.sharedTests.size() > 0
         || (!isRunning && cluster.ownExits.size() + cluster.testJoins.size() > 0);
     const QString key = hasRecords ? life.instance->key() : QString();
     const KeyClaim *own = latestClaim(life, key, cluster.claims);
     if (own ? own->kind == Test || own->kind == TakeOver
             : !isRunning && isJournalledTest(life, key, cluster)) // a takeover leaves a note
         return {isRunning || !own || own->kind == Test, true, !isRunning};
+    if (!own && isMarkedTest(life, key, cluster))
+        return {
+            .isTest = true, .wasRegistered = true, .wasEnded = !isRunning, .isOthersTest = true};
     const bool isJoin = own && own->kind == Join;
     if (isRunning || provesFailure(life.exit))
         return {.wasRegistered = isJoin || (isScenario && isRunning)};

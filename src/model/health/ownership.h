@@ -8,11 +8,12 @@ namespace EtcdRegistry {
 /// A key is ours from our write until another client writes or renews it, or it goes.
 struct Ownership
 {
-    bool isTest = false;        ///< a window registered it, so it plays no part in the verdict
-    bool wasRegistered = false; ///< by a program on this machine, or by a scenario
+    bool isTest = false;        ///< a test registration, which plays no part in the verdict
+    bool wasRegistered = false; ///< by a program on this machine, or as a test or scenario
     bool wasEnded = false;      ///< likewise, or by our pause
     QString movedTo{};          ///< see OwnExit
     bool wasRemoved = false;    ///< we ended it, although another program kept it alive
+    bool isOthersTest = false;  ///< it is a test, and this machine has no record of it
 };
 
 using SpentExits = QSet<const OwnExit *>; ///< of one ClusterPast

@@ -283,6 +283,10 @@ private:
         const Process &repaid = m_all[arrival.predecessor];
         if (repaid.isSuperseded || old.isOurs || repaid.ended.revision > arrival.began.revision)
             return false;
+        // An instance that has returned must not excuse a crash with its dismissed departure.
+        if (repaid.isDismissed && old.hasFailed() && isInPlace(repaid, arrival)
+            && hasSameVersion(old, arrival))
+            return false;
         if (arrival.began.earliest - repaid.ended.latest > inMs(HealthRules::maxOverlap))
             return repaid.hasFailed() || old.hasFailed();
         return repaid.hasFailed() && !isInPlace(repaid, arrival)

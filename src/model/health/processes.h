@@ -16,7 +16,7 @@ struct Process : Lifetime
     std::chrono::milliseconds ttl = HealthRules::assumedTtl;
     bool isLate = false;
     bool isDismissed = false;
-    bool isDismissedThere = false; ///< only on the recorder's machine; see RecorderAnswer
+    bool isAcceptedByTeam = false; ///< only a shared answer dismisses it
     bool isRequired = false;       ///< its service must run, and so is no job
     bool isOurs = false;           ///< we ended it
     bool wasRegistered = false;    ///< by us

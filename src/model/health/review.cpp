@@ -215,6 +215,18 @@ void dropContinued(Processes &all)
     });
 }
 
+/// In v3 a key keeps its createRevision when a real owner takes it from a test.
+void startAfterTest(Processes &all, const Lifetime &test)
+{
+    const PackedInstance &taken = *test.instance;
+    for (Process &each : all) {
+        if (taken.api == Api::V3 && each.instance->createRevision == taken.createRevision
+            && each.instance->modRevision >= test.ended.revision
+            && each.began.revision < test.ended.revision && isSameRow(*each.instance, taken))
+            each.began = test.ended;
+    }
+}
+
 bool wasRevoked(const Lifetime &life, const ClusterPast &cluster)
 {
     return life.instance->lease != 0
@@ -336,9 +348,8 @@ Lifetime *recordEvent(const std::function<ServicePast &(const ServiceId &)> &pas
 ServiceReview reviewService(const ServiceId &id, const Rows &rows, const ServiceRecord &record,
                             const ClusterPast &cluster, std::optional<HealthClock> clock)
 {
-    const auto &[past, dismissal, stored, hasMinimum, answer] = record;
-    ServiceReview review{.recorder = answer.recorder,
-                         .isOptionalThere = answer.isOptional && !hasMinimum};
+    const auto &[past, dismissal, stored, hasMinimum, acceptedByTeam] = record;
+    ServiceReview review;
     const std::span<const Row> own = rowsOfService(rows, id);
     Processes all;
     all.reserve(own.size() + past.departures.size());
@@ -353,6 +364,10 @@ ServiceReview reviewService(const ServiceId &id, const Rows &rows, const Service
         const Ownership ownership = ownershipOf(process, cluster);
         if (row.ours || ownership.isTest) {
             review.testProcesses += isInTraffic(instance) ? 1 : 0;
+            review.othersTests +=
+                isInTraffic(instance) && !row.ours && ownership.isOthersTest ? 1 : 0;
+            if (!row.ours)
+                review.testKeys += instance.key();
             continue;
         }
         review.hasKeys = true;
@@ -375,6 +390,8 @@ ServiceReview reviewService(const ServiceId &id, const Rows &rows, const Service
         const PackedInstance &instance = *each.instance;
         const auto isItsRow = [&](const Row &row) { return isSameRow(*row.instance, instance); };
         const Ownership &ownership = ownerships[i];
+        if (ownership.isOthersTest)
+            review.othersTestEnded = std::max(review.othersTestEnded, each.ended.latest);
         if (ownership.isTest || hasMoved || markOf(instance.lease).isHandedOver
             || isIdleNode(instance) || isTextRecord(instance)
             || (!instance.isDrained && !isInTraffic(instance))
@@ -384,14 +401,18 @@ ServiceReview reviewService(const ServiceId &id, const Rows &rows, const Service
         all.push_back({each});
         if (each.exit == Exit::Clean && !ownership.wasEnded && wasRevoked(each, cluster))
             all.back().exit = Exit::Unknown;
-        all.back().isDismissedThere = !each.wasObservedHere() && !ownership.wasEnded
-                                      && answer.dismissal.covers(each) && !dismissal.covers(each);
-        all.back().isDismissed = all.back().isDismissedThere || dismissal.covers(each);
+        const bool isDismissedHere = dismissal.departures.covers(each);
+        all.back().isAcceptedByTeam = !isDismissedHere && acceptedByTeam.covers(each);
+        all.back().isDismissed = isDismissedHere || all.back().isAcceptedByTeam;
         all.back().isOurs = ownership.wasEnded;
         all.back().wasRegistered = ownership.wasRegistered;
         all.back().movedTo = ownership.movedTo;
         all.back().isStored =
             std::ranges::count(stored.departures, each.instance, &Lifetime::instance) > 0;
+    }
+    for (qsizetype i = 0; i < past.departures.size(); ++i) {
+        if (ownerships[i].isTest)
+            startAfterTest(all, past.departures[i]);
     }
     if (descriptionOf(id.registry))
         dropContinued(all);

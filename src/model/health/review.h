@@ -17,7 +17,7 @@ struct ServiceRecord
     Dismissal dismissal;
     Shortage stored; ///< in the services file
     bool hasMinimum = false;
-    RecorderAnswer recorderAnswer{};
+    AcceptedDepartures acceptedByTeam{};
 };
 
 /// What follows from a service's own rows and past, which is costly enough to keep.
@@ -26,17 +26,18 @@ struct ServiceReview
     Processes notable{}; ///< the departed and late ones, the latest departure last
     ProcessTrace trace{};
     QSet<QString> replacedKeys{}; ///< a newer key has their address
-    int testProcesses = 0;        ///< ours, which neither cause an outage nor end one
-    bool hasKeys = false;         ///< other than ours
+    QSet<QString> testKeys{};     ///< of other programs
+    int testProcesses = 0;        ///< which neither cause an outage nor end one
+    int othersTests = 0;          ///< of those, the ones from other machines
+    EpochMs othersTestEnded = 0;  ///< when the last such test did
+    bool hasKeys = false;         ///< other than tests
     bool hasOthersKeys = false;   ///< see ServiceCounts
     bool isTextOnly = false;      ///< a DNS name whose records imply no address
     bool dependsOnOthers = false; ///< outdated when the rows of any service change
     bool wasAbsent = false;       ///< the stored departures left it without a process
     bool lacksWeight = false;
-    EpochMs leaderLostAt = 0;     ///< set by HealthMonitor; 0: that was not observed
-    EpochMs stoppedAt = 0;        ///< likewise: by when a member had reported that it is stopped
-    QString recorder{};           ///< see RecorderAnswer
-    bool isOptionalThere = false; ///< on the recorder's machine
+    EpochMs leaderLostAt = 0; ///< set by HealthMonitor; 0: that was not observed
+    EpochMs stoppedAt = 0;    ///< likewise: by when a member had reported that it is stopped
     Symptoms symptoms{};
     std::optional<Cause> restarts{};
     qint64 lastRevision = 0; ///< of an arrival or a departure

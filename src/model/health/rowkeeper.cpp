@@ -105,9 +105,30 @@ void RowKeeper::setOverlay(const RowOverlay &overlay)
 void RowKeeper::changeHealth(const std::function<void(HealthMonitor &)> &change)
 {
     change(m_services);
+    if (m_services.takeHasNewPast())
+        adoptStarts();
     if (const ServiceRecords changes = m_services.takeChanges(); !changes.isEmpty())
         Q_EMIT recordsChanged(changes);
     schedule();
+}
+
+/// A row that is older than this session has joined when the history says.
+void RowKeeper::adoptStarts()
+{
+    const HealthClock clock;
+    const auto joinedOf = [&](const Row &row) {
+        const bool isWanted = row.older && row.joined == Clock::time_point();
+        const Stamp start = isWanted ? m_services.startOf(*row.instance) : Stamp();
+        return start.isExact() ? std::min(clock.bootTime(start.latest), row.firstSeen) : row.joined;
+    };
+    for (qsizetype i = 0; i < m_rows.size(); ++i) {
+        if (const auto joined = joinedOf(m_rows.at(i)); joined != m_rows.at(i).joined)
+            m_rows[i].joined = joined;
+    }
+    for (auto &[instance, row] : m_pending) {
+        if (row)
+            row->joined = joinedOf(*row);
+    }
 }
 
 void RowKeeper::observe(RegistryId registry, const Observation &observation)
@@ -182,6 +203,8 @@ void RowKeeper::set(const PackedLiveInstance &live, Clock::time_point now)
                                                    : nullptr;
     if (before)
         tellLate(*before, row, now);
+    if (before && before->firstSeen == row.firstSeen)
+        row.joined = before->joined;
     if (before && live.instance->isDrained && live.instance->hostname().isEmpty())
         row.instance = PackedInstancePtr(withAddressOf(*live.instance, *before->instance));
     m_nextState = std::min(m_nextState, nextState(row));
@@ -321,6 +344,7 @@ void RowKeeper::updateStates()
         if (m_pending.contains(row.instance))
             continue;
         Row changed{row, row.state, ours};
+        changed.joined = row.joined;
         if (renewed)
             changed.instance = renewed;
         changed.state = stateOf(changed, now);

@@ -79,6 +79,7 @@ private:
     };
 
     void set(const PackedLiveInstance &live, Clock::time_point now);
+    void adoptStarts();
     void remove(const PackedInstancePtr &instance);
     const Row *shown(const PackedInstancePtr &instance) const; ///< null: the instance is not shown
     void tellLate(const Row &before, const Row &row, Clock::time_point now);

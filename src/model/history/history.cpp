@@ -227,6 +227,14 @@ void History::setShared(const SharedStatus &status, bool hasNews)
         Q_EMIT statusChanged();
 }
 
+SharedStatus History::shared() const
+{
+    SharedStatus status = m_shared;
+    if (!status.scopes.isEmpty())
+        status.narrowTo(sources(), QDateTime::currentMSecsSinceEpoch());
+    return status;
+}
+
 bool History::isSettled() const
 {
     using State = RecorderStatus::State;
@@ -421,6 +429,10 @@ void History::setVerdict(const RowsUpdate &update)
         if (service.counts.downServices + service.counts.shortServices > 0 || isQuestion(service))
             m_verdict.alarms.insert(service.id(), stateOf(service));
     }
+    for (const ServiceCounts &service : update.unlisted) {
+        if (service.expectation.sharedBy)
+            m_verdict.expectations.insert(service.id(), service.expectation);
+    }
     m_titles = RegistryTitles(update.services);
     const auto shapeOf = [](const Cause &cause) {
         return std::tuple(cause.kind, cause.where, cause.members.size(), cause.count,
@@ -444,10 +456,6 @@ void History::setNodes(const QList<Node> &nodes)
 void History::complete(HistoryQuery &query) const
 {
     query.verdict = m_verdict;
-    for (const ServiceId &id : m_shared.optional) {
-        if (!m_verdict.alarms.contains(id) && !m_verdict.expectations.contains(id))
-            query.verdict.expectations.insert(id, {.isOptional = true});
-    }
     query.verdict.isCutOff = m_isCutOff;
     query.verdict.unreachable = m_unreachable;
     query.verdict.now = QDateTime::currentMSecsSinceEpoch();
@@ -457,9 +465,13 @@ void History::complete(HistoryQuery &query) const
 QFuture<Result<HistorySpan>> History::span(HistoryQuery query)
 {
     complete(query);
-    return read([query, store = &m_store](Database &database, const QList<HistorySource> &sources) {
+    return read([query, recordedBy = shared().text(),
+                 store = &m_store](Database &database, const QList<HistorySource> &sources) {
         return store->withShared(sources, [&](const SharedView &shared) {
-            return HistoryReader(database, sources, shared, query.firstNeeded()).span(query);
+            HistorySpan span =
+                HistoryReader(database, sources, shared, query.firstNeeded()).span(query);
+            span.recordedBy = recordedBy;
+            return span;
         });
     });
 }

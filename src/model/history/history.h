@@ -50,7 +50,8 @@ public:
     void awaitShared();
     /// Call it when the store's SharedHistory was updated, with the result of that.
     void setShared(const SharedStatus &status, bool hasNews);
-    const SharedStatus &shared() const { return m_shared; }
+    SharedStatus shared() const; ///< of the sources()
+    QList<HistorySource> sources() const;
     HistoryStore &store() const { return m_store; } ///< in another thread
 
     /// Calls the function in the store's thread with the own database and the sources, after the
@@ -101,7 +102,6 @@ private:
     qint64 skippedBytes() const;
     void record();
     void restartRecorders();
-    QList<HistorySource> sources() const;
     void complete(HistoryQuery &query) const;
     QFuture<void> flush();
 

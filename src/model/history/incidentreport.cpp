@@ -240,6 +240,9 @@ QString markdownReport(const HistorySpan &span, const QString &cluster, const QS
            + IncidentReportText::tr("%1. Times are in %2. etcd stores no times, so an event that "
                                     "was not observed has only bounds.")
                  .arg(markdownText(heading), zone)
+           + (span.recordedBy.isEmpty()
+                  ? QString()
+                  : QString(u' ' + markdownText(withFullStop(span.recordedBy))))
            + "\n\n"_L1
            + sectionOf(IncidentReportText::tr("Incidents"), incidentsSection(span, groups))
            + sectionOf(

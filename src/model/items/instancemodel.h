@@ -30,6 +30,7 @@ public:
         StateRole,     ///< int of shownStateOf()
         LifeRole,      ///< double: the part of its TTL that is left, 0 to 1; invalid: not known
         OursRole,      ///< bool: held by this client
+        TestRole,      ///< bool: see Row::isTest
         GoneRole,      ///< bool: see setSteady()
         ExpiredRole,   ///< bool: see isExpired()
         EndpointsRole, ///< int: how many URLs the instance has

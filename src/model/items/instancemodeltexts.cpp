@@ -77,6 +77,8 @@ QVariant InstanceModel::data(const QModelIndex &index, int role) const
         return int(shownStateOf(row));
     case OursRole:
         return row.ours;
+    case TestRole:
+        return row.isTest;
     case GoneRole:
         return isGone;
     case ExpiredRole:

@@ -25,7 +25,7 @@ QString departureSentence(const ServiceCounts &service)
     const int count = service.lost > 0 ? service.lost : service.departed;
     if (count == 0)
         return {};
-    const bool areAll = service.counts.total() == service.oursInTraffic;
+    const bool areAll = service.counts.total() == service.testsInTraffic;
     QString who = instancesText(count);
     if (areAll && count <= 2)
         who = count == 1 ? HeadlineText::tr("Its only instance")
@@ -98,10 +98,7 @@ Headline headlineAbout(const Subject &subject, const RegistryTitles &titles)
     QString text = subject.cause ? causeText(*subject.cause, titles)
                                  : whatHappenedTo(*subject.service,
                                                   titles.placeAndName(subject.service->id()));
-    if (subject.level == Level::Note && subject.service && !subject.service->answeredOn.isEmpty())
-        text = HeadlineText::tr("%1 %2.").arg(text, answerText(*subject.service));
-    else if (subject.level == Level::Note
-             && !(subject.service && subject.service->rule == Rule::Failed))
+    if (subject.level == Level::Note && !(subject.service && subject.service->rule == Rule::Failed))
         text = HeadlineText::tr("%1 Nothing points to a failure.").arg(text);
     else if (subject.level == Level::Question)
         text = HeadlineText::tr("%1 Was this intended?").arg(text);
@@ -125,7 +122,10 @@ QString whatHappenedTo(const ServiceCounts &service, const QString &name)
                          .arg(name, symptoms.join(HeadlineText::tr(", "))),
                      service.lost > 0 ? departureSentence(service) : QString()};
     } else if (service.lost + service.departed == 0) {
-        sentences = {HeadlineText::tr("%1: %2.").arg(name, serviceSummary(service))};
+        sentences = {HeadlineText::tr("%1: %2.").arg(name, service.counts.total() == 0
+                                                                   && hasTeamNote(service)
+                                                               ? noteTexts(service).join(u" · ")
+                                                               : serviceSummary(service))};
     } else {
         sentences = {service.inTraffic == 0
                          ? HeadlineText::tr("%1 is gone.").arg(name)
@@ -133,8 +133,11 @@ QString whatHappenedTo(const ServiceCounts &service, const QString &name)
                                .arg(name, (shortageTexts(service) + noteTexts(service)).value(0)),
                      departureSentence(service)};
     }
-    if (service.oursInTraffic > 0 && service.lost > 0)
-        sentences += HeadlineText::tr("Your test registrations do not count as a recovery.");
+    if (service.lost + service.departed > 0 || level >= Level::Degraded) {
+        for (const QStringList answers = answerTexts(service); const QString &each : answers)
+            sentences += HeadlineText::tr("%1.").arg(each);
+    }
+    sentences += testsText(service);
     sentences.removeAll(QString());
     return sentences.join(HeadlineText::tr(" ", "between sentences"));
 }

@@ -70,7 +70,7 @@ Span seenFor(const Row &row, const Now &now)
 {
     const bool isKnown =
         row.state != InstanceState::Down && row.firstSeen != BootClock::time_point();
-    return isKnown ? spanBetween(row.firstSeen, now.time) : Span();
+    return isKnown ? spanBetween(row.seenSince(), now.time) : Span();
 }
 
 Span timeLeft(const Row &row, const Now &now)
@@ -91,8 +91,9 @@ QString seenForText(const Row &row, const Now &now)
     const Span span = seenFor(row, now);
     if (!span)
         return {};
-    return row.older ? ColumnText::tr("> %1").arg(wholeDurationText(*span))
-                     : wholeDurationText(*span);
+    return row.older && row.seenSince() == row.firstSeen
+               ? ColumnText::tr("> %1").arg(wholeDurationText(*span))
+               : wholeDurationText(*span);
 }
 
 QString expiryText(const Row &row, const Now &now)
@@ -184,7 +185,7 @@ constexpr auto specs = std::to_array<Spec>({
      .format = ColumnFormat::number(14, 2),
      .timing = Timing::Counts,
      .text = seenForText,
-     .compare = [](const Row &a, const Row &b) { return compareValues(b.firstSeen, a.firstSeen); },
+     .compare = [](const Row &a, const Row &b) { return compareValues(b.seenSince(), a.seenSince()); },
      .exported = [](const Row &row, const Now &now) {
          return secondsCell(u"seenForSeconds"_s, seenFor(row, now));
      }},

@@ -143,8 +143,7 @@ QString stateMeaning(InstanceState state)
     case InstanceState::Alive:
         return InstanceStateText::tr("Heartbeats arrive on time.");
     case InstanceState::Paused:
-        return InstanceStateText::tr(
-            "Registered by this app, with its heartbeat paused. It will expire.");
+        return InstanceStateText::tr("A test registration without heartbeats. It will expire.");
     case InstanceState::NoTtl:
         return InstanceStateText::tr("The instance never expires, even if its owner has crashed.");
     case InstanceState::Late:
@@ -212,6 +211,9 @@ static QString registrationSentence(const Row &row, Instance::Clock::time_point 
                                               "this key regardless of heartbeats.")
                             .arg(durationText(left)));
     }
+    if (row.isTest && row.state == InstanceState::Paused)
+        return sentence(
+            InstanceStateText::tr("this test registration gets no heartbeats, and will expire."));
     if (row.isAcceptedPermanent)
         return sentence(InstanceStateText::tr(
             "accepted as permanent. It stays registered until it is deleted."));
@@ -286,6 +288,8 @@ QString spokenRow(const Row &row, Instance::Clock::time_point now,
                                   : state};
     if (row.ours)
         parts.append(InstanceStateText::tr("registered by this app"));
+    else if (row.isTest)
+        parts.append(InstanceStateText::tr("test registration"));
     if (hasCountdown(row, now) && !silentSince) {
         const auto left = duration_cast<milliseconds>(*instance.expires - now);
         const double seconds = std::max(0.0, double(left.count()) / 1000);

@@ -87,19 +87,76 @@ QString Lifetime::fingerprint() const
                          instance->lease);
 }
 
-bool Dismissal::covers(const Lifetime &departure) const
+AcceptedDeparture AcceptedDeparture::of(const Lifetime &departure)
 {
-    // Up to 1.5.0, stored fingerprints were of the whole key.
-    return departure.instance->modRevision < revision
-           && (fingerprints.contains(departure.fingerprint())
-               || fingerprints.contains(
-                   fingerprintOf(departure.instance->key(), departure.instance->lease)));
+    constexpr EpochMs margin = 10'000; // by which the times of two observers can differ
+    const PackedInstance &instance = *departure.instance;
+    return {.fingerprint = departure.fingerprint(),
+            .createRevision = instance.api == Api::V3 ? instance.createRevision : 0,
+            .revision = std::max(departure.ended.revision, instance.modRevision + 1),
+            .time = departure.ended.latest == 0 ? 0 : departure.ended.latest + margin};
 }
 
-void Dismissal::add(const Lifetime &departure)
+bool AcceptedDeparture::operator<(const AcceptedDeparture &other) const
 {
-    fingerprints.insert(departure.fingerprint());
-    revision = std::max(revision, departure.instance->modRevision + 1);
+    return std::tie(fingerprint, createRevision, revision, time, isApproximate)
+           < std::tie(other.fingerprint, other.createRevision, other.revision, other.time,
+                      other.isApproximate);
+}
+
+bool AcceptedDepartures::covers(const Lifetime &departure) const
+{
+    const PackedInstance &instance = *departure.instance;
+    const auto fits = [&](const AcceptedDeparture &each) {
+        return (each.createRevision == 0 || each.createRevision == instance.createRevision)
+               && instance.modRevision < each.revision
+               && (each.isApproximate || departure.lastSeen < each.revision)
+               && (each.time == 0 || departure.ended.earliest <= each.time);
+    };
+    const auto hasFitting = [&](const QString &fingerprint) {
+        return std::ranges::any_of(
+            std::ranges::equal_range(m_sorted, fingerprint, {}, &AcceptedDeparture::fingerprint),
+            fits);
+    };
+    // Up to 1.5.0, stored fingerprints were of the whole key.
+    return !isEmpty()
+           && (hasFitting(departure.fingerprint())
+               || hasFitting(fingerprintOf(instance.key(), instance.lease)));
+}
+
+/// Whether `wider` covers every departure that `narrower` does.
+static bool includes(const AcceptedDeparture &wider, const AcceptedDeparture &narrower)
+{
+    return wider.createRevision == narrower.createRevision && wider.revision >= narrower.revision
+           && wider.isApproximate == narrower.isApproximate
+           && (wider.time == 0 || (narrower.time != 0 && wider.time >= narrower.time));
+}
+
+void AcceptedDepartures::add(const AcceptedDeparture &accepted)
+{
+    const auto [first, last] = std::ranges::equal_range(m_sorted, accepted.fingerprint, {},
+                                                        &AcceptedDeparture::fingerprint);
+    if (std::any_of(first, last, [&](const auto &each) { return includes(each, accepted); }))
+        return;
+    m_sorted.erase(
+        std::remove_if(first, last, [&](const auto &each) { return includes(accepted, each); }),
+        last);
+    m_sorted.insert(std::ranges::upper_bound(m_sorted, accepted, std::less()), accepted);
+}
+
+void AcceptedDepartures::keepLatest(qsizetype count)
+{
+    if (m_sorted.size() <= count)
+        return;
+    std::ranges::sort(m_sorted, std::greater(), &AcceptedDeparture::revision);
+    m_sorted.resize(count);
+    std::ranges::sort(m_sorted, std::less());
+}
+
+void AcceptedDepartures::shiftTimes(qint64 ms)
+{
+    for (AcceptedDeparture &each : m_sorted)
+        each.time = each.time == 0 ? 0 : std::max<EpochMs>(each.time + ms, 1);
 }
 
 void ServicePast::merge(const ServicePast &other)

@@ -123,6 +123,18 @@ using EtcdOutages = QList<EtcdOutage>; ///< the oldest first
 /// Merges it with those that it overlaps or adjoins.
 void addOutage(EtcdOutages &outages, EtcdOutage added);
 
+/// Who gave a shared answer, when and why. Its texts come from etcd, and are not verified.
+struct Attribution
+{
+    static constexpr qsizetype maxComment = 200; ///< in UTF-16 units
+
+    QString author{}; ///< user@host
+    EpochMs time = 0;
+    QString comment{};
+
+    bool operator==(const Attribution &) const = default;
+};
+
 /// What the user expects of a service.
 struct Expectation
 {
@@ -134,32 +146,52 @@ struct Expectation
     /// It is for all services at or below this namespace whose names match, with * for any text.
     bool isPattern = false;
     QString namesakes{}; ///< their paths, while only they have the name in the file's entry
+    std::optional<Attribution> sharedBy{}; ///< of the shared answer that sets it; not stored
 
     bool operator==(const Expectation &) const = default;
 };
 
-/// What the user has accepted about a service: departures up to `revision`, and keys without a TTL.
+/// One departure that a user has accepted. It never stands for a later one of the same key.
+struct AcceptedDeparture
+{
+    QString fingerprint{};
+    qint64 createRevision = 0; ///< 0: any, as in v2, where a heartbeat can create the key again
+    qint64 revision = 0;       ///< the key had gone by then
+    EpochMs time = 0; ///< it had gone by then, for a store whose revisions begin again; 0: any time
+    /// `revision` is only known to follow the key's last write, as 1.5.0 stored it.
+    bool isApproximate = false;
+
+    static AcceptedDeparture of(const Lifetime &departure);
+    bool operator==(const AcceptedDeparture &) const = default;
+    bool operator<(const AcceptedDeparture &other) const; ///< by the fingerprint first
+};
+
+/// The accepted departures of one service.
+class AcceptedDepartures
+{
+public:
+    bool isEmpty() const { return m_sorted.isEmpty(); }
+    const QList<AcceptedDeparture> &all() const { return m_sorted; }
+    bool covers(const Lifetime &departure) const;
+    void add(const AcceptedDeparture &accepted);
+    void keepLatest(qsizetype count); ///< by their revisions
+    void shiftTimes(qint64 ms);
+
+    bool operator==(const AcceptedDepartures &) const = default;
+
+private:
+    QList<AcceptedDeparture> m_sorted;
+};
+
+/// What the user has accepted about a service: departures, and keys without a TTL.
 struct Dismissal
 {
-    qint64 revision = 0;
-    QSet<QString> fingerprints{};
+    AcceptedDepartures departures{};
     int removedMinimum = 0; ///< for undoing it
     QSet<QString> permanentKeys{};
 
-    bool isEmpty() const { return revision == 0 && permanentKeys.isEmpty(); }
-    bool covers(const Lifetime &departure) const;
-    void add(const Lifetime &departure);
+    bool isEmpty() const { return *this == Dismissal(); }
     bool operator==(const Dismissal &) const = default;
-};
-
-/// What the user of a shared history's recorder has answered about a service.
-struct RecorderAnswer
-{
-    QString recorder{}; ///< the name of its machine
-    Dismissal dismissal{};
-    bool isOptional = false;
-
-    bool operator==(const RecorderAnswer &) const = default;
 };
 
 struct RecentPast
@@ -167,8 +199,8 @@ struct RecentPast
     QList<RegistryPast> registries{}; ///< a registry can occur once for each source
     TestJoins testJoins{};
     EtcdOutages outages{};
-    std::map<ServiceId, RecorderAnswer> answers{};
     QSet<RegistryId> recording{}; ///< a recorder is sharing their history
+    QSet<RegistryId> abandoned{}; ///< their shared history is too old to be evidence
 };
 
 using KeysByService = std::map<ServiceId, QSet<QString>>;
@@ -248,6 +280,7 @@ struct ClusterPast
     OwnExits ownExits{};
     TestJoins testJoins{};
     KeyClaims claims{};
+    KeyClaims sharedTests{}; ///< of all machines; only v2 needs them
 };
 
 /// What is kept about a cluster's services between runs. As a change, a default value removes the

@@ -18,6 +18,18 @@ inline bool canAcceptPermanent(const Row &row)
     return lacksTtl(*row.instance) && !row.isAcceptedPermanent;
 }
 
+/// Those of the instances for which canAcceptPermanent().
+inline KeysByService keysToAccept(const Rows &rows, const QList<InstanceId> &instances)
+{
+    const QSet<InstanceId> wanted(instances.begin(), instances.end());
+    KeysByService keys;
+    for (const Row &row : rows) {
+        if (canAcceptPermanent(row) && wanted.contains(row.instance->id()))
+            keys[ServiceId::of(*row.instance)].insert(row.instance->key());
+    }
+    return keys;
+}
+
 inline QSet<InstanceId> acceptedPermanent(const Rows &rows)
 {
     QSet<InstanceId> accepted;

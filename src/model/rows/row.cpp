@@ -13,7 +13,8 @@ bool looksAlike(const Row &a, const Row &b)
 {
     return a.state == b.state && a.ours == b.ours && a.changed == b.changed && a.reach == b.reach
            && a.concern == b.concern && a.isReplaced == b.isReplaced
-           && a.isAcceptedPermanent == b.isAcceptedPermanent
+           && a.isAcceptedPermanent == b.isAcceptedPermanent && a.isTest == b.isTest
+           && a.joined == b.joined
            && (a.instance == b.instance
                || (a.instance->documentView() == b.instance->documentView()
                    && a.instance->view(PackedInstance::Url) == b.instance->view(PackedInstance::Url)

@@ -6,6 +6,7 @@
 #include "model/rows/instancestate.h"
 #include "model/rows/serviceid.h"
 #include "model/rows/servicestats.h"
+#include "model/rows/sharedanswer.h"
 #include "model/rows/verdict.h"
 
 #include <QList>
@@ -33,6 +34,14 @@ struct Row : PackedLiveInstance
     bool isShared = false;  ///< it is lost, and may come from the shared history, which has masks
     bool isDeleted = false; ///< it has no key in etcd; see RowOverlay
     Concern concern = Concern::None;
+    bool isTest = false; ///< it is another program's test registration
+    /// If it is `older`: when it joined, by the history. The default: that is not known.
+    Clock::time_point joined{};
+
+    Clock::time_point seenSince() const
+    {
+        return joined == Clock::time_point() ? firstSeen : joined;
+    }
 
     bool operator==(const Row &) const = default;
 };
@@ -102,11 +111,14 @@ struct ServiceCounts
     QList<Lifetime> missing{}; ///< the departures behind `lost`
     ServiceStats stats{};
     Symptoms symptoms{};
-    int oursInTraffic = 0;      ///< of `inTraffic`; test registrations make up for no loss
-    bool hasOthersKeys = false; ///< that no program on this machine and no scenario has registered
-    bool hasRecorder = false;   ///< one is sharing the history of its registry
-    QStringList expiredOn{};    ///< Rule::Moved: the hosts on which processes were seen to expire
-    QString answeredOn{};       ///< the recorder on whose machine `rule` was chosen; else empty
+    int testsInTraffic = 0;      ///< of `inTraffic`; test registrations make up for no loss
+    bool hasOthersTests = false; ///< some of those tests are from another machine
+    bool hasEndedTest = false;   ///< a test from another machine ended within the last hour
+    bool hasOthersKeys = false;  ///< that no program on this machine and no scenario has registered
+    bool hasRecorder = false;    ///< one is sharing the history of its registry
+    QStringList expiredOn{};     ///< Rule::Moved: the hosts on which processes were seen to expire
+    bool wasSimulated = false;   ///< its last departure was that of a scenario's instance
+    QList<AnswerNote> answers{}; ///< the shared ones that apply
 
     ServiceId id() const { return {registry, nameSpace, service}; }
     bool operator==(const ServiceCounts &) const = default;
@@ -132,8 +144,9 @@ struct RowsUpdate
     QHash<ServiceId, ServicePast> pasts; ///< the record of lifetimes
     ClusterPast cluster;                 ///< with which the history judges earlier events
     QHash<ServiceId, Dismissal> dismissals;
-    QList<ServiceCounts> unlisted;     ///< absent services that have a note, but no row
-    QList<ServiceId> patterns;         ///< the stored ones; see Expectation::isPattern
+    std::shared_ptr<const SharedAnswers> sharedAnswers = std::make_shared<SharedAnswers>();
+    QList<ServiceCounts> unlisted; ///< absent services that have a note, but no row
+    QList<ServiceId> patterns;     ///< the stored and the shared ones; see Expectation::isPattern
     QList<ServiceId> orphanedMinimums; ///< services with a minimum, whose layout has gone
     QStringList ambiguities; ///< sentences about expected names that could not be resolved
 

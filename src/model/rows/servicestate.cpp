@@ -110,15 +110,17 @@ static QString lossText(const ServiceCounts &service, int departed)
 {
     if (service.inTraffic == 0)
         return ServiceStateText::tr("Gone, was %L1").arg(departed);
-    const int others = service.inTraffic - service.oursInTraffic;
+    const int others = service.inTraffic - service.testsInTraffic;
     const int before = others + service.counts[InstanceState::Drained] + departed;
-    if (service.oursInTraffic == 0)
+    if (service.testsInTraffic == 0)
         return ServiceStateText::tr("%L1 up, was %L2").arg(service.inTraffic).arg(before);
+    if (service.hasOthersTests)
+        return ServiceStateText::tr("%L1 up besides tests, was %L2").arg(others).arg(before);
     if (others == 0)
         return ServiceStateText::tr("%L1 up (yours), was %L2").arg(service.inTraffic).arg(before);
     return ServiceStateText::tr("%L1 up (%L2 yours), was %L3")
         .arg(service.inTraffic)
-        .arg(service.oursInTraffic)
+        .arg(service.testsInTraffic)
         .arg(before);
 }
 
@@ -133,13 +135,28 @@ static QString selfReportsText(const PackedInstances &instances)
     return reports.join(u"; ");
 }
 
-QString answerText(const ServiceCounts &service)
+QStringList answerTexts(const ServiceCounts &service)
 {
-    if (service.answeredOn.isEmpty())
+    QStringList texts;
+    for (const AnswerNote &each : service.answers) {
+        if (each.isDecisive)
+            texts += each.text();
+    }
+    return texts;
+}
+
+bool hasTeamNote(const ServiceCounts &service)
+{
+    return service.hasEndedTest || std::ranges::any_of(service.answers, &AnswerNote::isDecisive);
+}
+
+QString testsText(const ServiceCounts &service)
+{
+    if (service.testsInTraffic == 0 || service.missing.isEmpty())
         return {};
-    return (service.rule == Rule::Optional ? ServiceStateText::tr("Marked optional on %1")
-                                           : ServiceStateText::tr("Dismissed on %1"))
-        .arg(plainText(service.answeredOn, 64));
+    return service.hasOthersTests
+               ? ServiceStateText::tr("Test registrations do not count as a recovery.")
+               : ServiceStateText::tr("Your test registrations do not count as a recovery.");
 }
 
 QStringList namesakeNotes(const ServiceCounts &service)
@@ -167,8 +184,9 @@ QStringList noteTexts(const ServiceCounts &service, const QDateTime &now)
         notes += lossText(service, departed);
     if (service.failed > 0)
         notes += ServiceStateText::tr("%L1 failed").arg(service.failed);
-    if (!service.answeredOn.isEmpty())
-        notes += answerText(service);
+    notes += answerTexts(service);
+    if (service.hasEndedTest)
+        notes += ServiceStateText::tr("A test registration ended");
     if (service.unobservedRestarts > 0)
         notes +=
             ServiceStateText::tr("Restarted %L1 times unobserved").arg(service.unobservedRestarts);
@@ -196,8 +214,8 @@ QStringList shortageTexts(const ServiceCounts &service, const QDateTime &now)
     const QString lost = locale.toString(service.lost), up = locale.toString(service.inTraffic);
     const Symptoms &symptoms = service.symptoms;
     if (service.counts.questions > 0 && service.downSince.isValid())
-        return {service.oursInTraffic > 0 ? lossText(service, service.lost)
-                                          : ServiceStateText::tr("Gone, was %1").arg(lost)};
+        return {service.testsInTraffic > 0 ? lossText(service, service.lost)
+                                           : ServiceStateText::tr("Gone, was %1").arg(lost)};
     if (service.counts.downServices > 0) {
         const QString down = stateName(InstanceState::Down);
         const LayoutDescription *layout = descriptionOf(service.registry);
@@ -216,8 +234,11 @@ QStringList shortageTexts(const ServiceCounts &service, const QDateTime &now)
             return {ServiceStateText::tr("Down, but running clients may still call it"), down};
         if (!service.downSince.isValid())
             return {ServiceStateText::tr("Down, no traffic"), down};
-        if (service.oursInTraffic > 0)
-            return {ServiceStateText::tr("Down except for yours, was %1").arg(lost), down};
+        if (service.testsInTraffic > 0)
+            return {(service.hasOthersTests ? ServiceStateText::tr("Down except for tests, was %1")
+                                            : ServiceStateText::tr("Down except for yours, was %1"))
+                        .arg(lost),
+                    down};
         if (service.downSince > now.addSecs(1)) // the clock was set back
             return {ServiceStateText::tr("Down, was %1").arg(lost), down};
         if (service.wentDown)
@@ -257,6 +278,9 @@ QStringList shortageTexts(const ServiceCounts &service, const QDateTime &now)
     if (!service.reasons.testFlag(Reason::BelowMinimum))
         return {lossText(service, service.lost)};
     const QString minimum = locale.toString(service.expectation.minimum);
+    if (service.testsInTraffic > 0 && service.inTraffic >= service.expectation.minimum)
+        return {ServiceStateText::tr("%1 up besides tests, minimum %2")
+                    .arg(locale.toString(service.inTraffic - service.testsInTraffic), minimum)};
     return {ServiceStateText::tr("%1 up, minimum %2").arg(up, minimum),
             ServiceStateText::tr("%1 up, min. %2").arg(up, minimum)};
 }
@@ -353,6 +377,8 @@ QString evidenceText(const ServiceCounts &service)
         rule = ServiceStateText::tr("Moved: it expired on %1 after an extra process had started. A "
                                     "deploy and a crash after a scale-up look alike.")
                    .arg(hostsText(service.expiredOn));
+    else if (service.rule == Rule::Ours && service.wasSimulated)
+        rule = ServiceStateText::tr("Simulated: it belonged to a scenario.");
     else if (reasons == QSet{FailureReason::Check})
         rule =
             ServiceStateText::tr("Failed: its health check failed. The log of its join says how.");
@@ -361,8 +387,10 @@ QString evidenceText(const ServiceCounts &service)
     if (service.departed > 0)
         parts += ServiceStateText::tr("%1 Last departure: %2.")
                      .arg(rule, service.lastDeparture.bounds().text());
-    if (!service.answeredOn.isEmpty())
-        parts += ServiceStateText::tr("%1, which records for the team.").arg(answerText(service));
+    for (const AnswerNote &each : service.answers)
+        parts += ServiceStateText::tr("%1, for everyone.").arg(each.text());
+    if (service.hasEndedTest)
+        parts += ServiceStateText::tr("Test: a test registration from another machine ended.");
     if (service.counts.questions > 0 && !service.isDevelopment && !service.lastDeparture.isExact()
         && !service.hasRecorder)
         parts += ServiceStateText::tr("Nobody was watching. To know next time, keep etcd-registry "
@@ -389,8 +417,8 @@ QString evidenceText(const ServiceCounts &service)
         && service.expectation.minimum > 0 && service.departed == 0)
         parts += ServiceStateText::tr(
             "If its keys now belong to other services, set minimums on those and remove this one.");
-    if (service.oursInTraffic > 0 && !service.missing.isEmpty())
-        parts += ServiceStateText::tr("Your test registrations do not count as a recovery.");
+    if (const QString tests = testsText(service); !tests.isEmpty())
+        parts += tests;
     if (const QString addresses = lostAddressesText(service); !addresses.isEmpty())
         parts += addresses;
     return parts.join(ServiceStateText::tr(" ", "between sentences"));
@@ -399,18 +427,24 @@ QString evidenceText(const ServiceCounts &service)
 QList<ServiceCounts> changesOf(const RowsUpdate &update)
 {
     QList<ServiceCounts> changes = update.unlisted;
-    std::ranges::copy_if(update.services, std::back_inserter(changes),
-                         [](const ServiceCounts &each) {
-                             return each.counts.questions > 0
-                                    || (each.departed > 0
-                                        && each.counts.downServices + each.counts.shortServices == 0
-                                        && (each.inTraffic > 0 || each.isFinished));
-                         });
+    std::ranges::copy_if(
+        update.services, std::back_inserter(changes), [](const ServiceCounts &each) {
+            const bool hasNote =
+                hasTeamNote(each) || (each.departed > 0 && (each.inTraffic > 0 || each.isFinished));
+            return each.counts.questions > 0
+                   || (hasNote && each.counts.downServices + each.counts.shortServices == 0);
+        });
     std::ranges::stable_sort(changes, std::greater(), [](const ServiceCounts &each) {
         return std::tuple(each.counts.questions, each.lastDeparture.latest,
                           each.lastDeparture.revision);
     });
     return changes;
+}
+
+SharedAnswer sharedAnswerOf(const RowsUpdate &update, const ServiceId &service)
+{
+    const auto found = update.sharedAnswers->find(service);
+    return found == update.sharedAnswers->end() ? SharedAnswer() : found->second;
 }
 
 bool canDismiss(const ServiceCounts &service)

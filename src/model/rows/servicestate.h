@@ -28,8 +28,13 @@ qint64 urgencyOf(const ServiceCounts &service);
 
 QStringList reasonWords(Reasons reasons); ///< for scripts: "lost", "below-minimum", ...
 
-/// "Dismissed on ops-1", a plain line; empty: no recorder's answer applies.
-QString answerText(const ServiceCounts &service);
+/// The shared answers on which its verdict depends; see AnswerNote::text().
+QStringList answerTexts(const ServiceCounts &service);
+/// Whether there is such an answer, or a colleague's test has ended.
+bool hasTeamNote(const ServiceCounts &service);
+/// That tests are no recovery, as a sentence. Empty: it has no test in traffic, or no loss.
+QString testsText(const ServiceCounts &service);
+
 /// None or one, for Expectation::namesakes. It is too long for the cells of the window.
 QStringList namesakeNotes(const ServiceCounts &service);
 /// Facts that raise no alarm: "8 up, was 9", "Rollout at 3 of 10 for 20 min".
@@ -56,6 +61,8 @@ QString evidenceText(const ServiceCounts &service);
 
 /// The questions, then the notes about departures, the latest first.
 QList<ServiceCounts> changesOf(const RowsUpdate &update);
+
+SharedAnswer sharedAnswerOf(const RowsUpdate &update, const ServiceId &service); ///< may be empty
 
 /// Whether HealthMonitor::dismiss() has anything to forget.
 bool canDismiss(const ServiceCounts &service);

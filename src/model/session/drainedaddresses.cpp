@@ -178,9 +178,10 @@ void DrainedAddresses::readShared()
     QSet<RegistryId> registries;
     for (const Instance &each : drained)
         registries += each.registry;
-    const auto fetch = [this, registries](const Entries &listed) {
+    const auto fetch = [this, registries](const Result<SharedListing> &listed) {
         QStringList keys;
-        for (const QList<Entry> all = listed ? *listed : QList<Entry>(); const Entry &each : all) {
+        for (const QList<Entry> all = listed ? listed->segments : QList<Entry>();
+             const Entry &each : all) {
             if (registries.contains(registryOfSegment(each.key)))
                 keys += each.key;
         }

@@ -7,6 +7,7 @@
 #include "layout/layouts.h"
 #include "model/history/history.h"
 #include "model/session/session.h"
+#include "model/session/sessionteam.h"
 #include "registryaccess.h"
 
 #include <QCryptographicHash>
@@ -23,28 +24,33 @@ constexpr auto shareInterval = 5s;
 constexpr auto shareLockTtl = 15s;
 constexpr auto standbyInterval = 2s;
 constexpr auto sharerPoll = 200ms;
+constexpr qsizetype minRequestBytes = 64 << 10;
 
 static QFuture<Result<void>> sharingDone(const Result<void> &result = {})
 {
     return ready(result);
 }
 
-static Error sharingProblem(const QString &sentences)
+static EpochMs bootedAt()
 {
-    return {.code = Error::Code::InvalidArgument, .detail = sentences};
+    const HealthClock clock;
+    return clock.now
+           - inMs(std::chrono::floor<std::chrono::milliseconds>(clock.bootNow.time_since_epoch()));
 }
 
-/// Two recorders on one machine differ in their data folders.
-static qint64 recorderOrigin()
+/// What fails is tried again at the next check.
+static void deleteOutdatedTestMarks(const Session &session, SharedKeys &keys)
 {
-    const QString place = QSysInfo::machineHostName() + ServiceFile::defaultFolder();
-    return qFromBigEndian<qint64>(
-        QCryptographicHash::hash(place.toUtf8(), QCryptographicHash::Sha1).constData());
+    for (const QList<Entry> marks = session.team().outdatedTestMarks(); const Entry &each : marks)
+        keys.store().swap({each, std::nullopt});
 }
 
 HistorySharer::HistorySharer(Session &session)
     : m_session(session)
-    , m_keys(RegistryAccess::connectionTo(session.registry(), {}), SharedKeys::Access::Write)
+    , m_answers(RegistryAccess::connectionTo(session.registry(), {}))
+    , m_keys(m_answers.keys())
+    , m_survey(m_keys, session.history().store())
+    , m_bootedAt(bootedAt())
 {
     m_timer.setSingleShot(true);
     m_timer.setTimerType(Qt::PreciseTimer);
@@ -72,10 +78,28 @@ QFuture<void> HistorySharer::stop()
 
 void HistorySharer::setState(State state, const QString &news)
 {
-    m_state = state;
+    // Its reader looks only once a minute while nothing is shared.
+    if (std::exchange(m_state, state) != state && state != State::Failing)
+        m_session.team().readNow();
     m_hasWorked |= state != State::Failing;
     if (std::exchange(m_news, news) != news)
         Q_EMIT reported(news);
+}
+
+void HistorySharer::setWarnings(const QStringList &warnings)
+{
+    for (const QStringList before = std::exchange(m_warnings, warnings);
+         const QString &warning : warnings) {
+        if (!before.contains(warning))
+            Q_EMIT reported(warning);
+    }
+}
+
+QString HistorySharer::conflict() const
+{
+    return scopeConflict(
+        m_survey.scopes(), m_session.history().sources(), m_session.registries().isAutomatic(),
+        QDateTime::currentMSecsSinceEpoch() + clockAheadOf(m_session.nodes(), m_clockAhead));
 }
 
 QString HistorySharer::spaceProblem() const
@@ -124,7 +148,13 @@ void HistorySharer::step()
 
 void HistorySharer::conclude(const Result<void> &result)
 {
-    if (!result) {
+    // etcd does not report its --max-request-bytes.
+    const bool shrinks =
+        !result && result.error().code == Error::Code::TooLarge && m_requestBytes > minRequestBytes;
+    if (shrinks) {
+        m_requestBytes /= 4;
+        m_isLast = false;
+    } else if (!result) {
         const Error &error = result.error();
         const QString reason =
             isAccessError(error)
@@ -150,7 +180,7 @@ void HistorySharer::conclude(const Result<void> &result)
             m_stopped->finish();
         else
             m_timer.start(m_stopped                   ? 0s
-                          : hasTimedOut               ? sharerPoll
+                          : hasTimedOut || shrinks    ? sharerPoll
                           : m_state == State::Standby ? standbyInterval
                                                       : shareInterval);
     });
@@ -203,21 +233,25 @@ HistorySharer::Step HistorySharer::acquire()
             tr("32 MiB were written since etcd's last compaction, and only a compaction frees "
                "them. Run etcdctl compact, or start etcd with --auto-compaction-retention.")));
     };
-    const auto waitOrLock = [this, compare](const Result<std::optional<Entry>> &held) {
+    const auto waitOrLock = [this, compare](const Result<std::optional<Entry>> &held,
+                                            bool hasSurveyed) {
         if (!held || !*held)
             return held ? m_keys.compaction() | then(this, compare) : sharingDone(held.error());
         if ((*held)->lease == 0)
             return sharingDone(sharingProblem(
                 tr("The key %1 has no lease. Delete it.").arg(SharedKeys::lockKey())));
-        const QString holder = QJsonDocument::fromJson((*held)->value)["recorder"_L1].toString();
-        m_warnings.clear();
-        setState(State::Standby, tr("A recorder on %1 is sharing the history. This one takes over "
-                                    "when it stops.")
-                                     .arg(plainText(holder, 64)));
+        standBy(**held, hasSurveyed);
         return sharingDone();
     };
-    const auto findLock = [this, waitOrLock] {
-        return m_keys.store().find(SharedKeys::lockKey()) | then(this, waitOrLock);
+    const auto findLock = [this, waitOrLock](const Result<bool> &hasSurveyed) {
+        if (!hasSurveyed)
+            return sharingDone(hasSurveyed.error());
+        if (const QString problem = conflict(); !problem.isEmpty())
+            return sharingDone(sharingProblem(problem));
+        return m_keys.find(SharedKeys::lockKey())
+               | then(this, [=](const Result<std::optional<Entry>> &held) {
+                     return waitOrLock(held, *hasSurveyed);
+                 });
     };
     const Step permitted = m_hasWorked
                                ? release()
@@ -226,7 +260,38 @@ HistorySharer::Step HistorySharer::acquire()
                                                 return m_keys.store().mayWrite(sharedHistoryPrefix);
                                             });
                                  });
-    return permitted | andThen(this, findLock);
+    return permitted
+           | andThen(this, [this, findLock] { return m_survey.refresh() | then(this, findLock); });
+}
+
+/// A standby is no cover for what the writer does not record.
+void HistorySharer::standBy(const Entry &lock, bool hasSurveyed)
+{
+    const QString holder =
+        plainText(QJsonDocument::fromJson(lock.value)["recorder"_L1].toString(), 64);
+    if (m_state != State::Standby)
+        m_warnings = m_uncovered = {};
+    setState(State::Standby,
+             tr("A recorder on %1 is sharing the history. This one takes over when it stops.")
+                 .arg(holder));
+    if (!hasSurveyed)
+        return;
+    QStringList uncovered;
+    for (const QList<HistorySource> all = m_session.history().sources();
+         const HistorySource &source : all) {
+        const auto covers = [&](const SharedScope &each) {
+            return each.lease == lock.lease && each.covers(source);
+        };
+        if (std::ranges::count(m_session.services(), source.registry, &ServiceCounts::registry) > 0
+            && std::ranges::none_of(m_survey.scopes(), covers))
+            uncovered += tr("%1 is not shared, because the recorder on %2 does not share all of "
+                            "it. Check that recorder's log, or stop it.")
+                             .arg(scopeTitle(source.registry, source.prefix), holder);
+    }
+    // Only at the second sight, as a writer needs a moment for a new registry.
+    const QStringList before = std::exchange(m_uncovered, uncovered);
+    uncovered.removeIf([&before](const QString &each) { return !before.contains(each); });
+    setWarnings(uncovered);
 }
 
 HistorySharer::Step HistorySharer::lock()
@@ -257,31 +322,66 @@ HistorySharer::Step HistorySharer::lock()
 
 HistorySharer::Step HistorySharer::resume()
 {
-    const auto fetch = [this](const Result<QList<Entry>> &listed) {
-        QStringList keys;
-        for (const Entry &each : listed ? *listed : QList<Entry>())
-            keys += each.key;
-        return listed ? m_keys.fetch(keys) : ready(listed);
-    };
-    const auto decode = [this](const Result<QList<Entry>> &segments) {
-        if (!segments)
-            return sharingDone(segments.error());
+    const auto decode = [this](const SharedListing &listed, const Result<QList<Entry>> &fetched) {
+        if (!fetched)
+            return sharingDone(fetched.error());
+        QList<Entry> segments = *fetched;
+        std::ranges::sort(segments, {}, &Entry::key);
+        QSet<RegistryId> unread = oversizedIn(segments);
+        for (const Entry &each : listed.segments) {
+            if (!std::ranges::binary_search(segments, each.key, {}, &Entry::key))
+                unread += registryOfSegment(each.key);
+        }
+        for (const QString &prefix : listed.truncated)
+            unread += registryOfSegment(prefix);
+        unread.remove({});
         const Publisher::Identity identity{.recorder = QSysInfo::machineHostName(),
-                                           .origin = recorderOrigin(),
                                            .clusterId = m_keys.clusterId(),
-                                           .lease = m_lease.id};
-        return m_session.history().store().run([identity, all = *segments](HistoryStore &) {
-            QList<Entry> sorted = all;
-            std::ranges::sort(sorted, {}, &Entry::key);
-            return std::make_shared<Publisher>(identity, sorted);
+                                           .lease = m_lease.id,
+                                           .segmentBytes = m_requestBytes / 4};
+        return m_session.history().store().run([=](HistoryStore &) {
+            return std::make_shared<Publisher>(identity, segments, unread);
         }) | then(this, [this](const std::shared_ptr<Publisher> &publisher) {
                    m_publisher = publisher;
+                   m_survey.setScopes(publisher->scopes());
+                   deleteOutdatedTestMarks(m_session, m_keys);
                    m_nextCheck.setRemainingTime(1min);
                    m_wouldExpose.clear();
-                   return checkLogins();
+                   return shareFormerMarks() | andThen(this, [this] { return checkLogins(); });
                });
     };
-    return m_keys.list() | then(this, fetch) | then(this, decode);
+    return m_keys.list() | then(this, [this, decode](const Result<SharedListing> &listed) {
+               if (!listed)
+                   return sharingDone(listed.error());
+               QStringList keys;
+               for (const auto all = listed->segmentKeys(); const QStringList &each : all)
+                   keys += each;
+               return m_keys.fetch(keys) | then(this, [=](const Result<QList<Entry>> &fetched) {
+                          return decode(*listed, fetched);
+                      });
+           });
+}
+
+/// Those that 1.5.0 kept in its segments. An answer that somebody has shared since stays.
+HistorySharer::Step HistorySharer::shareFormerMarks()
+{
+    const EpochMs now =
+        QDateTime::currentMSecsSinceEpoch() + clockAheadOf(m_session.nodes(), m_clockAhead);
+    QList<QFuture<Result<AnswerChange>>> changes;
+    for (const SharedAnswers marks = m_publisher->formerMarks(now); const auto &each : marks) {
+        const AnswerEdit adopt = [marks = each.second](SharedAnswer &answer) {
+            answer.complete(marks);
+            answer.accepted.value.keepLatest(SharedAnswer::maxDepartures);
+            return QString();
+        };
+        if (editAnswer(each.first, {}, adopt)) // else it would stop the sharing for good
+            changes += m_answers.change(each.first, adopt);
+    }
+    return whenAll(changes, this) | then(this, [](const QList<Result<AnswerChange>> &all) {
+               const auto failed =
+                   std::ranges::find_if(all, [](const auto &each) { return !each; });
+               return failed == all.end() ? Result<void>() : failed->error();
+           });
 }
 
 /// Once a minute: whether etcd was compacted, and whether somebody has changed the segments.
@@ -291,13 +391,14 @@ HistorySharer::Step HistorySharer::check()
         return checkLogins();
     m_nextCheck.setRemainingTime(1min);
     m_wouldExpose.clear();
-    const auto compare = [this](const Result<QList<Entry>> &listed) {
+    deleteOutdatedTestMarks(m_session, m_keys);
+    const auto compare = [this](const Result<SharedListing> &listed) {
         if (!listed)
             return sharingDone(listed.error());
         QStringList keys;
-        for (const Entry &each : *listed) {
+        for (const Entry &each : listed->segments) {
             if (const RegistryId registry = registryOfSegment(each.key);
-                !registry.isNull() && !m_publisher->newer().contains(registry))
+                !registry.isNull() && !m_publisher->leavesAlone(registry))
                 keys += each.modRevision == each.createRevision ? each.key : QString();
         }
         return keys == m_publisher->keys() ? checkLogins() : resume();
@@ -325,9 +426,27 @@ HistorySharer::Step HistorySharer::checkLogins()
     return publish();
 }
 
+HistorySharer::Step HistorySharer::measureClock()
+{
+    return m_session.registry().members()
+           | then(this, [this, booted = bootedAt()](const Result<QList<Node>> &members) {
+                 if (!members)
+                     return sharingDone(members.error());
+                 m_bootedAt = booted;
+                 m_clockAhead = clockAheadOf(*members, 0);
+                 m_nodesOutdated.setRemainingTime(30s);
+                 return publish();
+             });
+}
+
 HistorySharer::Step HistorySharer::publish()
 {
-    m_clockAhead = clockAheadOf(m_session.nodes(), m_clockAhead);
+    if (const QString problem = conflict(); !problem.isEmpty())
+        return sharingDone(sharingProblem(problem));
+    if (std::abs(bootedAt() - m_bootedAt) > inMs(2s))
+        return measureClock();
+    if (m_nodesOutdated.hasExpired())
+        m_clockAhead = clockAheadOf(m_session.nodes(), m_clockAhead);
     const QList<RegistryId> exposed = m_wouldExpose.keys(true);
     const Publisher::Round round{.verdict = m_session.update(),
                                  .withheld = {exposed.begin(), exposed.end()},
@@ -353,18 +472,14 @@ HistorySharer::Step HistorySharer::publish()
             warnings += tr("%1 is not shared, because it needs a login in v2, and v3 needs none. "
                            "Enable authentication in v3.")
                             .arg(RegistryTitles().registry(registry));
-        return m_keys.write(planned->write, m_lock, planned->anchor)
+        return m_keys.write(planned->write, m_lock, planned->anchor, m_requestBytes)
                | andThen(this, [this, warnings, hasMore = planned->hasMore] {
                      if (hasMore)
                          return publish();
                      setState(
                          State::Writing,
                          tr("Sharing the history in etcd, below %1.").arg(sharedHistoryPrefix));
-                     for (const QStringList before = std::exchange(m_warnings, warnings);
-                          const QString &warning : warnings) {
-                         if (!before.contains(warning))
-                             Q_EMIT reported(warning);
-                     }
+                     setWarnings(warnings);
                      return sharingDone();
                  });
     };

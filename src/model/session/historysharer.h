@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "model/sharing/answerwriter.h"
 #include "model/sharing/publisher.h"
-#include "model/sharing/sharedkeys.h"
+#include "model/sharing/scopesurvey.h"
 
 #include <QDeadlineTimer>
 #include <QTimer>
@@ -23,7 +24,7 @@ public:
     explicit HistorySharer(Session &session);
 
     State state() const { return m_state; }
-    bool isComplete() const; ///< it or another one is writing, and no registry is left out
+    bool isComplete() const; ///< it or another one is writing, and nothing is left out
     /// Writes what is left and releases the lock. The future finishes also if that fails.
     QFuture<void> stop();
 
@@ -40,20 +41,28 @@ private:
     void conclude(const Result<void> &result);
     QString spaceProblem() const;
     Step release();
+    QString conflict() const;
     Step acquire();
+    void standBy(const Entry &lock, bool hasSurveyed);
     Step lock();
     Step resume();
+    Step shareFormerMarks();
     Step check();
     Step checkLogins();
+    Step measureClock();
     Step publish();
+    void setWarnings(const QStringList &warnings);
     void renew();
     void setState(State state, const QString &news);
 
     Session &m_session;
-    SharedKeys m_keys;
+    AnswerWriter m_answers;
+    SharedKeys &m_keys;
+    ScopeSurvey m_survey;
     State m_state = State::Starting;
     QString m_news;
     QStringList m_warnings;
+    QStringList m_uncovered; ///< a standby's warnings at its last survey
     Lease m_lease;
     Entry m_lock; ///< as it was last read
     bool m_hasLock = false;
@@ -64,6 +73,9 @@ private:
     qint64 m_compaction = 0;
     std::optional<qint64> m_exhaustedAt; ///< the compaction since which too much was written
     qint64 m_clockAhead = 0;
+    qint64 m_bootedAt;              ///< by the wall clock, so a step of that changes it
+    QDeadlineTimer m_nodesOutdated; ///< until then, the nodes' clocks may predate such a step
+    qsizetype m_requestBytes = SharedKeys::maxRequestBytes;
     QHash<RegistryId, bool> m_wouldExpose;
     QDeadlineTimer m_steadyFrom{QDeadlineTimer::Forever};
     QDeadlineTimer m_nextCheck;

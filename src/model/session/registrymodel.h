@@ -16,6 +16,7 @@ namespace EtcdRegistry {
 class Batch;
 class RegistryList;
 class SessionEdits;
+class TestMarker;
 
 /// The registry model: it has the client and the current rows, offers join and leave, and is the
 /// item model of the tree of namespaces and services. The table's InstanceModel reads its
@@ -34,6 +35,7 @@ public:
                   WriteGuard &writeGuard);
     /// Where join() and leave() record what Undo needs. Call it before them.
     void setEdits(SessionEdits &edits) { m_edits = &edits; }
+    void setTestMarker(TestMarker &marker); ///< call it before join() too
 
     // The client
 
@@ -82,6 +84,7 @@ public:
     QString writeRefusal(RegistryId registry = {}) const;
     QString layoutRefusal(RegistryId registry = {}) const; ///< the same by its layout alone
     /// With WhenThere::Refuse, no other client's key is taken; see Service::yieldsToOwner.
+    /// What has a TTL is a test, unless it takes the place of a real instance.
     Batch *join(QList<Service> services, RegistryId registry = {},
                 Upkeep upkeep = Upkeep::Heartbeats, Consent consent = Consent::Ordinary);
     /// Deregisters those instances that are our registrations, and deletes the others by
@@ -106,7 +109,8 @@ Q_SIGNALS:
     void ended(const QString &key, const EtcdRegistry::OwnExit &exit);
     void cannotUndo(const QString &reason); ///< of a leave(), which goes on
     void tookOver(const QString &warning);  ///< join() moved a key from another client's lease
-    void leaving();                         ///< leaveAll() begins: join nothing from now on
+    void notMarkedAsTest(const QString &warning); ///< colleagues will take a join() for a real one
+    void leaving();                               ///< leaveAll() begins: join nothing from now on
     void leftAll();
     void leavingFailed(const QString &message); ///< which services remain, and what becomes of them
 
@@ -128,6 +132,7 @@ private:
     RegistryList &m_registries;
     WriteGuard &m_writeGuard;
     SessionEdits *m_edits = nullptr;
+    TestMarker *m_testMarker = nullptr;
     FilteredRows m_rows;
     bool m_hasNewRows = false; ///< updated() is due
 

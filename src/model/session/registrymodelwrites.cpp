@@ -10,6 +10,7 @@
 #include "model/session/registrylist.h"
 #include "model/session/registrymodel.h"
 #include "model/session/sessionedits.h"
+#include "model/sharing/testmarker.h"
 
 namespace EtcdRegistry {
 
@@ -78,6 +79,15 @@ QFuture<void> showAndList(RegistryList &registries, RegistryId registry)
 
 } // namespace
 
+void RegistryModel::setTestMarker(TestMarker &marker)
+{
+    m_testMarker = &marker;
+    connect(&marker, &TestMarker::failed, this, [this](const QString &warning, bool isShared) {
+        if (isShared)
+            Q_EMIT notMarkedAsTest(warning);
+    });
+}
+
 QString RegistryModel::layoutRefusal(RegistryId registry) const
 {
     return editRefusal(registry.isNull() ? RegistryId(Api::V3, m_client.connection().layout)
@@ -125,6 +135,10 @@ Batch *RegistryModel::join(QList<Service> services, RegistryId registry, Upkeep 
             services[i].whenThere != WhenThere::Refuse
                 ? row(plannedInstance(services[i], isOwn ? m_registries.own() : registry))
                 : std::nullopt;
+        // A key that is taken over continues its owner's life, whose end must not be excused.
+        Service service = services[i];
+        service.isTest =
+            (upkeep == Upkeep::Heartbeats || !service.isPermanent) && (!owner || owner->isTest);
         const EpochMs sent = QDateTime::currentMSecsSinceEpoch();
         const auto report = [=, this, name = services[i].name](const auto &written) {
             // v2 shows no end of the owner's process.
@@ -136,9 +150,14 @@ Batch *RegistryModel::join(QList<Service> services, RegistryId registry, Upkeep 
                 Q_EMIT tookOver(takenLeaseText(name, written->takenLease));
             return withoutValue(written);
         };
-        if (upkeep == Upkeep::None)
-            return client.write(services[i]) | then(this, report);
-        return client.join(services[i]) | then(this, report);
+        if (upkeep == Upkeep::Heartbeats)
+            return client.join(service) | then(this, report);
+        return client.write(service)
+               | then(this, [=, this](const Result<Registry::WrittenOnce> &written) {
+                     if (written)
+                         m_testMarker->markWritten(service, *written);
+                     return report(written);
+                 });
     };
     const auto step = [=, this](int i) {
         if (registry.isNull() || m_registries.isShown(registry)

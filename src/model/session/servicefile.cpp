@@ -6,6 +6,7 @@
 #include "model/base/clusterfile.h"
 #include "model/base/savefile.h"
 #include "model/session/ownrecords.h"
+#include "model/sharing/answerformat.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -173,6 +174,18 @@ Shortage shortageFromJson(const ServiceId &id, const QJsonObject &json)
     return shortage;
 }
 
+/// Up to version 2, one revision stands for all departures.
+AcceptedDepartures acceptedIn(const QJsonValue &dismissed)
+{
+    AcceptedDepartures accepted =
+        departuresFromJson(dismissed["departures"_L1]).value_or(AcceptedDepartures());
+    for (const QJsonArray keys = dismissed["keys"_L1].toArray(); const auto &each : keys)
+        accepted.add({.fingerprint = each.toString(),
+                      .revision = std::max<qint64>(storedNumber(dismissed["revision"_L1]), 0),
+                      .isApproximate = true});
+    return accepted;
+}
+
 /// Returns the entries that differ, with a default value for those that are gone.
 template <typename Value>
 std::map<ServiceId, Value> replaceEntries(std::map<ServiceId, Value> &known,
@@ -252,10 +265,8 @@ ServiceRecords ServiceFile::load(bool withShortages)
         records.expectations[id].isPattern =
             entry["optional"_L1].toBool() && entry["pattern"_L1].toBool();
         const QJsonValue dismissed = entry["dismissed"_L1];
-        const QStringList keys = dismissed["keys"_L1].toVariant().toStringList();
         const QStringList permanent = entry["permanent"_L1].toVariant().toStringList();
-        records.dismissals[id] = {dismissed["revision"_L1].toInteger(),
-                                  {keys.begin(), keys.end()},
+        records.dismissals[id] = {acceptedIn(dismissed),
                                   std::max(dismissed["minimum"_L1].toInt(), 0),
                                   {permanent.begin(), permanent.end()}};
     }
@@ -327,12 +338,11 @@ void ServiceFile::flush()
             stored.services[id].insert("pattern"_L1, valueIf(expectation.isPattern, true));
         }
         for (const auto &[id, dismissal] : m_unsaved.dismissals) {
-            const QJsonObject json{
-                {u"revision"_s, dismissal.revision},
-                {u"minimum"_s, dismissal.removedMinimum},
-                {u"keys"_s, QJsonArray::fromStringList(dismissal.fingerprints.values())}};
-            stored.services[id].insert("dismissed"_L1, valueIf(dismissal.revision > 0, json));
-            // Not inside "dismissed", which earlier releases replace as a whole.
+            const QJsonObject json{{u"minimum"_s, dismissal.removedMinimum},
+                                   {u"departures"_s, departuresJson(dismissal.departures)}};
+            stored.services[id].insert(
+                "dismissed"_L1,
+                valueIf(!dismissal.departures.isEmpty() || dismissal.removedMinimum > 0, json));
             QStringList permanent = dismissal.permanentKeys.values();
             permanent.sort();
             stored.services[id].insert(

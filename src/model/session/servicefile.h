@@ -22,7 +22,7 @@ public:
         ReadWrite,
     };
 
-    static constexpr int formatVersion = 2;
+    static constexpr int formatVersion = 3;
 
     ServiceFile(QString folder, Access access);
     ~ServiceFile() override; ///< writes the waiting changes

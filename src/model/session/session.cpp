@@ -11,8 +11,9 @@
 #include "model/journal/journal.h"
 #include "model/session/ownrecords.h"
 #include "model/session/sessionedits.h"
+#include "model/session/sessionteam.h"
 #include "model/session/storedname.h"
-#include "model/sharing/sharedreader.h"
+#include "model/sharing/segmentcache.h"
 #include "registryaccess.h"
 
 #include <algorithm>
@@ -52,6 +53,7 @@ Session::Session(const ConnectionString &connection, QObject *parent)
     moveTo(m_journalThread, *m_historyStore);
     m_history = std::make_unique<History>(connection, *m_live, *m_historyStore);
     m_health = std::make_unique<SessionHealth>(*this, *m_keeper, *m_journal);
+    m_team = std::make_unique<SessionTeam>(*this);
     startLiveThread();
     connectModel();
     connectHistory();
@@ -146,6 +148,7 @@ void Session::startLiveThread()
 void Session::connectModel()
 {
     m_model.setEdits(*m_edits);
+    m_model.setTestMarker(m_team->testMarker());
     connect(&m_model, &RegistryModel::updated, &m_journalModel,
             [this] { m_journalModel.setTitles(RegistryTitles(services())); });
     connect(&m_model, &RegistryModel::registrationsChanged, m_keeper, &RowKeeper::updateStates);
@@ -175,7 +178,8 @@ void Session::connectHistory()
                 });
                 m_journalModel.prepend(entries);
             });
-    connect(m_history.get(), &History::statusChanged, this, &Session::followShared);
+    connect(m_history.get(), &History::statusChanged, this,
+            [this] { m_team->advance(m_cacheFolder); });
     connect(m_history.get(), &History::registriesInferred, &m_registries, &RegistryList::confirm);
     connect(m_history.get(), &History::registriesFound, &m_registries, &RegistryList::recall);
     connect(this, &Session::servicesAssessed, this,
@@ -264,7 +268,7 @@ void Session::identifyCluster()
             m_members = members ? *members : QList<Node>();
             m_history->setNodes(m_members);
             m_cacheFolder = SegmentCache::folderFor(cluster.id, addresses);
-            followShared();
+            m_team->advance(m_cacheFolder);
         }
         if (!m_serviceFile)
             return;
@@ -290,35 +294,9 @@ void Session::start(const RegistryList::Choices &choices)
         registry().setNodesInterval(nodesInterval);
     });
     m_tickTimer.start();
-    if (m_history->isRecording() && !connection().hasLocalHistory)
-        prepareSharedReader();
+    if (m_history->isRecording())
+        m_team->prepare();
     m_registries.start(choices);
-}
-
-void Session::prepareSharedReader()
-{
-    const auto scope = [this] {
-        const bool hasClocks = std::ranges::any_of(
-            nodes(), [](const Node &each) { return each.clockAhead.has_value(); });
-        return SharedReader::Scope{
-            .shown = m_registries.readable(),
-            .covers = [this](RegistryId registry) { return m_registries.covers(registry); },
-            .nodes = hasClocks ? nodes() : m_members,
-            .cacheFolder = m_history->mayUseDisk() ? m_cacheFolder : QString()};
-    };
-    m_sharedReader = std::make_unique<SharedReader>(RegistryAccess::connectionTo(registry(), {}),
-                                                    *m_history, scope);
-    connect(m_sharedReader.get(), &SharedReader::registriesFound, &m_registries,
-            &RegistryList::suggest);
-}
-
-void Session::followShared()
-{
-    if (!m_sharedReader)
-        return;
-    m_sharedReader->setWatching(m_registries.isCurrent() && m_history->isSettled());
-    if (m_registries.isComplete() && !m_cacheFolder.isEmpty())
-        m_sharedReader->start();
 }
 
 void Session::learnSpares()
@@ -361,7 +339,7 @@ void Session::updateStatus()
         identifyCluster();
     m_history->setRegistries(m_registries.readable());
     m_history->setCutOff(freshness() == Freshness::Stale);
-    followShared();
+    m_team->advance(m_cacheFolder);
     m_health->advance();
     const bool showsAll = m_registries.isAutomatic() && !connection().api;
     if (freshness() == Freshness::Live && m_registries.isComplete() && rows().isEmpty() && !showsAll

@@ -22,7 +22,7 @@ class HistoryStore;
 class Journal;
 class RowKeeper;
 class SessionEdits;
-class SharedReader;
+class SessionTeam;
 
 /// An open connection to a cluster. It owns the RegistryModel and the threads, and feeds the model
 /// from a LiveCluster. When no node answers, the rows stay and the session goes on trying. Needs an
@@ -61,6 +61,7 @@ public:
     /// Edits and drains are stored below it in any case. Call it before start().
     void storeServicesIn(const QString &folder, ServiceFile::Access access);
     SessionHealth &health() const { return *m_health; }
+    SessionTeam &team() const { return *m_team; }
     /// Finishes when rows() has all that was received so far; status() can be ahead of it.
     QFuture<void> flush();
     bool isComplete() const { return health().readiness() != SessionHealth::Readiness::Loading; }
@@ -128,8 +129,6 @@ private:
     void startLiveThread();
     void connectModel();
     void connectHistory();
-    void prepareSharedReader();
-    void followShared();
     void tick();
     void identifyCluster();
     void apply(const RowsUpdatePtr &update);
@@ -153,10 +152,10 @@ private:
     std::unique_ptr<SessionEdits> m_edits;
     std::unique_ptr<SessionHealth> m_health;
     std::unique_ptr<MemberSurvey> m_memberSurvey;
-    std::unique_ptr<SharedReader> m_sharedReader; ///< null unless the history is recording
-    QList<Node> m_members;                        ///< when the cluster was identified
-    QString m_cacheFolder;                        ///< of the shared history; empty until then
-    bool m_isIdentifying = false;                 ///< it stays set when that has succeeded
+    std::unique_ptr<SessionTeam> m_team;
+    QList<Node> m_members;        ///< when the cluster was identified
+    QString m_cacheFolder;        ///< of the shared history; empty until then
+    bool m_isIdentifying = false; ///< it stays set when that has succeeded
     bool m_learnsSpares = false;
     bool m_hasError = false; ///< status() had one
 

@@ -10,6 +10,7 @@
 #include "model/health/review.h"
 #include "model/join/joinlike.h"
 #include "model/session/session.h"
+#include "model/session/sessionteam.h"
 
 using namespace Qt::StringLiterals;
 
@@ -188,6 +189,14 @@ EditPlan SessionEdits::leavePlan(const QList<Instance> &instances) const
             registered.insert(row.instance->id(), *row.instance);
     }
     EditPlan plan = planLeave(completed({.instances = instances}), registered);
+    const auto alarmsTeam = [&](const TrafficChange &change) {
+        return change.isEmptied
+               && std::ranges::any_of(rowsOfService(m_session.rows(), change.service),
+                                      [](const Row &row) { return !row.ours && !row.isTest; });
+    };
+    if (std::ranges::any_of(plan.traffic, alarmsTeam) && m_session.team().hasSharedHistory())
+        plan.warnings += tr("Colleagues will see an alarm. To end it, select the service's note in "
+                            "Problems, and use \"Accept as normal\" for everyone.");
     if (m_session.isPaused() || m_session.isSilent()) {
         plan.warnings += tr("The view is not current, so this may be the last instance.");
         plan.harm = Harm::EmptiesService;

@@ -168,6 +168,24 @@ void SessionHealth::journal(const QList<ServiceId> &services, JournalEntry::What
         &m_journal, [=, journal = &m_journal] { journal->recordAnswer(services, what, minimum); });
 }
 
+std::function<void()> SessionHealth::apply(const QList<ServiceId> &services,
+                                           const std::optional<Expectation> &expectation,
+                                           const QList<Lifetime> &only, bool keepsMinimum)
+{
+    const auto before = std::make_shared<ServiceRecords>(); // only the keeper's thread uses it
+    change([=](HealthMonitor &health) {
+        *before = health.recordsOf(services);
+        for (const ServiceId &id : services)
+            expectation ? health.expect(id, *expectation) : health.dismiss(id, only, keepsMinimum);
+    });
+    return [this, before] { change([before](HealthMonitor &health) { health.undo(*before); }); };
+}
+
+void SessionHealth::setTeamRecords(const TeamRecords &records)
+{
+    change([records](HealthMonitor &health) { health.setTeamRecords(records); });
+}
+
 void SessionHealth::answer(const QList<ServiceId> &services,
                            const std::optional<Expectation> &expectation,
                            const QList<Lifetime> &only, bool keepsMinimum)
@@ -175,17 +193,12 @@ void SessionHealth::answer(const QList<ServiceId> &services,
     using enum JournalEntry::What;
     if (services.isEmpty())
         return;
-    const auto before = std::make_shared<ServiceRecords>(); // only the keeper's thread uses it
-    change([=](HealthMonitor &health) {
-        *before = health.recordsOf(services);
-        for (const ServiceId &id : services)
-            expectation ? health.expect(id, *expectation) : health.dismiss(id, only, keepsMinimum);
-    });
+    const std::function<void()> takeBack = apply(services, expectation, only, keepsMinimum);
     const Expectation setting = expectation.value_or(Expectation());
     journal(services, expectation ? (setting.isOptional ? MadeOptional : MinimumSet) : Dismissed,
             setting.minimum);
-    const auto undo = [this, before, services] {
-        change([before](HealthMonitor &health) { health.undo(*before); });
+    const auto undo = [this, takeBack, services] {
+        takeBack();
         journal(services, JournalEntry::What::AnswerUndone);
     };
     m_session.edits().undoStack().add(
@@ -194,12 +207,7 @@ void SessionHealth::answer(const QList<ServiceId> &services,
 
 void SessionHealth::acceptPermanent(const QList<InstanceId> &instances)
 {
-    const QSet<InstanceId> wanted(instances.begin(), instances.end());
-    KeysByService keys;
-    for (const Row &row : m_session.rows()) {
-        if (canAcceptPermanent(row) && wanted.contains(row.instance->id()))
-            keys[ServiceId::of(*row.instance)].insert(row.instance->key());
-    }
+    const KeysByService keys = keysToAccept(m_session.rows(), instances);
     if (keys.empty())
         return;
     const QList<ServiceId> services = QMap(keys).keys();

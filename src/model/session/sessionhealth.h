@@ -51,7 +51,15 @@ public:
     void answer(const QList<ServiceId> &services,
                 const std::optional<Expectation> &expectation = {},
                 const QList<Lifetime> &only = {}, bool keepsMinimum = false);
-    /// Likewise accepts that these keys have no TTL, if canAcceptPermanent().
+    /// The same without the journal and the undo stack. Returns what takes it back.
+    [[nodiscard]] std::function<void()> apply(const QList<ServiceId> &services,
+                                              const std::optional<Expectation> &expectation,
+                                              const QList<Lifetime> &only = {},
+                                              bool keepsMinimum = false);
+    void journal(const QList<ServiceId> &services, JournalEntry::What what, int minimum = 0);
+    void setTeamRecords(const TeamRecords &records); ///< see HealthMonitor
+
+    /// Accepts that these keys have no TTL, if canAcceptPermanent(). It is journalled.
     void acceptPermanent(const QList<InstanceId> &instances);
     void forget(const ServiceId &service); ///< dismisses it without a trace
     /// Forgets all dismissals and accepted keys of a service, also those of other programs.
@@ -68,7 +76,6 @@ private:
 
     void change(std::function<void(HealthMonitor &)> change);
     void receive(Input input, std::function<void(HealthMonitor &)> change);
-    void journal(const QList<ServiceId> &services, JournalEntry::What what, int minimum = 0);
     void restore(ServiceRecords records);
     void keepMonitoring();
     void applyExpectations();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/session/undostack.h"
 
+#include "base/continuation.h"
 #include "base/ready.h"
 #include "layout/layouts.h"
 #include "model/edit/edittexts.h"
@@ -65,7 +66,8 @@ void UndoStack::skip(const UserActionPtr &action)
 QString UndoStack::refusal() const
 {
     const UserActionPtr action = last();
-    const bool writes = !action || (!action->undoAnswer && action->pending.isEmpty());
+    const bool writes =
+        !action || action->undoShared || (!action->undoAnswer && action->pending.isEmpty());
     return writes ? m_session.accessRefusal() : QString();
 }
 
@@ -194,9 +196,26 @@ void UndoStack::undoAnswer(const UserActionPtr &action, Consent consent)
                      : tr("With the previous setting, an outage may no longer raise an alarm.")}});
         return;
     }
-    skip(action);
-    action->undoAnswer();
-    Q_EMIT undone(tr("Undid the last change to monitoring."));
+    const auto conclude = [this, action](const Result<void> &reverted) {
+        m_isUndoing = false;
+        if (!reverted)
+            return Q_EMIT refused(action, reverted.error().message());
+        skip(action);
+        action->undoAnswer();
+        Q_EMIT undone(action->undoShared ? tr("Undid the last change to monitoring, for everyone.")
+                                         : tr("Undid the last change to monitoring."));
+    };
+    if (!action->undoShared)
+        return conclude({});
+    WriteGuard &guard = m_session.writeGuard();
+    if (consent < guard.requiredConsent() && !guard.isReadOnly())
+        return Q_EMIT consentNeeded(action,
+                                    tr("Take back the answer for %1 on %2, for everyone?")
+                                        .arg(servicesTitle(action->answered), guard.title()),
+                                    {});
+    const Result<void> allowed = guard.check(consent);
+    m_isUndoing = true;
+    (allowed ? action->undoShared() : ready(allowed)) | then(this, conclude);
 }
 
 void UndoStack::undoHeartbeats(const UserActionPtr &action)

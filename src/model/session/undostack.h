@@ -5,6 +5,7 @@
 #include "model/edit/editplan.h"
 #include "model/session/batch.h"
 
+#include <QFuture>
 #include <QPointer>
 #include <QTimer>
 
@@ -15,8 +16,10 @@ class Session;
 /// One action of the user: the parts of it that have taken effect and are not undone yet.
 struct UserAction
 {
-    QString obstacle{};                  ///< why it can't be undone, in sentences
-    std::function<void()> undoAnswer{};  ///< of Session::answer()
+    QString obstacle{};                 ///< why it can't be undone, in sentences
+    std::function<void()> undoAnswer{}; ///< of Session::answer()
+    /// Precedes `undoAnswer`, if that was given for everyone.
+    std::function<QFuture<Result<void>>()> undoShared{};
     QList<Instance> pending{};           ///< they leave when the countdown ends
     Consent consent = Consent::Ordinary; ///< given for `pending`
     QPointer<Batch> batch{};             ///< it is still being carried out

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include "model/sharing/publisher.h"
 
+#include "base/plaintext.h"
 #include "etcd/gatewayjson.h"
 #include "etcd/keyranges.h"
-#include "model/health/ownership.h"
 #include "model/history/shared/batchreader.h"
 #include "model/history/shared/sharedversion.h"
+#include "model/history/store/journaltable.h"
 #include "model/rows/registrytitles.h"
 
 #include <QCoreApplication>
@@ -22,34 +23,19 @@ struct PublisherText
 };
 
 constexpr qint64 maxPublishedCost = maxSharedCost / 4 * 3;
-constexpr qint64 maxMergedPerRound = 256 << 10; ///< so that merges fit the first transaction
 
-/// The user's dismissals and optional marks. What this machine ended itself counts as dismissed.
-std::map<ServiceId, RecorderAnswer> answersIn(const RowsUpdate &verdict, RegistryId registry)
+QStringList servicesWithSecretKeys(const RowsUpdate &verdict, RegistryId registry)
 {
-    std::map<ServiceId, RecorderAnswer> answers;
-    for (auto each = verdict.dismissals.cbegin(); each != verdict.dismissals.cend(); ++each) {
-        if (each.key().registry == registry)
-            answers[each.key()].dismissal = *each;
+    QStringList names;
+    for (const Row &row : verdict.registered) {
+        const PackedInstance &instance = *row.instance;
+        if (instance.registry == registry
+            && holdsSecret(strippedKey(registry, GatewayJson::bytesOf(instance.key()),
+                                       instance.createRevision)))
+            names += plainLine(servicePath(ServiceId::of(instance)));
     }
-    for (auto past = verdict.pasts.cbegin(); past != verdict.pasts.cend(); ++past) {
-        for (const Lifetime &each :
-             past.key().registry == registry ? past->departures : QList<Lifetime>()) {
-            if (const Ownership own = ownershipOf(each, verdict.cluster);
-                own.isTest || own.wasEnded)
-                answers[past.key()].dismissal.add(each);
-        }
-    }
-    QList<ServiceId> optional = verdict.dormant;
-    for (const ServiceCounts &each : verdict.services) {
-        if (each.expectation.isOptional)
-            optional += each.id();
-    }
-    for (const ServiceId &id : std::as_const(optional)) {
-        if (id.registry == registry)
-            answers[id].isOptional = true;
-    }
-    return answers;
+    names.removeDuplicates();
+    return names;
 }
 
 QList<MissedInstance> missedIn(const RowsUpdate &verdict, RegistryId registry, qint64 revision)
@@ -92,20 +78,39 @@ bool isOfFormerStore(const SharedBatch &last, const Feed &feed)
 
 } // namespace
 
-Publisher::Publisher(Identity identity, const QList<Entry> &segments)
+Publisher::Publisher(Identity identity, const QList<Entry> &segments,
+                     const QSet<RegistryId> &unread)
     : m_identity(std::move(identity))
 {
     QMap<RegistryId, QList<Entry>> byRegistry;
     for (const Entry &each : segments)
         byRegistry[registryOfSegment(each.key)] += each;
     byRegistry.remove({});
-    qint64 budget = maxSharedCost;
+    for (const RegistryId registry : unread) {
+        byRegistry.remove(registry);
+        m_leftAlone.insert(registry, tooLargeText(registry));
+    }
+    qint64 totalBudget = maxRegistryBudgets * maxSharedCost;
     for (auto each = byRegistry.cbegin(); each != byRegistry.cend(); ++each) {
+        using enum DecodedBatch::Fault;
         QList<Entry> stored = *each;
         const QList<Entry> copies = takePendingCopies(stored);
+        qint64 budget = std::min(maxSharedCost, totalBudget);
+        totalBudget -= budget;
         const QList<DecodedBatch> batches = decodeBatches(stored, m_identity.clusterId, budget);
-        if (std::ranges::count(batches, DecodedBatch::Fault::Newer, &DecodedBatch::fault) > 0) {
-            m_newer += each.key();
+        totalBudget += budget;
+        if (std::ranges::count(batches, Newer, &DecodedBatch::fault) > 0) {
+            m_leftAlone.insert(
+                each.key(), PublisherText::tr("%1 is not shared, because a newer release wrote its "
+                                              "shared history. Upgrade this program, or delete %2.")
+                                .arg(RegistryTitles().registry(each.key()),
+                                     plainLine(sharedPrefixOf(each.key()))));
+            continue;
+        }
+        const auto faulty = std::ranges::find_if(
+            batches, [](const DecodedBatch &batch) { return batch.fault != None; });
+        if (faulty != batches.end() && faulty->fault == Unread) {
+            m_leftAlone.insert(each.key(), tooLargeText(each.key()));
             continue;
         }
         for (const DecodedBatch &decoded : batches) {
@@ -119,17 +124,14 @@ Publisher::Publisher(Identity identity, const QList<Entry> &segments)
         for (const Entry &copy : copies)
             m_repairs.first().deletions += rangeOfKey(copy.key);
         shared.chain.resume(batches, m_repairs);
-        shared.inherited = shared.chain.answers();
-        std::erase_if(shared.inherited, [this](const auto &answer) {
-            return answer.second.origin == m_identity.origin;
-        });
     }
     m_repairs.removeIf([](const SharedWrite &each) { return each.isEmpty(); });
 }
 
 Publisher::Shared &Publisher::sharedOf(RegistryId registry)
 {
-    return m_registries.try_emplace(registry, Shared{.chain = SegmentChain(registry)})
+    return m_registries
+        .try_emplace(registry, Shared{.chain = SegmentChain(registry, m_identity.segmentBytes)})
         .first->second;
 }
 
@@ -137,7 +139,7 @@ SegmentChain::Size Publisher::size() const
 {
     SegmentChain::Size sum;
     for (const auto &[registry, shared] : m_registries) {
-        const auto [bytes, cost] = shared.chain.size();
+        const auto [bytes, cost] = shared.isRecorded ? shared.chain.size() : SegmentChain::Size();
         sum = {sum.bytes + bytes, sum.cost + cost};
     }
     return sum;
@@ -152,39 +154,24 @@ QStringList Publisher::keys() const
     return keys;
 }
 
-/// Those that have changed; all of them in a baseline. The batch has etcd's times.
-void Publisher::addAnswers(SharedBatch &batch, RegistryId registry, const Round &round)
+QList<SharedScope> Publisher::scopes() const
 {
-    Shared &shared = sharedOf(registry);
-    std::erase_if(shared.inherited, [&batch](const auto &each) {
-        return batch.isBaseline && each.second.time < batch.writtenAt - inMs(sharedHistoryAge);
-    });
-    SharedAnswers current = shared.inherited;
-    for (const auto &[id, own] : answersIn(*round.verdict, registry)) {
-        SharedAnswer answer{.nameSpace = id.nameSpace,
-                            .name = id.name,
-                            .origin = m_identity.origin,
-                            .recorder = m_identity.recorder,
-                            .isOptional = own.isOptional,
-                            .revision = own.dismissal.revision,
-                            .fingerprints = own.dismissal.fingerprints.values(),
-                            .time = batch.writtenAt};
-        answer.fingerprints.sort();
-        if (!answer.isEmpty() && !holdsSecret(GatewayJson::bytesOf(id.name)))
-            current[answer.id()] = answer;
+    QList<SharedScope> all;
+    for (const auto &[registry, shared] : m_registries) {
+        if (!shared.chain.isEmpty())
+            all += SharedScope::after(registry, shared.chain.last(), shared.chain.lease());
     }
-    const SharedAnswers known = batch.isBaseline ? SharedAnswers() : shared.chain.answers();
-    for (const auto &[id, answer] : current) {
-        const auto former = known.find(id);
-        if (former == known.end() || former->second.isOptional != answer.isOptional
-            || former->second.revision != answer.revision
-            || former->second.fingerprints != answer.fingerprints)
-            batch.answers += answer;
+    return all;
+}
+
+SharedAnswers Publisher::formerMarks(EpochMs now) const
+{
+    SharedAnswers answers;
+    for (const QList<SharedScope> all = scopes(); const SharedScope &each : all) {
+        if (!each.isAbandoned(now))
+            answers.merge(answersOf(m_registries.at(each.registry).chain.marks(), each.registry));
     }
-    for (const auto &[id, answer] : known) {
-        if (!current.contains(id))
-            batch.answers.append({answer.nameSpace, answer.name, answer.origin});
-    }
+    return answers;
 }
 
 /// Returns whether the feed has more.
@@ -194,10 +181,10 @@ bool Publisher::publish(const Feed &feed, const Round &round, bool isDue, Shared
     Shared &shared = sharedOf(registry);
     SegmentChain &chain = shared.chain;
     SharedBatch last = (shared.pending ? *shared.pending : chain.last()).header();
-    last.shiftTimes(-round.clockAhead);
+    last.shiftTimes(-round.clockAhead, round.now + maxClockSkew);
     if (!chain.isEmpty()
         && (last.prefix != feed.source.prefix || last.isPartial == feed.source.viewer.isEmpty()
-            || isOfFormerStore(last, feed)))
+            || (shared.era != feed.era && isOfFormerStore(last, feed))))
         chain.clear(write);
     if (chain.isEmpty())
         shared.pending.reset();
@@ -208,10 +195,14 @@ bool Publisher::publish(const Feed &feed, const Round &round, bool isDue, Shared
         .wantsBaseline = chain.growth().bytes > maxBytes / share
                          || chain.growth().cost > maxPublishedCost / share,
         .hasRoom = m_writtenBytes < maxWrittenBytes / 2 && size().bytes < maxBytes / 2,
-        .now = round.now};
+        .now = round.now,
+        .lastSkippedEntry = m_lastSkippedEntry};
     std::optional<SharedBatch> batch = readBatch(feed, request, m_rater);
     if (!batch)
         return false;
+    shared.era = feed.era;
+    if (batch->lacksSecretKey || isDue)
+        shared.secretSearches = 2; // the verdict may be behind the history
     const bool hasMore = batch->to < feed.lastRevision();
     // A late instance can belong to an incident, but is no reason for a write by itself.
     const auto isNews = [&round](const SharedNote &each) {
@@ -225,13 +216,12 @@ bool Publisher::publish(const Feed &feed, const Round &round, bool isDue, Shared
     batch->recorder = m_identity.recorder;
     batch->writtenAt = round.now;
     batch->shiftTimes(round.clockAhead);
-    addAnswers(*batch, registry, round);
     const auto add = [&](SharedBatch added) {
         added.compaction = m_compaction;
         added.writtenBytes = m_writtenBytes + write.bytes();
         chain.append(added, {.clusterId = m_identity.clusterId, .lease = m_identity.lease}, write);
     };
-    const bool isWritten = hasNews || isDue || batch->isBaseline || !batch->answers.isEmpty();
+    const bool isWritten = hasNews || isDue || batch->isBaseline;
     if (std::optional<SharedBatch> earlier = std::exchange(shared.pending, std::nullopt)) {
         if (batch->isBaseline) {
             add(*earlier);
@@ -252,18 +242,21 @@ void Publisher::applyLimits(const Round &round, SharedWrite &write)
     const EpochMs oldest = round.now + round.clockAhead - inMs(sharedHistoryAge);
     for (auto &[registry, shared] : m_registries) {
         SegmentChain &chain = shared.chain;
-        while (chain.secondBaselineTime() != 0 && chain.secondBaselineTime() <= oldest)
+        while (shared.isRecorded && chain.secondBaselineTime() != 0
+               && chain.secondBaselineTime() <= oldest)
             chain.deleteOldest(write);
-        if (chain.last().writtenAt < oldest || round.withheld.contains(registry))
+        if (chain.last().writtenAt < round.now + round.clockAhead - inMs(abandonedAfter)
+            || round.withheld.contains(registry))
             chain.clear(write);
     }
     while (size().bytes > maxBytes || size().cost > maxPublishedCost) {
         // The oldest part of any registry, or else the largest registry
-        Shared &shared = std::ranges::min_element(m_registries, {}, [](const auto &each) {
-                             const SegmentChain &chain = each.second.chain;
-                             return std::tuple(chain.secondBaselineTime() == 0,
-                                               chain.secondBaselineTime(), -chain.size().cost);
-                         })->second;
+        Shared &shared =
+            std::ranges::min_element(m_registries, {}, [](const auto &each) {
+                const SegmentChain &chain = each.second.chain;
+                return std::tuple(!each.second.isRecorded, chain.secondBaselineTime() == 0,
+                                  chain.secondBaselineTime(), -chain.size().cost);
+            })->second;
         if (shared.chain.secondBaselineTime() != 0) {
             shared.chain.deleteOldest(write);
         } else {
@@ -271,6 +264,30 @@ void Publisher::applyLimits(const Round &round, SharedWrite &write)
             shared.leftOutUntil = round.now + inMs(baselineInterval);
         }
     }
+}
+
+QStringList Publisher::warnings(const Round &round)
+{
+    constexpr qsizetype maxNames = 10;
+    QStringList sentences = m_leftAlone.values();
+    for (auto &[registry, shared] : m_registries) {
+        if (shared.leftOutUntil > round.now)
+            sentences +=
+                PublisherText::tr("%1 is not shared, because it does not fit into 16 MiB. Record "
+                                  "fewer registries, or the one namespace that matters most.")
+                    .arg(RegistryTitles().registry(registry));
+        if (shared.secretSearches > 0) {
+            --shared.secretSearches;
+            shared.secretServices = servicesWithSecretKeys(*round.verdict, registry);
+        }
+        for (const QStringList names = shared.secretServices.mid(0, maxNames);
+             const QString &name : names)
+            sentences +=
+                PublisherText::tr("%1 is not shared, because its key contains a secret. Other "
+                                  "machines may miss its losses. Remove the secret from the key.")
+                    .arg(name);
+    }
+    return sentences;
 }
 
 Publisher::Plan Publisher::next(Database &database, const QList<HistorySource> &sources,
@@ -290,38 +307,32 @@ Publisher::Plan Publisher::next(Database &database, const QList<HistorySource> &
         m_lastDue = round.now;
         m_rater = {};
     }
+    // After the clock was set back, it reaches the times of these entries a second time.
+    m_lastSkippedEntry =
+        std::max(m_lastSkippedEntry, JournalTable::lastIdAfter(database, round.now + maxClockSkew));
     Plan plan{.anchor = m_anchor};
     SharedWrite &write = plan.write;
     for (const HistorySource &source : sources) {
         const RegistryId registry = source.registry;
-        const Feed feed = Feed::current(database, source);
-        const bool isUnused =
-            !m_registries.contains(registry)
-            && missedIn(*round.verdict, registry, openEnd).isEmpty()
-            && database.integer("SELECT 1 FROM versions WHERE feed = ? LIMIT 1", {feed.id}) == 0;
-        if (isUnused || m_newer.contains(registry) || round.withheld.contains(registry)
+        if (leavesAlone(registry) || round.withheld.contains(registry)
             || sharedOf(registry).leftOutUntil > round.now)
             continue;
-        plan.hasMore |= publish(feed, round, isDue, write);
+        sharedOf(registry).isRecorded = true;
+        plan.hasMore |= publish(Feed::current(database, source), round, isDue, write);
     }
     applyLimits(round, write);
     SharedWrite merges;
     for (auto &[registry, shared] : m_registries) {
-        if (!write.isEmpty() && merges.bytes() < maxMergedPerRound)
+        // So few that they fit the first transaction
+        if (!write.isEmpty() && shared.isRecorded && merges.bytes() < m_identity.segmentBytes)
             shared.chain.merge({.compaction = m_compaction,
                                 .writtenBytes = m_writtenBytes + write.bytes() + merges.bytes()},
                                {.clusterId = m_identity.clusterId, .lease = m_identity.lease},
                                merges);
-        if (shared.leftOutUntil > round.now)
-            plan.warnings += PublisherText::tr("%1 is not shared, because it does not fit into "
-                                               "16 MiB. Record fewer registries or a namespace.")
-                                 .arg(RegistryTitles().registry(registry));
     }
     write = {merges.deletions + write.deletions, merges.puts + write.puts};
-    for (const RegistryId registry : std::as_const(m_newer))
-        plan.warnings += PublisherText::tr("%1 is not shared, because a newer release wrote its "
-                                           "shared history. Upgrade this program, or delete %2.")
-                             .arg(RegistryTitles().registry(registry), sharedPrefixOf(registry));
+    plan.warnings = warnings(round);
+
     m_writtenBytes += write.bytes();
     plan.isOverBudget = !write.puts.isEmpty() && m_writtenBytes > maxWrittenBytes;
     if (!write.isEmpty())

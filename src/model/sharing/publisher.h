@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "model/history/shared/sharedstatus.h"
 #include "model/history/store/changerater.h"
 #include "model/rows/row.h"
 #include "model/sharing/segmentchain.h"
@@ -18,9 +19,9 @@ public:
     struct Identity
     {
         QString recorder{};
-        qint64 origin = 0; ///< see SharedAnswer
         quint64 clusterId = 0;
         qint64 lease = 0;
+        qsizetype segmentBytes = maxSegmentBytes; ///< see SegmentChain
     };
 
     struct Round
@@ -39,40 +40,51 @@ public:
         QString anchor{};          ///< a key of the last write, which must still exist; empty: none
         bool hasMore = false;      ///< of a backlog
         bool isOverBudget = false; ///< see maxWrittenBytes; nothing may be written
-        QStringList warnings{};    ///< a sentence for each registry that is left out
+        QStringList warnings{};    ///< sentences about what is left out
     };
 
-    /// `segments`: all that etcd has, sorted by key.
-    Publisher(Identity identity, const QList<Entry> &segments);
+    /// `segments`: all that etcd has, sorted by key, except for the `unread` registries.
+    Publisher(Identity identity, const QList<Entry> &segments, const QSet<RegistryId> &unread = {});
+
+    /// What is stored, in etcd's time. A source must not be narrower; see scopeConflict().
+    QList<SharedScope> scopes() const;
+
+    /// The marks in segments of format 1. The first writes delete them, so share them before.
+    SharedAnswers formerMarks(EpochMs now) const;
 
     /// Call it in a transaction of the machine's own history.
     Plan next(Database &database, const QList<HistorySource> &sources, const Round &round);
-    QStringList keys() const; ///< that etcd should have, but for those of a newer format; sorted
-    QSet<RegistryId> newer() const { return m_newer; } ///< whose segments are left alone
+    QStringList keys() const; ///< that etcd should have, but for those that are left alone; sorted
+    /// Whether its segments are newer or too large, and so are not changed.
+    bool leavesAlone(RegistryId registry) const { return m_leftAlone.contains(registry); }
 
 private:
     struct Shared
     {
         SegmentChain chain;
         std::optional<SharedBatch> pending{}; ///< read, but not worth a write; in etcd's time
-        SharedAnswers inherited{};            ///< from other recorders
         EpochMs leftOutUntil = 0;
+        qint64 era = 0;          ///< of the feed from which this writer has continued the chain
+        bool isRecorded = false; ///< by this writer; else it is only deleted once it is abandoned
+        int secretSearches = 0;  ///< that are due, one in each round
+        QStringList secretServices{}; ///< which have a key that is left out
     };
 
     Shared &sharedOf(RegistryId registry);
     bool publish(const Feed &feed, const Round &round, bool isDue, SharedWrite &write);
-    void addAnswers(SharedBatch &batch, RegistryId registry, const Round &round);
+    QStringList warnings(const Round &round);
     void applyLimits(const Round &round, SharedWrite &write);
-    SegmentChain::Size size() const;
+    SegmentChain::Size size() const; ///< of the registries that it records
 
     Identity m_identity;
     std::map<RegistryId, Shared> m_registries;
-    QSet<RegistryId> m_newer;
+    QMap<RegistryId, QString> m_leftAlone;       ///< with the warning
     QList<SharedWrite> m_repairs{SharedWrite()}; ///< which precede all other writes
     ChangeRater m_rater;
     qint64 m_compaction = 0;
     qint64 m_writtenBytes = 0;
     EpochMs m_lastDue = 0;
+    qint64 m_lastSkippedEntry = 0; ///< see BatchRequest
     QString m_anchor;
 };
 

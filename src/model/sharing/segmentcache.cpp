@@ -41,9 +41,16 @@ QString SegmentCache::pathOf(const QString &key) const
 QStringList SegmentCache::mirror(const QList<Entry> &listed)
 {
     const QMap<QString, Entry> known = std::exchange(m_segments, {});
-    m_bytes = 0;
+    m_keyCounts.clear();
+    for (const Entry &each : listed)
+        ++m_keyCounts[registryOfSegment(each.key)];
+    m_oversized.removeIf([this](QMap<RegistryId, qsizetype>::iterator each) {
+        return m_keyCounts.value(each.key()) < *each;
+    });
     QStringList missing;
     for (Entry each : listed) {
+        if (!m_oversized.isEmpty() && m_oversized.contains(registryOfSegment(each.key)))
+            continue;
         if (const Entry former = known.value(each.key); former.modRevision == each.modRevision) {
             each = former;
         } else if (QFile file(pathOf(each.key));
@@ -52,7 +59,6 @@ QStringList SegmentCache::mirror(const QList<Entry> &listed)
             missing += each.key;
             continue;
         }
-        m_bytes += each.value.size();
         m_segments.insert(each.key, each);
     }
     return missing;
@@ -88,12 +94,21 @@ void SegmentCache::add(const QList<Entry> &fetched)
 {
     if (!m_folder.isEmpty() && !fetched.isEmpty() && QDir().mkpath(m_folder))
         Platform::restrictToOwner(m_folder);
+    for (const auto all = fetched.isEmpty() ? QSet<RegistryId>()
+                                            : oversizedIn(m_segments.values() + fetched);
+         const RegistryId registry : all) {
+        m_oversized.insert(registry, m_keyCounts.value(registry));
+        m_segments.removeIf(
+            [prefix = sharedPrefixOf(registry)](QMap<QString, Entry>::iterator each) {
+                return each.key().startsWith(prefix);
+            });
+    }
     for (QList<Entry> entries = fetched; Entry & each : entries) {
+        if (m_oversized.contains(registryOfSegment(each.key)))
+            continue;
         // Without its value it counts as damaged, and is not fetched again.
         if (!isIntactSegment(each))
             each.value.truncate(64);
-        if ((m_bytes += each.value.size()) > SharedKeys::maxFetchedBytes)
-            each.value.clear();
         m_segments.insert(each.key, each);
         if (QFile file(pathOf(each.key));
             !m_folder.isEmpty() && isIntactSegment(each)

@@ -25,7 +25,10 @@ public:
     /// Deletes the outdated segments in the folders of all other clusters and addresses, as those
     /// may never be pruned again.
     static void pruneOutdated(const QString &ownFolder);
+    /// A registry that then exceeds SharedKeys::maxFetchedBytes is dropped, and is not fetched
+    /// again until it has fewer keys.
     void add(const QList<Entry> &fetched);
+    QList<RegistryId> oversized() const { return m_oversized.keys(); }
     QList<Entry> segments() const { return m_segments.values(); } ///< sorted by key
     qint64 lastLease() const; ///< of the segment that was written last; 0: none
 
@@ -34,7 +37,8 @@ private:
 
     QString m_folder;
     QMap<QString, Entry> m_segments;
-    qint64 m_bytes = 0;
+    QHash<RegistryId, qsizetype> m_keyCounts; ///< as listed
+    QMap<RegistryId, qsizetype> m_oversized;  ///< with those counts
 };
 
 } // namespace EtcdRegistry

@@ -7,7 +7,7 @@
 
 namespace EtcdRegistry {
 
-constexpr qint64 maxMergedBytes = 16 << 10; ///< of each batch that is merged
+constexpr qint64 mergedPerSegment = 16; ///< a batch is merged if so many of it fit a segment
 constexpr qint64 maxMergedCost = 1 << 20;
 constexpr qint64 maxCopiedBytes = 1 << 20; ///< before their originals are deleted
 constexpr qsizetype mergedBatches = 24;
@@ -37,24 +37,30 @@ qint64 SharedWrite::bytes() const
 }
 
 SegmentChain::Link SegmentChain::linkOf(const SharedBatch &batch, const BatchPlace &place,
-                                        const EncodedBatch &encoded)
+                                        const EncodedBatch &encoded) const
 {
     Link link{.place = place,
               .size = {storedBytes(encoded.segments), encoded.cost},
               .baselineTime = batch.isBaseline ? std::max<EpochMs>(batch.baselineTime, 1) : 0};
     for (const Entry &each : encoded.segments)
         link.keys += each.key;
-    if (constexpr int maxLevel = 9; !batch.isBaseline && link.size.bytes <= maxMergedBytes
+    if (constexpr int maxLevel = 9; !batch.isBaseline
+                                    && link.size.bytes <= m_segmentBytes / mergedPerSegment
                                     && link.size.cost <= maxMergedCost && place.level < maxLevel)
         link.small = batch;
     return link;
+}
+
+EncodedBatch SegmentChain::encode(const SharedBatch &batch, BatchPlace place) const
+{
+    place.segmentBytes = m_segmentBytes;
+    return encodeBatch(batch, m_registry, place);
 }
 
 void SegmentChain::add(const SharedBatch &batch, const BatchPlace &place,
                        const EncodedBatch &encoded)
 {
     m_links += linkOf(batch, place, encoded);
-    applyAnswers(m_answers, batch);
     m_last = batch.header();
     m_lease = place.lease;
     m_sequence = place.sequence;
@@ -83,11 +89,12 @@ void SegmentChain::resume(QList<DecodedBatch> batches, QList<SharedWrite> &write
         }
         // A batch can exceed a transaction. So its copy has other keys, and counts only once the
         // original is deleted, in one operation; see takePendingCopies().
+        applyMarks(m_marks, each.batch);
         const SharedBatch batch = stripper.stripped(each.batch);
         BatchPlace place = each.place;
         place.format = segmentFormatVersion;
         ++place.level;
-        const EncodedBatch copy = encodeBatch(batch, m_registry, place);
+        const EncodedBatch copy = encode(batch, place);
         add(batch, place, copy);
         if (writes.size() == 1 || writes.at(writes.size() - 2).bytes() > maxCopiedBytes)
             writes.resize(writes.size() + 2);
@@ -101,7 +108,7 @@ void SegmentChain::append(const SharedBatch &batch, const BatchPlace &place, Sha
 {
     BatchPlace next = place;
     next.sequence = m_sequence + 1;
-    const EncodedBatch encoded = encodeBatch(batch, m_registry, next);
+    const EncodedBatch encoded = encode(batch, next);
     add(batch, next, encoded);
     write.puts += encoded.segments;
 }
@@ -141,7 +148,7 @@ void SegmentChain::merge(const SharedBatch &last, const BatchPlace &place, Share
     }
     merged.compaction = last.compaction;
     merged.writtenBytes = last.writtenBytes;
-    const EncodedBatch encoded = encodeBatch(merged, m_registry, own);
+    const EncodedBatch encoded = encode(merged, own);
     remove(first, count, write);
     m_links.insert(first, linkOf(merged, own, encoded));
     write.puts += encoded.segments;
@@ -180,7 +187,6 @@ void SegmentChain::clear(SharedWrite &write)
 {
     if (!isEmpty())
         remove(0, m_links.size(), write);
-    m_answers.clear();
 }
 
 QStringList SegmentChain::keys() const

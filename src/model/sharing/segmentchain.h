@@ -20,8 +20,10 @@ struct SharedWrite
 class SegmentChain
 {
 public:
-    explicit SegmentChain(RegistryId registry)
+    /// `segmentBytes`: the size of its largest keys, a quarter of what one request may have.
+    SegmentChain(RegistryId registry, qsizetype segmentBytes)
         : m_registry(registry)
+        , m_segmentBytes(segmentBytes)
     {}
 
     /// Takes the batches up to the first that can't be used, and deletes the rest in the first of
@@ -38,7 +40,10 @@ public:
     bool isEmpty() const { return m_links.isEmpty(); }
     const SharedBatch &last() const { return m_last; } ///< without its lists
     qint64 lease() const { return m_lease; }           ///< of the last batch's writer
-    const SharedAnswers &answers() const { return m_answers; }
+    const RecorderMarks &marks() const
+    {
+        return m_marks;
+    } ///< of the batches that resume() replaces
     QStringList keys() const;
 
     struct Size
@@ -60,17 +65,19 @@ private:
         std::optional<SharedBatch> small{}; ///< if it may be merged
     };
 
-    static Link linkOf(const SharedBatch &batch, const BatchPlace &place,
-                       const EncodedBatch &encoded);
+    Link linkOf(const SharedBatch &batch, const BatchPlace &place,
+                const EncodedBatch &encoded) const;
+    EncodedBatch encode(const SharedBatch &batch, BatchPlace place) const;
     void add(const SharedBatch &batch, const BatchPlace &place, const EncodedBatch &encoded);
     void remove(qsizetype first, qsizetype count, SharedWrite &write);
     std::pair<qsizetype, qsizetype> mergeableRun() const;
     qsizetype secondBaseline() const;
 
     RegistryId m_registry;
+    qsizetype m_segmentBytes;
     QList<Link> m_links;
     SharedBatch m_last;
-    SharedAnswers m_answers;
+    RecorderMarks m_marks;
     qint64 m_lease = 0;
     qint64 m_sequence = 0;
 };

@@ -12,17 +12,11 @@ using namespace Qt::StringLiterals;
 
 namespace EtcdRegistry::Allowlist {
 
-constexpr std::array dialogs{"EtcdRegistry::CloseDialog",
-                             "EtcdRegistry::ConfirmDialog",
-                             "EtcdRegistry::InspectDialog",
-                             "EtcdRegistry::JoinDialog",
-                             "EtcdRegistry::LayoutDialog",
-                             "EtcdRegistry::MonitoringDialog",
-                             "EtcdRegistry::NewKeyDialog",
-                             "EtcdRegistry::SignsDialog",
-                             "EtcdRegistry::RegistriesDialog",
-                             "EtcdRegistry::Wall",
-                             "QMessageBox"};
+constexpr std::array dialogs{
+    "EtcdRegistry::AnswerDialog",     "EtcdRegistry::CloseDialog",  "EtcdRegistry::ConfirmDialog",
+    "EtcdRegistry::InspectDialog",    "EtcdRegistry::JoinDialog",   "EtcdRegistry::LayoutDialog",
+    "EtcdRegistry::MonitoringDialog", "EtcdRegistry::NewKeyDialog", "EtcdRegistry::SignsDialog",
+    "EtcdRegistry::RegistriesDialog", "EtcdRegistry::Wall",         "QMessageBox"};
 
 /// The start page and the menu bar are not among them.
 constexpr std::array mainWindowParts{"EtcdRegistry::Browser", "EtcdRegistry::ClusterTabBar",

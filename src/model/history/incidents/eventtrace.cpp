@@ -112,8 +112,7 @@ Processes traceProcessesOf(const TracedService &service, EventTrace &trace,
             markTest(own);
     }
     for (const Row &row : last) {
-        if (!verdict.cluster.claims.isEmpty()
-            && ownershipOf({row.instance}, verdict.cluster).isTest)
+        if (ownershipOf({row.instance}, verdict.cluster).isTest)
             markTest(running.value(row.instance->key()));
     }
     const ServiceReview review =

@@ -66,15 +66,27 @@ public:
         readBeginnings();
         std::ranges::stable_sort(m_batch.events, {}, &SharedEvent::revision);
         refineListed();
+        for (SharedEvent &each : m_batch.events)
+            keepInOrder(each.time);
         readSpans();
         readNotes();
         return std::move(m_batch);
     }
 
 private:
-    bool strip(SharedEvent &version) const
+    bool strip(SharedEvent &version)
     {
-        return stripVersion(m_feed.source.registry, m_allowed, version);
+        const bool isShared = stripVersion(m_feed.source.registry, m_allowed, version);
+        m_batch.lacksSecretKey |= !isShared;
+        return isShared;
+    }
+
+    /// A time from before a step of the clock is moved between the last batch and now.
+    void keepInOrder(EpochMs &time) const
+    {
+        if (m_continues && time != 0
+            && (time < m_began - maxClockSkew || time > m_request.now + maxClockSkew))
+            time = std::clamp(time, std::min(m_began, m_request.now), m_request.now);
     }
 
     /// That of the key's version at the time of the entry.
@@ -149,10 +161,12 @@ private:
                    .thinned = last ? last->thinned : 0};
         // The count shows an event that was stored after its revision had been shared.
         m_batch.isBaseline = !m_continues || m_request.wantsBaseline
-                             || timeAfter(from) > last->baselineTime + inMs(baselineInterval)
+                             || std::min(timeAfter(from), m_request.now)
+                                    > last->baselineTime + inMs(baselineInterval)
                              || instancesAt(from) != last->instances;
         if (m_batch.isBaseline) {
             m_batch.baselineTime = timeAfter(from);
+            keepInOrder(m_batch.baselineTime);
             m_batch.minorBytes = 0;
         }
         return true;
@@ -184,6 +198,7 @@ private:
         m_batch.to = to;
         m_batch.time =
             to == m_feed.lastRevision() ? m_feed.lastTime() : std::max(timeAfter(to) - 1, m_began);
+        keepInOrder(m_batch.time);
         m_batch.instances = instancesAt(to);
         return true;
     }
@@ -302,7 +317,8 @@ private:
                 && span.began - before.ended < Observation::maxPauseMs)
                 span.first = std::min(span.first, before.last); // see refineListed()
             if (span.last < m_batch.from || span.first > m_batch.to
-                || (m_continues && span.last == m_batch.from && span.ended <= m_began))
+                || (m_continues && span.last == m_batch.from
+                    && (span.ended <= m_began || span.ended > m_request.now + maxClockSkew)))
                 continue;
             if (span.first < m_batch.from || (span.began != 0 && span.began < m_began))
                 span.gap = GapReason::Unshared;
@@ -313,6 +329,9 @@ private:
                 span.began = std::clamp(m_began, span.began, span.ended);
             if (span.began != 0 && span.last > m_batch.to)
                 span.ended = std::clamp(m_batch.time, span.began, span.ended);
+            keepInOrder(span.began);
+            keepInOrder(span.ended);
+            span.ended = std::max(span.began, span.ended);
             span.first = std::max(span.first, m_batch.from);
             span.last = std::min(span.last, m_batch.to);
             addContinuing(m_batch.spans, span);
@@ -347,8 +366,10 @@ private:
         // An entry is stored a moment after its time.
         m_batch.notedUntil = std::max(after, m_batch.time - inMs(30s));
         for (const QList<JournalEntry> entries =
-                 JournalTable::notes(m_database, after, m_batch.time, maxBatchNotes)
-                 + JournalTable::ofKind(m_database, Late, after, m_batch.time, maxBatchNotes);
+                 JournalTable::notes(m_database, after, m_batch.time, maxBatchNotes,
+                                     m_request.lastSkippedEntry)
+                 + JournalTable::ofKind(m_database, Late, after, m_batch.time, maxBatchNotes,
+                                        m_request.lastSkippedEntry);
              const JournalEntry &entry : entries) {
             m_batch.notedUntil = std::max(m_batch.notedUntil, entry.time.toMSecsSinceEpoch());
             addNote(entry);

@@ -12,6 +12,8 @@ namespace EtcdRegistry {
 constexpr std::chrono::days sharedHistoryAge{7};
 constexpr std::chrono::days baselineInterval{1};
 
+constexpr EpochMs maxClockSkew = 10'000; ///< between two recorders that both follow etcd's clock
+
 struct BatchRequest
 {
     const SharedBatch *last = nullptr; ///< that the batch follows; null: it is the first
@@ -19,6 +21,8 @@ struct BatchRequest
     bool wantsBaseline = false;
     bool hasRoom = true; ///< for minor changes
     EpochMs now = 0;
+    qint64 lastSkippedEntry =
+        0; ///< the journal entries up to this ID have times of a clock that was ahead
 };
 
 /// The next events, stripped and without noise. It is a baseline if one is wanted

@@ -82,11 +82,11 @@ void transfer(auto &archive, SharedNote &note)
     archive(note.time, note.duration, note.count, note.subject);
 }
 
-void transfer(auto &archive, SharedAnswer &answer)
+void transfer(auto &archive, RecorderMark &mark)
 {
-    archive(answer.nameSpace, answer.name, AnyBits{answer.origin}, answer.recorder);
-    archive.choice(answer.isOptional, true);
-    archive(answer.revision, answer.fingerprints, answer.time);
+    archive(mark.nameSpace, mark.name, AnyBits{mark.origin}, mark.recorder);
+    archive.choice(mark.isOptional, true);
+    archive(mark.revision, mark.fingerprints, mark.time);
 }
 
 void transfer(auto &archive, SharedBatch &batch)
@@ -96,7 +96,9 @@ void transfer(auto &archive, SharedBatch &batch)
     archive.choice(batch.isBaseline, true);
     archive(batch.from, batch.to, batch.writtenAt, batch.time, batch.baselineTime, batch.notedUntil,
             batch.instances, batch.minorBytes, batch.thinned, batch.compaction, batch.writtenBytes,
-            batch.state, batch.missed, batch.events, batch.spans, batch.notes, batch.answers);
+            batch.state, batch.missed, batch.events, batch.spans, batch.notes);
+    if (archive.format == 1)
+        archive(batch.marks);
 }
 
 class FieldWriter
@@ -214,23 +216,25 @@ QByteArray packedChunks(QByteArrayView plain)
     return writer.bytes;
 }
 
-std::optional<QByteArray> unpackedChunks(QByteArrayView packed, qint64 &budget)
+DecodedBatch::Fault unpackChunks(QByteArrayView packed, QByteArray &plain, qint64 &budget)
 {
-    QByteArray plain;
+    using enum DecodedBatch::Fault;
     for (FieldReader reader(packed, budget); !reader.isAtEnd();) {
         QByteArray chunk;
         reader(chunk);
-        if (budget <= 0 || chunk.size() <= 4 || chunk.size() > maxPackedChunk
+        if (budget <= 0)
+            return Unread;
+        if (chunk.size() <= 4 || chunk.size() > maxPackedChunk
             || qFromBigEndian<quint32>(chunk.constData()) > maxPlainChunk)
-            return std::nullopt;
+            return Damaged;
         const QByteArray part = qUncompress(chunk);
         // What was inflated before an error is not known.
         budget -= part.isEmpty() ? 1000 * chunk.size() : part.size();
         if (part.isEmpty() || part.size() > maxPlainChunk)
-            return std::nullopt;
+            return Damaged;
         plain += part;
     }
-    return plain;
+    return None;
 }
 
 QString segmentHash(const QByteArray &value)
@@ -298,12 +302,14 @@ DecodedBatch::Fault decodeInto(DecodedBatch &decoded, quint64 clusterId, qint64 
     }
     if (part != parts)
         return part < parts ? Unfinished : Damaged;
-    const std::optional<QByteArray> plain = unpackedChunks(packed, budget);
-    if (!plain)
-        return Damaged;
-    FieldReader reader(*plain, budget);
+    QByteArray plain;
+    if (const DecodedBatch::Fault fault = unpackChunks(packed, plain, budget); fault != None)
+        return fault;
+    FieldReader reader(plain, budget);
     reader.format = decoded.place.format;
     reader(decoded.batch);
+    if (budget < 0)
+        return Unread;
     return reader.isValid() && reader.isAtEnd() && isConsistent(decoded.batch) ? None : Damaged;
 }
 
@@ -363,7 +369,7 @@ QList<Entry> takePendingCopies(QList<Entry> &segments)
 
 EncodedBatch encodeBatch(SharedBatch batch, RegistryId registry, const BatchPlace &place)
 {
-    constexpr qsizetype partBytes = maxSegmentBytes - segmentHeaderBytes;
+    const qsizetype partBytes = place.segmentBytes - segmentHeaderBytes;
     FieldWriter plain;
     plain.format = place.format;
     plain(batch);
@@ -386,6 +392,15 @@ EncodedBatch encodeBatch(SharedBatch batch, RegistryId registry, const BatchPlac
              .value = segment.bytes});
     }
     return encoded;
+}
+
+QStringList lastBatchOf(const QStringList &keys)
+{
+    QStringList last;
+    std::ranges::copy_if(keys, std::back_inserter(last), [&keys](const QString &each) {
+        return batchNameOf(each) == batchNameOf(keys.constLast());
+    });
+    return last;
 }
 
 QList<DecodedBatch> decodeBatches(const QList<Entry> &segments, quint64 clusterId, qint64 &budget)

@@ -10,8 +10,10 @@ namespace EtcdRegistry {
 
 constexpr int segmentFormatVersion = 2;
 constexpr qsizetype maxSegmentBytes = 256 << 10;
-/// What a reader spends on all batches; see DecodedBatch::cost.
+/// What a reader spends on the batches of one registry; see DecodedBatch::cost.
 constexpr qint64 maxSharedCost = 128 << 20;
+constexpr int maxRegistryBudgets =
+    4; ///< all registries together get so many times the budget of one
 constexpr QLatin1StringView sharedHistoryPrefix{"/etcd-registry-browser/history/"};
 
 QString sharedPrefixOf(RegistryId registry);
@@ -24,6 +26,9 @@ bool isOutdatedSegment(const QByteArray &value); ///< of format 1, whose documen
 /// They may be unfinished. `segments`: of one registry.
 QList<Entry> takePendingCopies(QList<Entry> &segments);
 
+/// `keys`: of one registry, sorted.
+QStringList lastBatchOf(const QStringList &keys);
+
 /// Where a batch belongs.
 struct BatchPlace
 {
@@ -32,6 +37,7 @@ struct BatchPlace
     quint64 clusterId = 0; ///< 0: not known
     qint64 lease = 0;
     qint64 format = segmentFormatVersion;
+    qsizetype segmentBytes = maxSegmentBytes; ///< at most, for encoding it
 };
 
 struct EncodedBatch
@@ -43,7 +49,7 @@ EncodedBatch encodeBatch(SharedBatch batch, RegistryId registry, const BatchPlac
 
 struct DecodedBatch
 {
-    enum class Fault : quint8 { None, Unfinished, Damaged, Newer, Foreign };
+    enum class Fault : quint8 { None, Unfinished, Damaged, Newer, Foreign, Unread };
 
     QList<Entry> segments{};
     Fault fault = Fault::None;
@@ -53,7 +59,7 @@ struct DecodedBatch
 };
 
 /// `segments`: of one registry, sorted by key, and from anybody. Subtracts the costs from `budget`.
-/// What exceeds it counts as damaged.
+/// What exceeds it is Fault::Unread.
 QList<DecodedBatch> decodeBatches(const QList<Entry> &segments, quint64 clusterId, qint64 &budget);
 
 } // namespace EtcdRegistry

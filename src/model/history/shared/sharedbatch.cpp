@@ -12,7 +12,7 @@ SharedBatch SharedBatch::header() const
     header.missed = {};
     header.spans = {};
     header.notes = {};
-    header.answers = {};
+    header.marks = {};
     return header;
 }
 
@@ -27,7 +27,6 @@ void SharedBatch::append(SharedBatch next)
     next.spans = std::move(spans);
     next.events = std::move(events += next.events);
     next.notes = std::move(notes += next.notes);
-    next.answers = std::move(answers += next.answers);
     *this = std::move(next);
 }
 
@@ -45,7 +44,7 @@ void SharedBatch::shiftTimes(qint64 ms, EpochMs latest)
         shift(each.began, each.ended);
     for (SharedNote &each : notes)
         shift(each.time);
-    for (SharedAnswer &each : answers)
+    for (RecorderMark &each : marks)
         shift(each.time);
 }
 
@@ -62,16 +61,35 @@ void addContinuing(QList<CoveredSpan> &spans, const CoveredSpan &span)
     spans.last().ended = std::max(spans.constLast().ended, span.ended);
 }
 
-void applyAnswers(SharedAnswers &answers, const SharedBatch &batch)
+void applyMarks(RecorderMarks &marks, const SharedBatch &batch)
 {
     if (batch.isBaseline)
-        answers.clear();
-    for (const SharedAnswer &each : batch.answers) {
+        marks.clear();
+    for (const RecorderMark &each : batch.marks) {
         if (each.isEmpty())
-            answers.erase(each.id());
+            marks.erase(each.id());
         else
-            answers[each.id()] = each;
+            marks[each.id()] = each;
     }
+}
+
+SharedAnswers answersOf(const RecorderMarks &marks, RegistryId registry)
+{
+    SharedAnswers answers;
+    for (const auto &[id, mark] : marks) {
+        SharedAnswer &answer = answers[{registry, mark.nameSpace, mark.name}];
+        const Attribution by{mark.recorder, mark.time};
+        if (mark.isOptional)
+            answer.expect({.isOptional = true}, by);
+        for (const QString &fingerprint : mark.fingerprints) {
+            answer.accepted.value.add({.fingerprint = fingerprint,
+                                       .revision = mark.revision,
+                                       .time = registry.api() == Api::V2 ? mark.time : 0,
+                                       .isApproximate = true});
+            answer.accepted.by = by;
+        }
+    }
+    return answers;
 }
 
 } // namespace EtcdRegistry

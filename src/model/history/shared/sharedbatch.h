@@ -2,7 +2,7 @@
 #pragma once
 
 #include "model/history/store/feed.h"
-#include "model/rows/past.h"
+#include "model/rows/sharedanswer.h"
 
 namespace EtcdRegistry {
 
@@ -68,15 +68,16 @@ struct SharedNote
     bool isAboutInstance() const { return kind == Kind::Late || kind >= Kind::LeaderLost; }
 };
 
-/// What the user of one recorder has answered about a service. An empty one removes the last.
-struct SharedAnswer
+/// What the user of one recorder had answered about a service, which only format 1 has. An empty
+/// one removes the last.
+struct RecorderMark
 {
     QString nameSpace{};
     QString name{};
     qint64 origin = 0; ///< identifies the recorder
     QString recorder{};
     bool isOptional = false;
-    qint64 revision = 0; ///< see Dismissal
+    qint64 revision = 0; ///< see AcceptedDeparture::isApproximate
     QStringList fingerprints{};
     EpochMs time = 0; ///< when that recorder last shared it
 
@@ -84,7 +85,7 @@ struct SharedAnswer
     Id id() const { return {nameSpace, name, origin}; }
     bool isEmpty() const { return !isOptional && fingerprints.isEmpty(); }
 };
-using SharedAnswers = std::map<SharedAnswer::Id, SharedAnswer>;
+using RecorderMarks = std::map<RecorderMark::Id, RecorderMark>;
 
 /// What happened after the revision `from`, up to `to`.
 struct SharedBatch
@@ -92,7 +93,7 @@ struct SharedBatch
     QString recorder{};      ///< the name of its machine
     QString prefix{};        ///< see HistorySource
     bool isPartial = false;  ///< the recorder may read only some of those keys
-    bool isBaseline = false; ///< it has `state` and `missed`, and all answers
+    bool isBaseline = false; ///< it has `state` and `missed`, and all marks
     qint64 from = 0;
     qint64 to = 0;
     EpochMs writtenAt = 0;
@@ -112,7 +113,8 @@ struct SharedBatch
     QList<SharedEvent> events{}; ///< in order
     QList<CoveredSpan> spans{};
     QList<SharedNote> notes{};
-    QList<SharedAnswer> answers{};
+    QList<RecorderMark> marks{};
+    bool lacksSecretKey = false; ///< a key was left out, because it has a secret; not stored
 
     SharedBatch header() const;    ///< without the lists
     void append(SharedBatch next); ///< which begins at `to`
@@ -122,6 +124,7 @@ struct SharedBatch
 
 /// Appends the span, or extends the last one if it continues that.
 void addContinuing(QList<CoveredSpan> &spans, const CoveredSpan &span);
-void applyAnswers(SharedAnswers &answers, const SharedBatch &batch);
+void applyMarks(RecorderMarks &marks, const SharedBatch &batch); ///< of format 1
+SharedAnswers answersOf(const RecorderMarks &marks, RegistryId registry);
 
 } // namespace EtcdRegistry

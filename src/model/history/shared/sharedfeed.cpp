@@ -167,7 +167,6 @@ QList<JournalEntry> SharedFeed::apply(const SharedBatch &batch)
     }
     if (m_spans.size() > maxSharedSpans) // the first says where the events begin
         m_spans.remove(1, m_spans.size() - maxSharedSpans);
-    applyAnswers(m_answers, batch);
     m_isEmpty = false;
     m_last = batch.header();
     QList<JournalEntry> entries;

@@ -27,8 +27,7 @@ public:
 
     /// It has no spans if it covers nothing of the source.
     Feed feed(const HistorySource &source) const;
-    const SharedBatch &last() const { return m_last; } ///< without its lists
-    const SharedAnswers &answers() const { return m_answers; }
+    const SharedBatch &last() const { return m_last; }         ///< without its lists
     QList<Lifetime> missed(const HistorySource &source) const; ///< as of the last baseline
 
 private:
@@ -60,7 +59,6 @@ private:
     QList<CoveredSpan> m_spans;
     QList<MissedInstance> m_missed;
     qint64 m_missedAt = 0; ///< the revision of their baseline
-    SharedAnswers m_answers;
     QHash<QByteArray, OpenVersion> m_open;
     QHash<ServiceId, qint64> m_services;
     QHash<qint64, ServiceId> m_names;

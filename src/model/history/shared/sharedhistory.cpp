@@ -8,6 +8,8 @@
 
 #include <QCoreApplication>
 
+#include <numeric>
+
 namespace EtcdRegistry {
 
 using namespace std::chrono_literals;
@@ -26,6 +28,8 @@ QString faultText(DecodedBatch::Fault fault, const QString &key)
         return SharedHistoryText::tr("Part of the shared history is not used, because a newer "
                                      "release wrote %1. Upgrade this program.")
             .arg(plainLine(key));
+    if (fault == Unread)
+        return tooLargeText(registryOfSegment(key));
     return (fault == Foreign
                 ? SharedHistoryText::tr("Part of the shared history is not used, because %1 is "
                                         "from another cluster. %2")
@@ -43,29 +47,7 @@ bool isOfEarlierStore(const Feed &shared, const Feed &own)
            && own.lastTime() > shared.lastTime() + ClockJump::minMs;
 }
 
-void addAnswers(SharedView &view, RegistryId registry, const SharedAnswers &answers)
-{
-    for (const auto &[id, each] : answers) {
-        RecorderAnswer &answer = view.answers[{registry, each.nameSpace, each.name}];
-        answer.recorder = each.recorder;
-        answer.isOptional |= each.isOptional;
-        answer.dismissal.revision = std::max(answer.dismissal.revision, each.revision);
-        answer.dismissal.fingerprints += QSet(each.fingerprints.begin(), each.fingerprints.end());
-    }
-}
-
 } // namespace
-
-QString SharedStatus::text() const
-{
-    if (recorder.isEmpty())
-        return {};
-    const QString name = plainText(recorder, 64);
-    const QString began = recentTimeText(storedTime(since));
-    return until == 0 ? SharedHistoryText::tr("Recorded by %1 since %2").arg(name, began)
-                      : SharedHistoryText::tr("Recorded by %1 from %2 until %3")
-                            .arg(name, began, recentTimeText(storedTime(until)));
-}
 
 bool SharedHistory::isLive(const Chain &chain) const
 {
@@ -79,15 +61,27 @@ SharedHistory::Batches SharedHistory::decodeNew(const QMap<RegistryId, QList<Ent
         const auto chain = m_chains.find(each.key());
         const auto first = std::ranges::upper_bound(
             *each, chain == m_chains.end() ? QString() : chain->second.lastKey, {}, &Entry::key);
-        batches[each.key()] = decodeBatches({first, each->end()}, m_context.clusterId, m_budget);
+        const qint64 spent = std::accumulate(m_costs.cbegin(), m_costs.cend(), qint64(0));
+        const qint64 granted = std::min(maxSharedCost - m_costs.value(each.key()),
+                                        maxRegistryBudgets * maxSharedCost - spent);
+        qint64 budget = granted;
+        batches[each.key()] = decodeBatches({first, each->end()}, m_context.clusterId, budget);
+        m_costs[each.key()] += granted - budget;
     }
     return batches;
 }
 
+bool SharedHistory::isOverBudget() const
+{
+    return std::ranges::any_of(m_costs, [](qint64 cost) { return cost >= maxSharedCost; });
+}
+
 /// Where a clock can't be compared with etcd's: no segment is from the future, and a writer that
-/// is running writes at least once an hour.
+/// is running writes at least once an hour. Where it can, a wrong time is that batch's own.
 qint64 SharedHistory::correctedShift(const Batches &batches, qint64 shift) const
 {
+    if (m_context.knowsClock)
+        return shift;
     EpochMs latest = 0;
     bool isRunning = false;
     for (const QList<DecodedBatch> &all : batches) {
@@ -151,10 +145,10 @@ bool SharedHistory::apply(Batches &batches)
             SharedBatch batch = std::exchange(each.batch, {});
             batch.shiftTimes(m_shift, now);
             addNotes(chain.feed.apply(batch));
+            applyMarks(chain.marks, batch);
             chain.hasInstances |=
                 batch.state.size() + batch.missed.size() + batch.events.size() > 0;
-            hasNews |= batch.isBaseline || !batch.answers.isEmpty()
-                       || std::ranges::any_of(batch.events, isUnseen);
+            hasNews |= batch.isBaseline || std::ranges::any_of(batch.events, isUnseen);
         }
     }
     return hasNews;
@@ -174,6 +168,7 @@ bool SharedHistory::update(const QList<Entry> &segments, const Context &context)
     const auto isKept = [&keys](const QString &key) { return key.isEmpty() || keys.contains(key); };
     // Merges leave the first and the last segment alone, unlike a restore or the age limit.
     bool continues = m_database && m_context.clockAhead == context.clockAhead
+                     && m_context.knowsClock == context.knowsClock
                      && m_context.clusterId == context.clusterId
                      && std::all_of(m_faults.keyBegin(), m_faults.keyEnd(), isKept)
                      && std::ranges::all_of(m_chains, [&](const auto &each) {
@@ -182,9 +177,10 @@ bool SharedHistory::update(const QList<Entry> &segments, const Context &context)
     Batches batches;
     const bool hasOtherWriter = std::exchange(m_context, context).liveLease != context.liveLease;
     if (continues) {
-        const bool hadBudget = m_budget > 0;
+        const bool wasOverBudget = isOverBudget();
         batches = decodeNew(byRegistry);
-        continues = (m_budget > 0 || !hadBudget) && correctedShift(batches, m_shift) == m_shift;
+        continues =
+            (!isOverBudget() || wasOverBudget) && correctedShift(batches, m_shift) == m_shift;
     }
     const bool hadFeeds = !m_chains.empty();
     if (!continues) {
@@ -203,28 +199,31 @@ bool SharedHistory::update(const QList<Entry> &segments, const Context &context)
     return hasNews;
 }
 
+SharedScope SharedHistory::scopeOf(RegistryId registry, const Chain &chain) const
+{
+    const Feed feed = chain.feed.feed({registry});
+    SharedScope scope = SharedScope::after(registry, chain.feed.last(), chain.lease);
+    scope.since = HealthClock::never;
+    scope.until = isLive(chain) ? 0 : std::max<EpochMs>(feed.lastTime(), 1);
+    for (const CoveredSpan &span : feed.spans)
+        scope.since = span.began == 0 ? scope.since : std::min(scope.since, span.began);
+    return scope;
+}
+
 SharedStatus SharedHistory::status() const
 {
-    SharedStatus status{.since = HealthClock::never};
-    EpochMs writtenAt = -1;
+    const EpochMs now = QDateTime::currentMSecsSinceEpoch();
+    SharedStatus status;
     for (const auto &[registry, chain] : m_chains) {
-        const Feed feed = chain.feed.feed({registry});
-        for (const CoveredSpan &span : feed.spans)
-            status.since = span.began == 0 ? status.since : std::min(status.since, span.began);
-        if (const SharedBatch &last = chain.feed.last(); last.writtenAt > writtenAt) {
-            writtenAt = last.writtenAt;
-            status.recorder = last.recorder;
-            status.until = isLive(chain) ? 0 : std::max<EpochMs>(feed.lastTime(), 1);
-        }
+        const SharedScope scope = scopeOf(registry, chain);
+        if (scope.since != HealthClock::never)
+            status.scopes += scope;
         if (chain.hasInstances)
             status.registries += registry;
-        for (const auto &[id, answer] : chain.feed.answers()) {
-            if (answer.isOptional)
-                status.optional.insert({registry, answer.nameSpace, answer.name});
-        }
+        if (!scope.isAbandoned(now))
+            status.marks.merge(answersOf(chain.marks, registry));
     }
-    if (status.since == HealthClock::never)
-        status = {.registries = status.registries};
+    status.narrowTo({}, now);
     if (!m_faults.isEmpty())
         status.warning = faultText(m_faults.first(), m_faults.firstKey());
     return status;
@@ -234,7 +233,8 @@ void SharedHistory::read(Database &own, Database *earlier, const QList<HistorySo
                          const std::function<void(const SharedView &)> &work)
 {
     // A shared history may have been abandoned for as long as it goes back.
-    const EpochMs since = QDateTime::currentMSecsSinceEpoch() - 2 * inMs(HealthRules::memory);
+    const EpochMs now = QDateTime::currentMSecsSinceEpoch();
+    const EpochMs since = now - 2 * inMs(HealthRules::memory);
     const auto join = [&] {
         SharedView view{.notes = m_notes, .entries = m_entries};
         for (const HistorySource &source : sources) {
@@ -264,10 +264,11 @@ void SharedHistory::read(Database &own, Database *earlier, const QList<HistorySo
             feed.era = ownFeed.era != 0 ? ownFeed.era : -feed.id;
             if (!ownFeed.spans.isEmpty())
                 feed.partner = std::make_shared<const Feed>(ownFeed);
-            if (isLive(chain->second))
-                view.recording += source.registry;
+            if (const SharedBatch &last = shared.last(); isLive(chain->second))
+                view.recording.insert(source.registry, {last.to, last.time, last.time});
+            else if (scopeOf(source.registry, chain->second).isAbandoned(now))
+                view.abandoned += source.registry;
             view.missed.insert(source.registry, shared.missed(source));
-            addAnswers(view, source.registry, shared.answers());
         }
         work(view.feeds.isEmpty() ? SharedView() : view);
     };

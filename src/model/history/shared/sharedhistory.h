@@ -3,36 +3,19 @@
 
 #include "model/history/shared/segments.h"
 #include "model/history/shared/sharedfeed.h"
+#include "model/history/shared/sharedstatus.h"
 
 namespace EtcdRegistry {
-
-/// What a visitor knows about the recorder. A value; any thread.
-struct SharedStatus
-{
-    QString recorder{}; ///< empty: there is no shared history
-    EpochMs since = 0;
-    EpochMs until = 0;              ///< 0: it is still recording
-    QString warning{};              ///< one sentence about what could not be used
-    QList<RegistryId> registries{}; ///< those that have had instances
-    QSet<ServiceId> optional{};     ///< on the recorder's machine
-
-    QString text() const; ///< "Recorded by ops-1 since 09:15:00"; a plain line, or empty
-    QStringList warnings() const
-    {
-        return warning.isEmpty() ? QStringList() : QStringList{warning};
-    }
-    bool operator==(const SharedStatus &) const = default;
-};
 
 /// What one reading gets of a shared history.
 struct SharedView
 {
     QList<Feed> feeds{};
-    QList<JournalEntry> notes{};   ///< about the cluster; the oldest first
-    QList<JournalEntry> entries{}; ///< the same about instances
-    QSet<RegistryId> recording{};
+    QList<JournalEntry> notes{};          ///< about the cluster; the oldest first
+    QList<JournalEntry> entries{};        ///< the same about instances
+    QHash<RegistryId, Stamp> recording{}; ///< where a running recorder's last segment ends
+    QSet<RegistryId> abandoned{};         ///< see abandonedAfter
     QHash<RegistryId, QList<Lifetime>> missed{};
-    std::map<ServiceId, RecorderAnswer> answers{};
 };
 
 /// The segments of a cluster as feeds in memory. They never enter the machine's own history, and
@@ -44,6 +27,7 @@ public:
     {
         quint64 clusterId = 0;
         qint64 clockAhead = 0;                     ///< of etcd against this machine, in ms
+        bool knowsClock = false;                   ///< that was measured
         qint64 liveLease = 0;                      ///< of the writer that is running; 0: none is
         QList<KeyRange> readable{};                ///< for sources with a viewer
         EpochMs watchedSince = HealthClock::never; ///< by this session, without a break
@@ -66,6 +50,7 @@ private:
         QString lastKey{};
         qint64 lease = 0;
         bool hasInstances = false;
+        RecorderMarks marks{};
     };
     using Batches = QMap<RegistryId, QList<DecodedBatch>>;
 
@@ -74,13 +59,15 @@ private:
     bool apply(Batches &batches);
     void addNotes(const QList<JournalEntry> &entries);
     bool isLive(const Chain &chain) const;
+    SharedScope scopeOf(RegistryId registry, const Chain &chain) const;
+    bool isOverBudget() const;
 
     Context m_context;
     std::shared_ptr<Database> m_database;
     std::map<RegistryId, Chain> m_chains;
     QList<JournalEntry> m_notes;
     QList<JournalEntry> m_entries;
-    qint64 m_budget = maxSharedCost;
+    QMap<RegistryId, qint64> m_costs;
     qint64 m_shift = 0;                          ///< from the times in segments to this machine's
     QMap<QString, DecodedBatch::Fault> m_faults; ///< by the first key
 };

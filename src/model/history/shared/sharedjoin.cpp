@@ -166,6 +166,25 @@ ServicePast addedBy(const ServicePast &shared, const QList<ServicePast *> &own, 
     return added;
 }
 
+/// What a running recorder has not shared yet happened after its last segment, which `shared` ends.
+void boundUnshared(RegistryPast &own, const Stamp &shared)
+{
+    const auto bound = [&shared](Stamp &stamp) {
+        if (stamp.revision > shared.revision && stamp.earliest < shared.latest
+            && shared.latest < stamp.latest)
+            stamp.earliest = shared.latest;
+    };
+    for (auto &[id, service] : own.services) {
+        for (Lifetime &each : service.departures) {
+            bound(each.began);
+            if (each.lastSeen == 0) // else it may have gone long before that revision
+                bound(each.ended);
+        }
+        for (Stamp &each : service.starts)
+            bound(each);
+    }
+}
+
 /// The last own past of the registry gets what the shared feed adds.
 void joinRegistryPast(RecentPast &past, const Feed &feed, const QList<Lifetime> &missed,
                       EpochMs since)
@@ -270,10 +289,20 @@ void joinRecentPast(RecentPast &past, const SharedView &shared, EpochMs now)
              outagesIn(joinedEntries({}, shared.notes, observed, {since, openEnd}));
          const EtcdOutage &each : outages)
         addOutage(past.outages, each);
-    for (const Feed &feed : shared.feeds)
-        joinRegistryPast(past, feed, shared.missed.value(feed.source.registry), since);
-    past.answers = shared.answers;
-    past.recording = shared.recording;
+    for (const Feed &feed : shared.feeds) {
+        const RegistryId registry = feed.source.registry;
+        if (shared.abandoned.contains(registry))
+            continue;
+        if (shared.recording.contains(registry) && !feed.isPartial)
+            past.recording += registry;
+        for (RegistryPast &own : past.registries) {
+            if (own.registry == registry && registry.api() == Api::V3
+                && shared.recording.contains(registry))
+                boundUnshared(own, shared.recording.value(registry));
+        }
+        joinRegistryPast(past, feed, shared.missed.value(registry), since);
+    }
+    past.abandoned = shared.abandoned;
 }
 
 } // namespace EtcdRegistry

@@ -17,7 +17,8 @@ void joinEvents(QList<HistoryEvent> &own, const QList<HistoryEvent> &shared, con
 QList<JournalEntry> joinedEntries(const QList<JournalEntry> &own, const QList<JournalEntry> &shared,
                                   const QList<TimeSpan> &observed, TimeSpan times);
 
-/// Adds the departures, starts and answers of the shared history, and etcd's outages.
+/// Adds the departures and starts of the shared history, and etcd's outages, unless it is
+/// abandoned.
 void joinRecentPast(RecentPast &past, const SharedView &shared, EpochMs now);
 
 } // namespace EtcdRegistry

@@ -122,7 +122,8 @@ struct HistorySpan
     QList<HistorySummary> summaries{};
     std::optional<TimeBounds> cutAt{}; ///< the summaries lack what happened before
     QDateTime
-        recordedSince{}; ///< valid if the first recording is later than the period's beginning
+        recordedSince{};  ///< valid if the first recording is later than the period's beginning
+    QString recordedBy{}; ///< see SharedStatus::text()
 
     /// Whether joins or departures of the period may be missing, so that it cannot be called calm.
     bool isIncomplete() const;

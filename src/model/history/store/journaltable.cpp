@@ -134,22 +134,28 @@ QList<JournalEntry> JournalTable::last(Database &database, int count) const
     return reversedEntries(rows);
 }
 
-QList<JournalEntry> JournalTable::notes(Database &database, qint64 from, qint64 to, qint64 limit)
+QList<JournalEntry> JournalTable::notes(Database &database, qint64 from, qint64 to, qint64 limit,
+                                        qint64 afterId)
 {
     auto rows = database.query("SELECT json FROM entries WHERE time > ? AND time <= ? AND note "
-                               "ORDER BY time DESC, id DESC LIMIT ?",
-                               {from, to, limit});
+                               "AND +id > ? ORDER BY time DESC, id DESC LIMIT ?",
+                               {from, to, afterId, limit});
     return reversedEntries(rows);
 }
 
 QList<JournalEntry> JournalTable::ofKind(Database &database, JournalEntry::Kind kind, qint64 from,
-                                         qint64 to, qint64 limit)
+                                         qint64 to, qint64 limit, qint64 afterId)
 {
     const QByteArray field = R"(,"kind":")" + kindWord(kind).toLatin1() + '"';
     auto rows = database.query("SELECT json FROM entries WHERE time > ? AND time <= ? AND NOT note "
-                               "AND instr(json, ?) ORDER BY time DESC, id DESC LIMIT ?",
-                               {from, to, field, limit});
+                               "AND +id > ? AND instr(json, ?) ORDER BY time DESC, id DESC LIMIT ?",
+                               {from, to, afterId, field, limit});
     return reversedEntries(rows);
+}
+
+qint64 JournalTable::lastIdAfter(Database &database, qint64 time)
+{
+    return database.integer("SELECT max(+id) FROM entries WHERE time > ?", {time});
 }
 
 /// Pausing or resuming moves a key to another lease, which begins a lifetime.

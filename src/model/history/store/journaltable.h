@@ -25,12 +25,15 @@ public:
     QList<JournalEntry> last(Database &database,
                              int count) const; ///< of other sessions; the oldest first
     /// Those that stored versions do not repeat: about the cluster, or imported. Times are in ms
-    /// since the epoch; the oldest come first.
-    static QList<JournalEntry> notes(Database &database, qint64 from, qint64 to, qint64 limit);
+    /// since the epoch; the oldest come first. Those up to the ID `afterId` are left out.
+    static QList<JournalEntry> notes(Database &database, qint64 from, qint64 to, qint64 limit,
+                                     qint64 afterId = 0);
 
     /// The entries of one kind about instances, likewise.
     static QList<JournalEntry> ofKind(Database &database, JournalEntry::Kind kind, qint64 from,
-                                      qint64 to, qint64 limit);
+                                      qint64 to, qint64 limit, qint64 afterId = 0);
+
+    static qint64 lastIdAfter(Database &database, qint64 time); ///< 0: no entry is that late
 
     static TestJoins testJoins(Database &database); ///< the recent ones
 
