@@ -10,7 +10,7 @@ cd "$(dirname "$0")/.."
 export seconds=${1-60}
 shift || true
 names=("$@")
-[ $# -gt 0 ] || names=(connectionstring documents linesplitter segments v2 v3)
+[ $# -gt 0 ] || names=(answers connectionstring documents linesplitter segments v2 v3)
 
 installer/setup.sh --sanitizers
 . installer/environment.sh
