@@ -95,6 +95,8 @@
 #   team-heartbeats  what `watch --share` writes while 10,000 documents change every 5 s
 #   team-status    a first `status` from 42,000 shared events on a compacted etcd, against replaying
 #                  them from another etcd with BASELINE_COMMAND, or else with this one
+#   team-memory    a sharing recorder's memory after 500,000 events, against that after half of them
+#   distant-answers  `status` of distant-verdict with 1,000 shared answers, against 1.2 times that without
 #   idle-guest     five minutes of an idle session with 100 registrations on the reference cluster,
 #                  by etcd's metrics: failed gRPC calls, and traffic against 10 kB a second
 #   shared-store   windows and commands on an etcd with 300 MB of other programs' values, and on one
@@ -118,7 +120,7 @@ names=("$@")
     select-100k palette-100k places-100k hold-10k-v3 hold-5k-v2 failover-list failover-write leases-10k
     status-follower first-verdict compacted-verdict distant-verdict kratos-verdict no-quorum doctor-hung
     ten-clusters overview-5k idle-guest keys-1m history-1m history-start history-backfill list-1m
-    history-week history-cron team-week team-heartbeats team-status checks
+    history-week history-cron team-week team-heartbeats team-status team-memory distant-answers checks
     maintenance shared-store history-growth large-document changing-document highlight-10k join-10k
 )
 
@@ -173,7 +175,7 @@ for name in "${names[@]}"; do
         build bench_verdict
         build/ci/bin/bench_verdict "$name"
         ;;
-    distant-verdict)
+    distant-verdict | distant-answers)
         build bench_verdict etcd-registry-browser textprobe
         build/ci/bin/bench_verdict "$name"
         ;;
@@ -213,7 +215,7 @@ for name in "${names[@]}"; do
         build bench_recorder
         build/ci/bin/bench_recorder
         ;;
-    team-week | team-heartbeats | team-status)
+    team-week | team-heartbeats | team-status | team-memory)
         build bench_team
         build/ci/bin/bench_team "$name"
         ;;

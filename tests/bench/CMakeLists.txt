@@ -20,7 +20,7 @@ target_link_libraries(bench_status PRIVATE measure testsupport)
 add_dependencies(bench_status etcd-registry)
 
 add_executable(bench_verdict bench_verdict.cpp)
-target_link_libraries(bench_verdict PRIVATE chaostools measure)
+target_link_libraries(bench_verdict PRIVATE chaostools measure EtcdRegistry::Model)
 add_dependencies(bench_verdict etcd-registry)
 
 add_executable(bench_noquorum bench_noquorum.cpp)

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// Usage: [BASELINE_COMMAND=PATH] bench_team team-week|team-heartbeats|team-status
+// Usage: [BASELINE_COMMAND=PATH] bench_team team-week|team-heartbeats|team-status|team-memory
 #include "base/connectionstring.h"
 #include "fill.h"
 #include "historyrecords.h"
@@ -188,6 +188,71 @@ int measureStatus()
     return 0;
 }
 
+/// In MiB.
+double residentMemoryOf(const QProcess &process)
+{
+    QFile file(u"/proc/%1/statm"_s.arg(process.processId()));
+    constexpr double pageBytes = 4096;
+    return file.open(QFile::ReadOnly)
+               ? file.readAll().split(' ').value(1).toDouble() * pageBytes / mebibyte
+               : 0;
+}
+
+/// Of a recorder that shares and one that does not, while the fleet is replaced again and again.
+int measureMemory()
+{
+    constexpr int events = 500'000;
+    constexpr int deploys = events / fleetSize / 2;
+    EtcdCluster etcd(
+        {.v2 = false,
+         .arguments = {u"--auto-compaction-mode=periodic"_s, u"--auto-compaction-retention=1m"_s}});
+    if (!etcd.start())
+        return fail(etcd.error());
+    TeamMachine server(etcd.connectionString());
+    const TeamMachine other(etcd.connectionString(u"?history=local"_s));
+    server.startRecorder();
+    const auto plain = other.command(u"watch --record --metrics metrics.prom"_s);
+    plain->setStandardOutputFile(QProcess::nullDevice());
+    plain->start();
+    if (!server.awaitLog("Sharing"))
+        return 1;
+    QRandomGenerator random(1);
+    std::vector<double> samples;
+    QList<qint64> leases(fleetSize / 100);
+    for (int deploy = 0; deploy <= deploys; ++deploy) {
+        const QDeadlineTimer next(3s);
+        for (int group = 0; group < leases.size(); ++group) {
+            const qint64 former = std::exchange(leases[group], RawKeys::grant(etcd, 600));
+            QJsonArray puts;
+            for (int place = 100 * group; place < 100 * (group + 1); ++place) {
+                const Layout::Record each = deployed(place, deploy, random);
+                puts += QJsonObject{
+                    {u"request_put"_s, QJsonObject{{u"key"_s, RawKeys::encoded(each.key.toUtf8())},
+                                                   {u"value"_s, RawKeys::encoded(each.value)},
+                                                   {u"lease"_s, QString::number(leases[group])}}}};
+            }
+            if (etcd.post(u"/v3/kv/txn"_s, {{u"success"_s, puts}}).status != 200
+                || (former != 0 && !revokeLease(etcd, former)))
+                return fail(u"The instances were not replaced."_s);
+        }
+        run(std::chrono::duration_cast<std::chrono::milliseconds>(next.remainingTimeAsDuration()));
+        samples.push_back(residentMemoryOf(*server.recorder));
+    }
+    const auto inFifth = [&samples](int fifth) {
+        return median({samples.begin() + (fifth - 1) * deploys / 5 + 1,
+                       samples.begin() + fifth * deploys / 5 + 1});
+    };
+    Line(u"team-memory"_s)
+        .add("events", events, 0)
+        .value(inFifth(5), "MiB", u"middle fifth"_s, inFifth(3))
+        .add("first_fifth_mib", inFifth(1), 1)
+        .add("fourth_fifth_mib", inFifth(4), 1)
+        .add("unshared_mib", residentMemoryOf(*plain), 1)
+        .add("share_ok", server.metric("share_ok"), 0)
+        .print();
+    return 0;
+}
+
 } // namespace
 
 int main(int argc, char *argv[])
@@ -196,6 +261,7 @@ int main(int argc, char *argv[])
     const QString name = QCoreApplication::arguments().value(1);
     return name == "team-week"_L1         ? measureWeek()
            : name == "team-heartbeats"_L1 ? measureHeartbeats()
+           : name == "team-memory"_L1     ? measureMemory()
            : name == "team-status"_L1     ? measureStatus()
                                           : fail(u"usage: see bench_team.cpp"_s);
 }

@@ -5,6 +5,7 @@
 #include "layout/layouts.h"
 #include "leasefleet.h"
 #include "measure.h"
+#include "model/sharing/answerformat.h"
 #include "paths.h"
 #include "rawkeys.h"
 #include "relay.h"
@@ -127,6 +128,56 @@ bool deployTwice(EtcdCluster &etcd, const Layout &layout, const QList<Layout::Re
     return true;
 }
 
+/// For services that have long been retired, so that they change no verdict.
+bool shareAnswers(const EtcdCluster &etcd, int count)
+{
+    const Attribution by{u"ann@desk-7"_s, QDateTime::currentMSecsSinceEpoch(),
+                         u"Replaced by the new billing system"_s};
+    QList<Layout::Record> records;
+    for (int i = 0; i < count; ++i) {
+        SharedAnswer answer;
+        for (int instance = 0; instance < 3; ++instance)
+            answer.accepted.value.add(
+                {keyDigest(QString::number(3 * i + instance)).left(12), i + 1, i + 2});
+        answer.accepted.by = by;
+        answer.expect({.isOptional = i % 4 == 0}, by);
+        records.append({answerKeyOf({nativeLayout().id(Api::V3), u"load"_s, u"former-%1"_s.arg(i)}),
+                        encodeAnswer(answer)});
+    }
+    return fill(*ConnectionString::parse(etcd.connectionString()), Api::V3, records);
+}
+
+/// Two equal clusters, of which one has the answers.
+int measureDistantAnswers()
+{
+    constexpr int answers = 1000;
+    std::array<std::optional<Relay>, 2> relays;
+    std::array<std::optional<EtcdCluster>, 2> clusters;
+    std::array<Program, 2> programs;
+    for (size_t i = 0; i < clusters.size(); ++i) {
+        std::optional<Relay> &relay = relays.at(i);
+        EtcdCluster &etcd = clusters.at(i).emplace(
+            EtcdCluster::Options{.v2 = false, .clientRoute = [&relay](quint16 port) {
+                                     return relay.emplace(port).port();
+                                 }});
+        if (!etcd.start() || !deployTwice(etcd, nativeLayout(), loadRecords(600))
+            || (i == 0 && !shareAnswers(etcd, answers)))
+            return fail("The keys were not written. "_L1 + etcd.error());
+        relay->setNode(quint16(etcd.endpoints().constFirst().port()));
+        relay->setRoundTrip(50ms);
+        programs.at(i) = {programPath("etcd-registry"),
+                          {u"-e"_s, u"http://127.0.0.1:%1"_s.arg(relay->port()), u"status"_s},
+                          1};
+    }
+    auto &[with, without] = programs;
+    if (!runInTurns({&with, &without}, 15))
+        return 1;
+    Line line = Line(u"distant-answers"_s).add("answers", answers, 0);
+    withRange(line.value(with.medianSeconds(), "s", u"no answers"_s, without.medianSeconds()), with)
+        .print();
+    return 0;
+}
+
 int measureDistant()
 {
     constexpr int instances = 200;
@@ -215,6 +266,8 @@ int main(int argc, char *argv[])
         return measureLarge();
     if (name == "distant-verdict"_L1)
         return measureDistant();
+    if (name == "distant-answers"_L1)
+        return measureDistantAnswers();
     if (name == "kratos-verdict"_L1)
         return measureKratos();
     if (name == "compacted-verdict"_L1)
