@@ -63,3 +63,14 @@ tests:
         exp_samples:
           - { labels: '{service="retired",severity="warning"}', value: 1 }
           - { labels: '{service="dead",severity="critical"}', value: 1 }
+
+  - interval: 1m
+    input_series:
+      # The only recorder disappears at 10m. That is one alert, also after its name has expired.
+      - { series: 'etcd_registry_up{connection="a"}', values: 1+0x9 stale }
+    promql_expr_test:
+      - { expr: *firing, eval_time: 20m, exp_samples: [*missing] }
+      - expr: *firing
+        eval_time: 25h
+        exp_samples:
+          - { labels: '{alertname="EtcdRegistryMetricsMissing"}', value: 1 }
