@@ -59,6 +59,37 @@ private Q_SLOTS:
         QVERIFY(visit.service(u"web"_s).reasons.testFlag(Reason::Restarting));
     }
 
+    void aJobIsAJobWhereOnlyItsEndWasSeen_data()
+    {
+        QTest::addColumn<bool>("isEndShared");
+        QTest::newRow("shared") << true;
+        QTest::newRow("not shared yet") << false;
+    }
+    void aJobIsAJobWhereOnlyItsEndWasSeen()
+    {
+        QFETCH(bool, isEndShared);
+        Team team;
+        team.join(u"web"_s, u"a"_s);
+        team.shareAt(ago(1h));
+        team.join(u"backup"_s, u"b"_s);
+        team.shareAt(ago(5min));
+        HistoryStore own;
+        own.open({}, {});
+        own.write(source(), team.baseline(), ago(5min), GapReason::Compacted);
+        team.end(u"backup"_s, u"b"_s, Change::Kind::Left);
+        own.write(source(), {team.recordAt(ago(2min))});
+        if (isEndShared)
+            team.shareAt(ago(2min));
+
+        team.etcd.readInto(own, {.liveLease = team.etcd.lease});
+        const RecentPast past = joinedPast(own, {source()});
+        const QList<Lifetime> departures =
+            past.registries.last().services.at(serviceNamed(u"backup"_s)).departures;
+        QCOMPARE(departures.size(), 1);
+        QCOMPARE(departures.first().began.earliest, ago(5min));
+        QVERIFY(departures.first().wasObservedHere());
+    }
+
     void anAbandonedHistoryIsNoEvidence_data()
     {
         QTest::addColumn<int>("days");

@@ -135,6 +135,28 @@ void joinStarts(const QList<ServicePast *> &own, const ServicePast &shared, Serv
     joined.starts = starts;
 }
 
+/// The same for the own departures. Without its start, a job's end would be an outage only here.
+void joinEndedStarts(const QList<ServicePast *> &own, const ServicePast &shared, const Feed &feed)
+{
+    QMultiHash<QString, std::pair<Stamp, qint64>> lives; // the start, and the end's revision
+    for (const Lifetime &each : shared.departures)
+        lives.insert(each.instance->key(), {each.began, each.ended.revision});
+    for (auto each = shared.starts.cbegin(); each != shared.starts.cend(); ++each)
+        lives.insert(each.key(), {*each, feed.lastRevision() + 1});
+    for (ServicePast *past : own) {
+        for (Lifetime &each : past->departures) {
+            const qint64 written = each.instance->modRevision;
+            for (auto [life, end] = std::as_const(lives).equal_range(each.instance->key());
+                 life != end && !each.began.isExact(); ++life) {
+                if (const auto &[start, until] = *life;
+                    start.isExact() && start.revision <= written && written < until
+                    && !isObservedRevision(feed, start.revision))
+                    each.began = start;
+            }
+        }
+    }
+}
+
 ServicePast addedBy(const ServicePast &shared, const QList<ServicePast *> &own, const Feed &feed)
 {
     QSet<std::pair<QString, qint64>> untimed;
@@ -159,6 +181,7 @@ ServicePast addedBy(const ServicePast &shared, const QList<ServicePast *> &own, 
             || untimed.contains({each.instance->key(), each.ended.revision}))
             added.departures.emplaceBack(each).isShared = true;
     }
+    joinEndedStarts(own, shared, feed);
     joinStarts(own, shared, added);
     added.starts.removeIf([&feed](QHash<QString, Stamp>::iterator each) {
         return isObservedRevision(feed, each->revision);
