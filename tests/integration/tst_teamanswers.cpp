@@ -69,7 +69,10 @@ private Q_SLOTS:
         COMPARE_STATUS(bob, "dismiss mail --undo", 0);
         VERIFY_PRINTED(bob, "still applies to everyone");
         COMPARE_STATUS(bob, "dismiss mail --undo --share", 0);
+        VERIFY_PRINTED(bob, "This replaces: Accepted by ann@");
         COMPARE_STATUS(bob, "status", 1);
+        COMPARE_STATUS(ann, "status", 1); // her local dismissal became the shared one
+        COMPARE_STATUS(ann, "expect mial --min 2 --share", 2);
         QCOMPARE(answerKeysIn(etcd), QStringList());
 
         COMPARE_STATUS(ann, "expect m* --optional --share", 0);
@@ -100,11 +103,13 @@ private Q_SLOTS:
         COMPARE_STATUS(bob, "status -v", 1);
         VERIFY_PRINTED(bob, "Minimum of 2 set by ann@");
         COMPARE_STATUS(bob, "dismiss pay --share", 1);
+        VERIFY_PRINTED(bob, "pay --clear --share");
         COMPARE_STATUS(bob, "expect pay --clear", 0);
         VERIFY_PRINTED(bob, "still applies to everyone: Minimum of 2");
         TeamMachine script(ann.connection + "?history=local"_L1);
         COMPARE_STATUS(script, "status", 0);
         COMPARE_STATUS(bob, "expect pay --clear --share", 0);
+        VERIFY_PRINTED(bob, "This replaces: Minimum of 2 set by ann@");
         COMPARE_STATUS(ann, "status", 0);
 
         QVERIFY(RawKeys::put(etcd, answerKeyOf({nativeLayout().id(Api::V3), {}, u"web"_s}).toUtf8(),
@@ -210,6 +215,7 @@ private Q_SLOTS:
             *nativeLayout().encode({.name = u"web"_s, .hostname = u"10.4.7.1"_s, .port = 80});
         QVERIFY(etcd.put(etcd.api(), web.key, web.value, 600));
         COMPARE_STATUS(developer, "join early --test --write-only", 0);
+        QCOMPARE(developer.printed.contains("only where a history is shared"), isV2);
         QCOMPARE(sharedKeysIn(etcd), QList<Entry>());
         COMPARE_STATUS(developer, "leave early --yes", 0);
         COMPARE_STATUS(developer, "dismiss early", 1);

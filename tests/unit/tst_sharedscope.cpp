@@ -132,6 +132,8 @@ private Q_SLOTS:
         QCOMPARE(textFor({kratos}), QString());
         QCOMPARE(textFor({source()}), partly);
         QCOMPARE(textFor({source(u"prod"_s), kratos}), partly);
+        const HistorySource v2{RegistryId(Api::V2, u"native"_s), source().prefix};
+        QVERIFY(textFor({source(u"prod"_s), v2}).contains(u"only for etcd-registry (v3) below"));
     }
 
     void aRecorderReplacesOnlyWhatItCovers()

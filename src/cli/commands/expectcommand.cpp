@@ -202,6 +202,14 @@ void ExpectCommand::surveyed()
                "services.");
         if (!rowsWithoutTtl().isEmpty())
             text += u' ' + tr("To accept its keys without a TTL, add --permanent.");
+        for (const ServiceCounts &each : m_session.services()) {
+            if (const QStringList minimums = remainingAnswers(each.id());
+                isSelected(each.id(), m_options) && !minimums.isEmpty()) {
+                complain(tr("%1 has no loss to dismiss. %2")
+                             .arg(plainLine(m_options.name()), minimums.join(u' ')));
+                return finish(NothingFound);
+            }
+        }
         return finishUnanswered(text, NothingFound);
     }
     if (m_request.expectation && !reportUnknownName(services))
@@ -267,18 +275,21 @@ void ExpectCommand::setExpectation(const ServiceId &service, const QString &name
 }
 
 /// A service may be expected before it exists, but its name may also be mistyped. Returns false if
-/// the registry of such a service is not clear.
+/// the registry of such a service is not clear, or if a likely typo would reach the whole team.
 bool ExpectCommand::reportUnknownName(const QList<ServiceId> &places)
 {
     const QList<ServiceId> known = knownServices() + m_session.update()->orphanedMinimums;
     if (std::ranges::any_of(places, [&known](const ServiceId &id) { return known.contains(id); }))
         return true;
     complain(tr("No service named %1 has been seen.").arg(plainLine(m_options.name())));
-    complainOnce(suggestion(resembling(m_options.name(), known, m_options.context), m_options));
-    if (places.size() > 1)
+    const QList<ServiceId> similar = resembling(m_options.name(), known, m_options.context);
+    complainOnce(suggestion(similar, m_options));
+    const bool isClear =
+        places.size() == 1 && (!m_request.shares || similar.isEmpty() || m_options.hasPath());
+    if (!isClear)
         complain(tr("For a new service, write its full name, such as %1.")
                      .arg(fullNames(places, m_options)));
-    return places.size() == 1;
+    return isClear;
 }
 
 /// The name of a DNS wildcard is no pattern.
@@ -377,13 +388,36 @@ void ExpectCommand::expect(const Confirmations &confirmations, const Expectation
     save(confirmations);
 }
 
+/// A sentence for each answer that the request ends.
+QStringList ExpectCommand::replacedAnswers(const SessionTeam::Request &request) const
+{
+    const RowsUpdate &update = *m_session.update();
+    QList<AnswerNote> notes;
+    QStringList sentences;
+    for (const ServiceId &id : request.withdrawn) {
+        const SharedAnswer shared = sharedAnswerOf(update, id);
+        notes += SharedAnswer{.accepted = shared.accepted, .permanent = shared.permanent}.notes();
+    }
+    for (const ServiceId &id : request.configured) {
+        notes += SharedAnswer{.setting = sharedAnswerOf(update, id).setting}.notes();
+        const ServiceCounts *verdict = findService(m_session.services(), id);
+        if (const Expectation own = verdict ? verdict->expectation : Expectation();
+            own.minimum > 0 && !own.sharedBy && !own.isFromFile)
+            sentences += tr("This replaces your local minimum of %1.").arg(own.minimum);
+    }
+    for (const AnswerNote &each : std::as_const(notes))
+        sentences += tr("This replaces: %1.").arg(each.text());
+    return sentences;
+}
+
 void ExpectCommand::share(SessionTeam::Request request, const Confirmations &confirmations)
 {
     request.comment = m_request.comment;
     request.consent = Consent::Production; // --share has asked for it
-    m_session.team().share(request) | then(this, [this, confirmations](const Result<void> &shared) {
+    const QStringList replaced = replacedAnswers(request);
+    m_session.team().share(request) | then(this, [=, this](const Result<void> &shared) {
         if (shared)
-            return save(confirmations);
+            return save(confirmations, replaced);
         complain(tr("The answer was not shared. %1").arg(shared.error().message()));
         finish(Failed);
     });
@@ -532,9 +566,8 @@ void ExpectCommand::printFile()
         | then(this, [this, isPrinted](ExitStatus status) { finish(isPrinted ? status : Failed); });
 }
 
-void ExpectCommand::save(Confirmations confirmations)
+void ExpectCommand::save(Confirmations confirmations, QStringList remarks)
 {
-    QStringList remarks;
     for (auto each = confirmations.begin(); each != confirmations.end(); ++each) {
         remarks += remainingAnswers(each.key());
         if (m_request.undoes)

@@ -48,11 +48,12 @@ private:
     QString dismissedText(const ServiceId &service, const QString &name) const;
     QString undoneText(const ServiceId &service, const QString &name) const;
     QStringList remainingAnswers(const ServiceId &service) const;
+    QStringList replacedAnswers(const SessionTeam::Request &request) const;
 
     using Confirmations = QMap<ServiceId, QString>;
     void expect(const Confirmations &confirmations, const Expectation &expectation);
     void share(SessionTeam::Request request, const Confirmations &confirmations);
-    void save(Confirmations confirmations);
+    void save(Confirmations confirmations, QStringList remarks = {});
 
     const Request m_request;
 };

@@ -74,7 +74,8 @@ QList<OptionInfo> CommandTable::options()
              "that keeps the lease is never reverted.")},
         {.name = u"test"_s,
          .text = tr("Register a test. On every machine its end is no outage, and it makes up for "
-                    "no lost instance. It never takes an existing key.")},
+                    "no lost instance. It never takes an existing key. In v2, other machines know "
+                    "that only with a shared history.")},
         {.name = u"take-over"_s,
          .text = tr("Replace a permanent entry at the key. join also takes a running instance's "
                     "key for good, instead of giving it back.")},

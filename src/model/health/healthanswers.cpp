@@ -60,6 +60,25 @@ void HealthMonitor::dismiss(const ServiceId &id, const QList<Lifetime> &only, bo
     m_explainedAt = 0;
 }
 
+void HealthMonitor::undismiss(const ServiceId &id, const QList<Lifetime> &departures)
+{
+    QHash<QString, qint64> revisions;
+    for (const Lifetime &each : departures) {
+        const AcceptedDeparture accepted = AcceptedDeparture::of(each);
+        qint64 &latest = revisions[accepted.fingerprint];
+        latest = std::max(latest, accepted.revision);
+    }
+    Dismissal &dismissal = touch(id).dismissal;
+    AcceptedDepartures others;
+    for (const AcceptedDeparture &each : dismissal.departures.all()) {
+        if (each.revision > revisions.value(each.fingerprint))
+            others.add(each);
+    }
+    if (std::exchange(dismissal.departures, others) != others)
+        m_changes.dismissals[id] = dismissal;
+    m_explainedAt = 0;
+}
+
 void HealthMonitor::expect(const ServiceId &id, const Expectation &expectation)
 {
     m_changes.expectations[id] = touch(id).expectation = expectation;

@@ -35,8 +35,9 @@ public:
 
     /// Dismisses some departures of a service, by default all, and the minimum of an absent one.
     void dismiss(const ServiceId &id, const QList<Lifetime> &only = {}, bool keepsMinimum = false);
+    void undismiss(const ServiceId &id, const QList<Lifetime> &departures);
     void expect(const ServiceId &id, const Expectation &expectation);
-    /// What the last two change, for undo().
+    /// What the last three change, for undo().
     ServiceRecords recordsOf(const QList<ServiceId> &services);
     void undo(const ServiceRecords &before);
     /// Accepts that these keys have no TTL, or takes that back. It affects no other state.

@@ -168,15 +168,13 @@ void SessionHealth::journal(const QList<ServiceId> &services, JournalEntry::What
         &m_journal, [=, journal = &m_journal] { journal->recordAnswer(services, what, minimum); });
 }
 
-std::function<void()> SessionHealth::apply(const QList<ServiceId> &services,
-                                           const std::optional<Expectation> &expectation,
-                                           const QList<Lifetime> &only, bool keepsMinimum)
+std::function<void()> SessionHealth::changeAnswers(const QList<ServiceId> &services,
+                                                   const std::function<void(HealthMonitor &)> &edit)
 {
     const auto before = std::make_shared<ServiceRecords>(); // only the keeper's thread uses it
     change([=](HealthMonitor &health) {
         *before = health.recordsOf(services);
-        for (const ServiceId &id : services)
-            expectation ? health.expect(id, *expectation) : health.dismiss(id, only, keepsMinimum);
+        edit(health);
     });
     return [this, before] { change([before](HealthMonitor &health) { health.undo(*before); }); };
 }
@@ -193,7 +191,10 @@ void SessionHealth::answer(const QList<ServiceId> &services,
     using enum JournalEntry::What;
     if (services.isEmpty())
         return;
-    const std::function<void()> takeBack = apply(services, expectation, only, keepsMinimum);
+    const std::function<void()> takeBack = changeAnswers(services, [=](HealthMonitor &health) {
+        for (const ServiceId &id : services)
+            expectation ? health.expect(id, *expectation) : health.dismiss(id, only, keepsMinimum);
+    });
     const Expectation setting = expectation.value_or(Expectation());
     journal(services, expectation ? (setting.isOptional ? MadeOptional : MinimumSet) : Dismissed,
             setting.minimum);

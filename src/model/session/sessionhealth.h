@@ -51,11 +51,11 @@ public:
     void answer(const QList<ServiceId> &services,
                 const std::optional<Expectation> &expectation = {},
                 const QList<Lifetime> &only = {}, bool keepsMinimum = false);
-    /// The same without the journal and the undo stack. Returns what takes it back.
-    [[nodiscard]] std::function<void()> apply(const QList<ServiceId> &services,
-                                              const std::optional<Expectation> &expectation,
-                                              const QList<Lifetime> &only = {},
-                                              bool keepsMinimum = false);
+    /// Runs `edit` in the keeper's thread, without the journal and the undo stack. Returns what
+    /// restores the local answers of these services.
+    [[nodiscard]] std::function<void()>
+    changeAnswers(const QList<ServiceId> &services,
+                  const std::function<void(HealthMonitor &)> &edit);
     void journal(const QList<ServiceId> &services, JournalEntry::What what, int minimum = 0);
     void setTeamRecords(const TeamRecords &records); ///< see HealthMonitor
 

@@ -3,6 +3,7 @@
 
 #include "base/plaintext.h"
 #include "live/livecluster.h"
+#include "model/health/healthmonitor.h"
 #include "model/health/review.h"
 #include "model/session/session.h"
 #include "model/session/sessionedits.h"
@@ -42,6 +43,18 @@ AnswerEdit editOf(const SessionTeam::Request &request, const ServiceId &id, cons
         answer.shiftTimes(clockAhead);
         return QString();
     };
+}
+
+/// A shared answer replaces the local one, which would hide the alarm here once it is taken back.
+void removeLocalAnswer(HealthMonitor &health, const SessionTeam::Request &request,
+                       const ServiceId &id)
+{
+    if (request.configured.contains(id))
+        health.expect(id, {});
+    if (const auto keys = request.permanentKeys.find(id); keys != request.permanentKeys.end())
+        health.setPermanent({*keys}, false);
+    if (const auto shared = request.departures.find(id); shared != request.departures.end())
+        health.undismiss(id, shared->second);
 }
 
 /// The changes that were made, and the first error.
@@ -213,7 +226,11 @@ void SessionTeam::conclude(const Request &request, const Changes &changes)
         if (request.configured.contains(each.service))
             configured += each.service;
     }
-    const std::function<void()> restoreLocal = health.apply(configured, Expectation());
+    const std::function<void()> restoreLocal =
+        health.changeAnswers(services, [request, services](HealthMonitor &monitor) {
+            for (const ServiceId &id : services)
+                removeLocalAnswer(monitor, request, id);
+        });
     const Expectation &setting = request.setting;
     health.journal(services,
                    !request.withdrawn.isEmpty() ? AnswerUndone

@@ -107,6 +107,12 @@ QFuture<void> TestMarker::mark(const Tests &tests)
         shared.removeIf([&listed](const std::shared_ptr<Test> &each) {
             return !listed || !listed->hasHistoryOf(each->registry);
         });
+        if (shared.size() < tests.size()
+            && (listed || listed.error().code == Error::Code::NotServed))
+            warn(
+                tr("In v2, a test can be marked only where a history is shared. Colleagues who are "
+                   "watching will see an outage when this one ends."),
+                false);
         const bool knowsClock = shared.isEmpty() || hasClock(m_client.nodes());
         return (knowsClock ? ready(Result<QList<Node>>(m_client.nodes())) : m_client.members())
                | then(this, [this, shared](const Result<QList<Node>> &nodes) {

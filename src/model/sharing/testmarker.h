@@ -21,8 +21,7 @@ public:
     QFuture<void> settled(); ///< finishes when the writes that have begun have ended
 
 Q_SIGNALS:
-    /// In sentences, once for each reason. `isShared`: false if the user may not even read whether
-    /// a history is shared.
+    /// In sentences, once for each reason. `isShared`: a history is known to be shared.
     void failed(const QString &warning, bool isShared);
 
 private:

@@ -43,9 +43,9 @@ QString tooLargeText(RegistryId registry)
         .arg(RegistryTitles().registry(registry), plainLine(sharedPrefixOf(registry)));
 }
 
-QString scopeTitle(RegistryId registry, const QString &prefix)
+QString scopeTitle(RegistryId registry, const QString &prefix, const QList<RegistryId> &others)
 {
-    const QString title = RegistryTitles().registry(registry);
+    const QString title = RegistryTitles(others).registry(registry);
     return layoutOf(registry).prefix({}).startsWith(prefix)
                ? title
                : SharedStatusText::tr("%1 below %2").arg(title, plainLine(prefix));
@@ -73,9 +73,12 @@ void SharedStatus::narrowTo(const QList<HistorySource> &sources, EpochMs now)
 
     relevant.removeIf([&last](const SharedScope &each) { return each.lease != last.lease; });
     only.clear();
+    QList<RegistryId> shown;
+    for (const HistorySource &each : sources)
+        shown += each.registry;
     for (const SharedScope &each : std::as_const(relevant)) {
         since = std::min(since, each.since);
-        const QString title = scopeTitle(each.registry, each.prefix);
+        const QString title = scopeTitle(each.registry, each.prefix, shown);
         only += each.isPartial ? SharedStatusText::tr("a part of %1").arg(title) : title;
     }
     only.removeDuplicates();

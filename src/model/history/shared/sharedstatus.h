@@ -62,6 +62,7 @@ struct SharedStatus
 QString tooLargeText(RegistryId registry);
 
 /// The title of a registry, with the prefix if that is only a part of it. A plain line.
-QString scopeTitle(RegistryId registry, const QString &prefix);
+QString scopeTitle(RegistryId registry, const QString &prefix,
+                   const QList<RegistryId> &others = {});
 
 } // namespace EtcdRegistry
