@@ -25,6 +25,7 @@
 #include "gui/page/secretdialog.h"
 #include "gui/page/secretprompter.h"
 #include "gui/page/sessionpage.h"
+#include "gui/problems/answers.h"
 #include "gui/scenario/scenariodialog.h"
 #include "gui/style/measures.h"
 #include "gui/style/theme.h"
@@ -454,6 +455,13 @@ const QList<Step> &laterSteps()
              if (!eventually([&] { return session.counts().downServices > 0; }))
                  qFatal("nothing is down");
              window.findChild<ServiceTree *>()->setScope(Scope::of(absent));
+         }},
+        {"accept",
+         [](MainWindow &window) {
+             const ServiceId absent{window.session()->registries().own(), u"platform"_s,
+                                    u"orders"_s};
+             window.findChild<Browser *>()->answers().give(Answers::Kind::Accept,
+                                                           {.services = {absent}});
          }},
         {"optional", [](MainWindow &window) { triggerWhenEnabled(window, u"optionalAction"_s); }},
         {"minimum",

@@ -237,10 +237,13 @@ private Q_SLOTS:
         button(*dialog, u"Take back"_s)->click();
         QTRY_COMPARE(ann.session().counts().downServices, 1);
 
-        ann.session().setGuards({.access = Guards::Access::ReadOnly});
-        dialog = ann.ask<AnswerDialog>(Answers::Kind::Accept, u"mail"_s);
-        QVERIFY(!everyone(*dialog).isEnabled());
-        QVERIFY(child<QLabel>(*dialog, u"where"_s)->text().endsWith(ann.session().accessRefusal()));
+        Desk reader;
+        QVERIFY(reader.open(withLogin(etcd, u"operator:pw"_s, u"?readonly=true"_s)));
+        monitoring = reader.ask<MonitoringDialog>(Answers::Kind::Optional, u"web"_s);
+        QVERIFY(!everyone(*monitoring).isEnabled());
+        QVERIFY(child<QLabel>(*monitoring, u"where"_s)
+                    ->text()
+                    .endsWith(reader.session().accessRefusal()));
     }
 
     void aTestAlarmsNobody_data()
@@ -296,6 +299,9 @@ private Q_SLOTS:
         }
         QCOMPARE(worst, 0);
         QTRY_COMPARE(sharedEndsIn(etcd, nativeLayout().id(etcd.api())), 3);
+        QCOMPARE(std::ranges::count(sharedEventsIn(etcd, nativeLayout().id(etcd.api())),
+                                    Ending::Expired, &SharedEvent::ending),
+                 2);
         TeamMachine fresh(server.connection);
         COMPARE_STATUS(fresh, "status", 0);
 

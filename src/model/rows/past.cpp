@@ -104,6 +104,13 @@ bool AcceptedDeparture::operator<(const AcceptedDeparture &other) const
                       other.isApproximate);
 }
 
+static auto withFingerprint(auto &sorted, const QString &fingerprint)
+{
+    return std::equal_range(
+        sorted.begin(), sorted.end(), AcceptedDeparture{fingerprint},
+        [](const auto &a, const auto &b) { return a.fingerprint < b.fingerprint; });
+}
+
 bool AcceptedDepartures::covers(const Lifetime &departure) const
 {
     const PackedInstance &instance = *departure.instance;
@@ -114,9 +121,8 @@ bool AcceptedDepartures::covers(const Lifetime &departure) const
                && (each.time == 0 || departure.ended.earliest <= each.time);
     };
     const auto hasFitting = [&](const QString &fingerprint) {
-        return std::ranges::any_of(
-            std::ranges::equal_range(m_sorted, fingerprint, {}, &AcceptedDeparture::fingerprint),
-            fits);
+        const auto [first, last] = withFingerprint(m_sorted, fingerprint);
+        return std::any_of(first, last, fits);
     };
     // Up to 1.5.0, stored fingerprints were of the whole key.
     return !isEmpty()
@@ -134,8 +140,7 @@ static bool includes(const AcceptedDeparture &wider, const AcceptedDeparture &na
 
 void AcceptedDepartures::add(const AcceptedDeparture &accepted)
 {
-    const auto [first, last] = std::ranges::equal_range(m_sorted, accepted.fingerprint, {},
-                                                        &AcceptedDeparture::fingerprint);
+    const auto [first, last] = withFingerprint(m_sorted, accepted.fingerprint);
     if (std::any_of(first, last, [&](const auto &each) { return includes(each, accepted); }))
         return;
     m_sorted.erase(
