@@ -241,7 +241,7 @@ private Q_SLOTS:
             QVERIFY(decoded.service == id && decoded.answer == answer);
         }
         QCOMPARE(keys.size(), 5);
-        QVERIFY(answer.notes().first().text().endsWith(u": \"=1+1 <b>x</b>\""));
+        QVERIFY(answer.notes().constFirst().text().endsWith(u": \"=1+1 <b>x</b>\""));
     }
 
     void aLeaseMarksATest()

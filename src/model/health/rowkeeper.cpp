@@ -121,6 +121,7 @@ void RowKeeper::adoptStarts()
         const Stamp start = isWanted ? m_services.startOf(*row.instance) : Stamp();
         return start.isExact() ? std::min(clock.bootTime(start.latest), row.firstSeen) : row.joined;
     };
+    // NOLINTNEXTLINE(modernize-loop-convert): iterators would copy the shared rows each time
     for (qsizetype i = 0; i < m_rows.size(); ++i) {
         if (const auto joined = joinedOf(m_rows.at(i)); joined != m_rows.at(i).joined)
             m_rows[i].joined = joined;
