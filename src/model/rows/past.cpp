@@ -143,10 +143,11 @@ void AcceptedDepartures::add(const AcceptedDeparture &accepted)
     const auto [first, last] = withFingerprint(m_sorted, accepted.fingerprint);
     if (std::any_of(first, last, [&](const auto &each) { return includes(each, accepted); }))
         return;
-    m_sorted.erase(
-        std::remove_if(first, last, [&](const auto &each) { return includes(accepted, each); }),
-        last);
-    m_sorted.insert(std::ranges::upper_bound(m_sorted, accepted, std::less()), accepted);
+    const auto kept =
+        std::remove_if(first, last, [&](const auto &each) { return includes(accepted, each); });
+    m_sorted.remove(kept - m_sorted.begin(), last - kept);
+    m_sorted.insert(std::ranges::upper_bound(std::as_const(m_sorted), accepted, std::less()),
+                    accepted);
 }
 
 void AcceptedDepartures::keepLatest(qsizetype count)

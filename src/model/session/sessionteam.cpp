@@ -11,6 +11,8 @@
 #include "model/sharing/testmarker.h"
 #include "registryaccess.h"
 
+#include <set>
+
 using namespace std::chrono_literals;
 
 namespace EtcdRegistry {
@@ -19,11 +21,13 @@ namespace {
 
 QList<ServiceId> servicesOf(const SessionTeam::Request &request)
 {
-    QList<ServiceId> all = QMap(request.departures).keys() + QMap(request.permanentKeys).keys()
-                           + request.withdrawn + request.configured;
-    std::ranges::sort(all, std::less());
-    all.erase(std::unique(all.begin(), all.end()), all.end());
-    return all;
+    std::set<ServiceId> all(request.withdrawn.cbegin(), request.withdrawn.cend());
+    all.insert(request.configured.cbegin(), request.configured.cend());
+    for (const auto &[id, departures] : request.departures)
+        all.insert(id);
+    for (const auto &[id, keys] : request.permanentKeys)
+        all.insert(id);
+    return {all.cbegin(), all.cend()};
 }
 
 /// The times of the departures and of `by` are this machine's.

@@ -94,9 +94,9 @@ void SegmentCache::add(const QList<Entry> &fetched)
 {
     if (!m_folder.isEmpty() && !fetched.isEmpty() && QDir().mkpath(m_folder))
         Platform::restrictToOwner(m_folder);
-    for (const auto all = fetched.isEmpty() ? QSet<RegistryId>()
-                                            : oversizedIn(m_segments.values() + fetched);
-         const RegistryId registry : all) {
+    const QList<Entry> known = fetched.isEmpty() ? QList<Entry>() : m_segments.values();
+    for (const QSet<RegistryId> oversized = oversizedIn(known + fetched);
+         const RegistryId registry : oversized) {
         m_oversized.insert(registry, m_keyCounts.value(registry));
         m_segments.removeIf(
             [prefix = sharedPrefixOf(registry)](QMap<QString, Entry>::iterator each) {
