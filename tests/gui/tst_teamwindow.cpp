@@ -8,6 +8,7 @@
 #include "gui/problems/problemsview.h"
 #include "leasekeeper.h"
 #include "model/history/history.h"
+#include "model/rows/headline.h"
 #include "model/rows/servicestate.h"
 #include "model/session/sessionedits.h"
 #include "model/session/sessionteam.h"
@@ -210,6 +211,8 @@ private Q_SLOTS:
         QVERIFY(etcd.permit(Access::ReadWrite, answersPrefix));
         button(*dialog, u"Accept as normal"_s)->click();
         QTRY_VERIFY(!dialog && ann.hasNote(u"mail"_s));
+        QVERIFY(whatHappenedTo(ann.verdict(u"mail"_s), u"mail"_s)
+                    .startsWith(u"mail is gone. Its only instance ended at "));
 
         auto *monitoring = ann.ask<MonitoringDialog>(Answers::Kind::Monitoring, u"mail"_s);
         const auto *shown = child<QLabel>(*monitoring, u"sharedAnswers"_s);

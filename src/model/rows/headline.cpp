@@ -33,8 +33,11 @@ QString departureSentence(const ServiceCounts &service)
     else if (areAll)
         who = HeadlineText::tr("All %L1 of its instances").arg(count);
 
+    // Accepted departures are no longer among the missing ones, so their exits are not at hand.
     const QString what =
-        exitsText(service.rule == Rule::Clean ? QSet{Exit::Clean} : exitsOf(service.missing));
+        service.rule == Rule::Dismissed
+            ? HeadlineText::tr("%1 ended")
+            : exitsText(service.rule == Rule::Clean ? QSet{Exit::Clean} : exitsOf(service.missing));
 
     TimeBounds when = service.lastDeparture.bounds();
     if (service.wentDown)

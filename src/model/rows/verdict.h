@@ -33,7 +33,7 @@ using Reasons = QFlags<Reason>;
 enum class Rule : quint8 {
     None,
     Replaced,
-    Dismissed, ///< on the recorder's machine
+    Dismissed, ///< by a shared answer
     Optional,
     Ours,
     Job,
