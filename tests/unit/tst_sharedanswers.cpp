@@ -272,6 +272,39 @@ private Q_SLOTS:
         afterRestore.began = {40, ago(2min), ago(2min)};
         QVERIFY(!ownershipOf(afterRestore, cluster).isTest);
     }
+
+    void aV2TestClosesNoStoredLoss_data()
+    {
+        QTest::addColumn<bool>("isMarkLate");
+        QTest::newRow("mark first") << false;
+        QTest::newRow("key first") << true;
+    }
+    void aV2TestClosesNoStoredLoss()
+    {
+        QFETCH(bool, isMarkLate);
+        Lifetime loss = v2Life(40, 50, ago(1min));
+        loss.checkpoint = 50;
+        const ServiceId web = ServiceId::of(*loss.instance);
+        const PackedInstancePtr test = v2Life(70, 0, 0).instance;
+        const Rows rows = sortedRows({*test});
+        HealthMonitor monitor;
+        monitor.setDevelopment(false);
+        monitor.setListed(web.registry, true);
+        monitor.restore({.shortages = {{web, {{loss}, 1}}}});
+        RowsUpdate verdict;
+        if (isMarkLate) {
+            verdict = monitor.update({}, rows, {});
+            QCOMPARE(verdict.services.constFirst().lost, 0);
+        }
+        monitor.setTeamRecords({.tests = {{test->key(), {.createRevision = 70, .time = ago(5s)}}}});
+        verdict = monitor.update(verdict.rows, rows, {});
+        QCOMPARE(stateWord(stateOf(verdict.services.constFirst())), u"down"_s);
+
+        // The next run must find it too.
+        ServiceRecords changes = monitor.takeChanges();
+        QCOMPARE(changes.shortages.contains(web), isMarkLate);
+        QVERIFY(!isMarkLate || changes.shortages[web].isAbsence());
+    }
 };
 
 QTEST_GUILESS_MAIN(TestSharedAnswers)

@@ -243,14 +243,36 @@ void HealthMonitor::follow(const RowsUpdate &difference)
     m_rows = difference.rows;
 }
 
+/// v2 does not show when a key registered, so only their number can close stored losses. A test
+/// closes none, and its mark may be read after its key.
+void HealthMonitor::closeStoredLosses(const ServiceId &id, Tracked &service) const
+{
+    auto &[losses, keys, needed] = service.closed;
+    if (std::exchange(service.isRestored, false) && id.registry.api() == Api::V2) {
+        service.closed = {.needed = service.stored.expected};
+        for (const Row &row : rowsOfService(m_rows, id))
+            keys += row.instance;
+        for (const Lifetime &each : std::exchange(service.past.departures, {})) {
+            const bool isClosed = each.checkpoint != 0 && needed <= keys.size();
+            needed -= each.checkpoint != 0 && !isClosed ? 1 : 0;
+            (isClosed ? losses : service.past.departures) += each;
+        }
+    }
+    if (losses.isEmpty()) {
+        keys.clear();
+        return;
+    }
+    const auto isReal = [this](const PackedInstancePtr &key) {
+        return !ownershipOf({key}, m_cluster).isTest;
+    };
+    for (const qsizetype real = std::ranges::count_if(std::as_const(keys), isReal);
+         needed > real && !losses.isEmpty(); --needed)
+        service.past.merge({{losses.takeFirst()}});
+}
+
 void HealthMonitor::review(const ServiceId &id, Tracked &service, const HealthClock &clock)
 {
-    // v2 does not show when a key registered, so only their number can close stored losses.
-    if (std::exchange(service.isRestored, false) && id.registry.api() == Api::V2) {
-        qsizetype open = service.stored.expected - std::ssize(rowsOfService(m_rows, id));
-        service.past.departures.removeIf(
-            [&](const Lifetime &each) { return each.checkpoint != 0 && --open < 0; });
-    }
+    closeStoredLosses(id, service);
     // Its start may not be known, but a process that follows an absence must prove itself.
     for (const Row &row :
          service.stored.isAbsence() ? rowsOfService(m_rows, id) : std::span<const Row>()) {
@@ -359,7 +381,7 @@ void HealthMonitor::remember(Tracked &service, ServiceCounts &verdict, const Hea
     if (departures.isEmpty() && service.stored.departures.isEmpty())
         return;
     Shortage shortage{verdict.missing.last(std::min(verdict.missing.size(), maxLastInstances)),
-                      verdict.inTraffic + int(verdict.missing.size())};
+                      verdict.inTraffic - verdict.testsInTraffic + int(verdict.missing.size())};
     // An absence stays stored until the service has recovered.
     const bool isOnProbation = service.stored.isAbsence() && service.review.trace.running > 0
                                && std::ranges::any_of(service.review.notable, &Process::isStored);

@@ -55,6 +55,13 @@ public:
     ServiceRecords takeChanges(); ///< since the last call
 
 private:
+    /// A v2 service's stored losses, closed as long as `needed` of the `keys` are no tests.
+    struct ClosedLosses
+    {
+        QList<Lifetime> losses{};
+        PackedInstances keys{};
+        qsizetype needed = 0;
+    };
     struct Tracked : ServiceRecord
     {
         Expectation expectation;
@@ -63,10 +70,12 @@ private:
         ServiceStats stats;
         ServiceReview review;
         bool isRestored = false; ///< and not reviewed since
+        ClosedLosses closed;
     };
 
     Tracked &touch(const ServiceId &id);
     void follow(const RowsUpdate &difference);
+    void closeStoredLosses(const ServiceId &id, Tracked &service) const;
     void review(const ServiceId &id, Tracked &service, const HealthClock &clock);
     // In healthsuccession.cpp:
     void followDepartures();
