@@ -248,7 +248,34 @@ private Q_SLOTS:
         test = start(join + " --test"_L1);
         QTRY_COMPARE(answerKeysIn(etcd).size(), isV2 ? 4 : 0);
         COMPARE_STATUS(bob, "status", 1);
-        VERIFY_PRINTED(bob, "Down except for tests");
+        // The loss is confirmed once the recorder has shared it.
+        QTRY_VERIFY(bob.run(u"status"_s) == 1 && bob.printed.contains("Down except for tests"));
+    }
+
+    /// The key looks the same before and after, and the recorder has not seen the death.
+    void aV2TestHidesNoUnsharedDeath()
+    {
+        EtcdCluster etcd;
+        QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+        if (!etcd.servesV2())
+            QSKIP("This etcd has no v2.");
+        TeamMachine server(etcd.connectionString());
+        TeamMachine developer(etcd.connectionString(u"?ttl=10m"_s));
+        TeamMachine cron(server.connection);
+        TeamMachine bob(server.connection);
+        const QString join = u"join mail --hostname 10.4.7.2 --port 80 --write-only"_s;
+        COMPARE_STATUS(developer, "join web --hostname 10.4.7.1 --write-only", 0);
+        COMPARE_STATUS(developer, join, 0);
+        QVERIFY(server.shareOnce());
+        COMPARE_STATUS(cron, "status --record", 0);
+        COMPARE_STATUS(developer, "leave mail --yes", 0);
+        COMPARE_STATUS(developer, join + " --test"_L1, 0);
+        for (TeamMachine *each : {&bob, &cron}) {
+            COMPARE_STATUS(*each, "status", 1);
+            VERIFY_PRINTED(*each, "0 up besides tests, was 1");
+        }
+        COMPARE_STATUS(developer, join, 0);
+        COMPARE_STATUS(bob, "status", 0);
     }
 
     void aRecorderDeletesOldTestMarks()

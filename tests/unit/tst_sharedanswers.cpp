@@ -273,6 +273,47 @@ private Q_SLOTS:
         QVERIFY(!ownershipOf(afterRestore, cluster).isTest);
     }
 
+    /// This machine only listed the key now and then, and a recorder saw each end.
+    void aRecorderKnowsWhoHeldAV2KeyLast()
+    {
+        const QString key = v2Life(1, 2, 0).instance->key();
+        const ClusterPast cluster{
+            .sharedTests = {{key, {.createRevision = 40, .time = ago(9min)}},
+                            {key, {.createRevision = 60, .time = ago(5min)}}}};
+        const auto life = [](qint64 written, qint64 created, qint64 ended, bool isRecorded) {
+            const EpochMs end = ago(ended < 60 ? 6min : 2min);
+            const EpochMs start = ago(written < 60 ? 9min : 5min);
+            Lifetime each = v2Life(written, ended, end);
+            Instance last = *each.instance;
+            last.createRevision = created;
+            each.instance = PackedInstancePtr(last);
+            each.isShared = isRecorded;
+            if (isRecorded)
+                each.began = {written, start, start};
+            else
+                each.ended.earliest = start;
+            return each;
+        };
+        const auto realEnds = [&cluster](const Lifetime &listed, const QList<Lifetime> &recorded) {
+            ServicePast past{{listed}};
+            past.merge({recorded});
+            QList<qint64> ends;
+            for (const Lifetime &each : std::as_const(past.departures)) {
+                if (!ownershipOf(each, cluster).isTest)
+                    ends += each.ended.revision;
+            }
+            return ends;
+        };
+        // A real owner took the test's key.
+        QCOMPARE(realEnds(life(40, 40, 90, false), {life(40, 45, 50, true)}), {50});
+        // One test followed another.
+        QCOMPARE(
+            realEnds(life(40, 60, 90, false), {life(40, 40, 50, true), life(60, 60, 70, true)}),
+            QList<qint64>());
+        // A real owner came after the recorder's last event.
+        QCOMPARE(realEnds(life(75, 75, 90, false), {life(40, 40, 50, true)}), {90});
+    }
+
     void aV2TestClosesNoStoredLoss_data()
     {
         QTest::addColumn<bool>("isMarkLate");

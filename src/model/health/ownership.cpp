@@ -25,7 +25,7 @@ static const KeyClaim *latestClaim(const Lifetime &life, const QString &key, con
         // v2 does not say whether a key that has gone had a TTL.
         const bool covers = life.exit == Exit::Running
                                 ? each->covers(*life.instance)
-                                : each->covers(life.instance->lease, life.instance->createRevision);
+                                : each->covers(life.instance->lease, life.createRevision());
         if (isInTime && covers && (!latest || each->time > latest->time))
             latest = &*each;
     }
@@ -58,10 +58,12 @@ static bool isMarkedTest(const Lifetime &life, const QString &key, const Cluster
     const PackedInstance &instance = *life.instance;
     if (instance.api == Api::V3)
         return markOf(instance.lease).isTest;
-    const qint64 began = life.began.revision > 0 ? life.began.revision : instance.modRevision;
+    const qint64 began = life.began.revision <= 0 ? instance.modRevision
+                         : life.began.isExact()
+                             ? life.began.revision
+                             : std::min(life.began.revision, instance.modRevision);
     return latestClaim(life, key, cluster.sharedTests)
-           && (life.exit == Exit::Running
-               || std::min(began, instance.modRevision) >= instance.createRevision);
+           && (life.exit == Exit::Running || began >= life.createRevision());
 }
 
 /// Whether the exit may have ended this lifetime. `isJoin`: the command had registered it.

@@ -165,6 +165,26 @@ void AcceptedDepartures::shiftTimes(qint64 ms)
         each.time = each.time == 0 ? 0 : std::max<EpochMs>(each.time + ms, 1);
 }
 
+/// The latest revision at which its key is known to have existed; negative: before a restore.
+static qint64 lastKnownRevision(const Lifetime &life)
+{
+    const PackedInstance &key = *life.instance;
+    if (life.began.revision < 0)
+        return life.began.revision;
+    return key.api == Api::V3
+               ? key.modRevision
+               : std::min(std::max({life.began.revision, key.modRevision, key.createRevision}),
+                          life.ended.revision - 1);
+}
+
+/// In v2 the key may have changed hands since `known` last saw it.
+static qint64 finalCreateRevision(const Lifetime &known, const Lifetime &added)
+{
+    const bool knowsMore = !known.ended.isExact() && added.ended.isExact()
+                           && added.began.revision <= lastKnownRevision(known);
+    return (knowsMore ? added : known).createRevision();
+}
+
 void ServicePast::merge(const ServicePast &other)
 {
     QMultiHash<QString, qsizetype> byKey;
@@ -174,21 +194,20 @@ void ServicePast::merge(const ServicePast &other)
         const auto [first, last] = std::as_const(byKey).equal_range(added.instance->key());
         const auto same = std::find_if(first, last, [&](qsizetype i) {
             const Lifetime &known = departures.at(i);
-            const bool isV3 = known.instance->api == Api::V3; // its key can have several lives
-            const auto startOf = [isV3](const Lifetime &each) {
-                return isV3 && each.began.revision >= 0 ? each.instance->modRevision
-                                                        : each.began.revision;
-            };
-            return startOf(known) < added.ended.revision && startOf(added) < known.ended.revision
-                   && (!isV3 || known.instance->createRevision == added.instance->createRevision);
+            return lastKnownRevision(known) < added.ended.revision
+                   && lastKnownRevision(added) < known.ended.revision
+                   && (known.instance->api == Api::V2
+                       || known.instance->createRevision == added.instance->createRevision);
         });
         if (same == last) {
             departures.append(added);
             continue;
         }
         Lifetime &known = departures[*same];
+        const qint64 created = finalCreateRevision(known, added);
         if (known.instance->isStripped && !added.instance->isStripped)
             known.instance = added.instance;
+        known.recreatedAt = created == known.instance->createRevision ? 0 : created;
         if (!known.began.isExact() && added.began.latest != 0)
             known.began = added.began;
         const bool hasFailed = known.exit == Exit::Failed || added.exit == Exit::Failed;

@@ -56,11 +56,17 @@ struct Lifetime
     bool isAddressRegistered = false; ///< likewise: a present key of its service has its address
     bool isShared = false; ///< only the shared history knows of its end, or when that was
     bool isDeletedAfterDrain = false; ///< as opposed to an expiry, which is clean too; not stored
+    qint64 recreatedAt = 0; ///< v2: createRevision(), where `instance` has another; not stored
 
     /// `last`: as it was before the event of this kind ended it.
     static Lifetime endedBy(Change::Kind kind, const PackedInstancePtr &last, Stamp began,
                             const Stamp &ended);
 
+    /// At its end. In v2 it shows who held the key last.
+    qint64 createRevision() const
+    {
+        return recreatedAt != 0 ? recreatedAt : instance->createRevision;
+    }
     bool hasFailed() const { return provesFailure(exit) || exit == Exit::Unknown; }
     bool isEvidence() const { return exit != Exit::Unknown || ended.isExact(); } ///< of its end
     Exit keyExit() const; ///< `exit`, but Clean only if the key is known to have been deleted

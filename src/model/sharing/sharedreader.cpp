@@ -249,6 +249,8 @@ void SharedReader::publishRecords(Reading &reading, SharedStatus &status)
                                   rangeOf(layoutOf(id.registry).prefix(id.nameSpace, id.name)))
                           .isEmpty());
     });
+    m_history.store().run(
+        [tests = records.tests](HistoryStore &store) { store.shared().setTests(tests); });
     if (std::exchange(m_records, records) != records)
         Q_EMIT recordsChanged(records);
 }

@@ -246,6 +246,30 @@ void SharedFeed::leadTo(const Feed &own, const Feed &earlier, bool isRecording)
     m_spans.append({.first = next->first, .last = next->first, .gap = next->gap});
 }
 
+void SharedFeed::addTests(const KeyClaims &tests, const Feed &own)
+{
+    std::map<qint64, QByteArray> keys; // by their creation index
+    const qint64 listed = own.lastRevision();
+    for (auto each = tests.cbegin(); each != tests.cend(); ++each) {
+        // A rebuilt store uses its indexes again.
+        if (each->createRevision > m_last.to && each->createRevision <= listed
+            && each->time >= m_last.time - maxClockSkew)
+            keys.emplace(each->createRevision, GatewayJson::bytesOf(each.key()));
+    }
+    for (const auto &[created, key] : keys) {
+        const auto open = m_open.find(key);
+        if (open == m_open.end() || std::max(open->revision, open->created) >= created - 1)
+            continue;
+        m_database->run("UPDATE versions SET until = ?, ending = Ending::Vanished WHERE id = ?",
+                        {created - 1, open->row});
+        const qint64 row = m_database->insert(
+            "INSERT INTO versions SELECT NULL, feed, service, hash, ?, ?, Beginning::JoinedUnseen, "
+            "0, Ending::Open, 0, ?, lease, key, value FROM versions WHERE id = ?",
+            {created, openEnd, created, open->row});
+        *open = {row, created, created, open->service};
+    }
+}
+
 void SharedFeed::removeUnreadable(const QList<KeyRange> &readable)
 {
     const auto isReadable = [&readable](const QByteArray &key) {

@@ -23,6 +23,9 @@ public:
     /// `earlier` has the older versions, if `own` lacks them. `isRecording`: the recorder would
     /// have shared an event.
     void leadTo(const Feed &own, const Feed &earlier, bool isRecording);
+    /// v2 shows no restart, but a test creates its key, so whoever held that before had gone. Adds
+    /// this for the `tests` between its end and that of `own`. Call it after leadTo().
+    void addTests(const KeyClaims &tests, const Feed &own);
     void removeUnreadable(const QList<KeyRange> &readable); ///< services without a key in these
 
     /// It has no spans if it covers nothing of the source.

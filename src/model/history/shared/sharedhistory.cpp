@@ -184,7 +184,9 @@ bool SharedHistory::update(const QList<Entry> &segments, const Context &context)
     }
     const bool hadFeeds = !m_chains.empty();
     if (!continues) {
+        const KeyClaims tests = m_tests;
         *this = {};
+        m_tests = tests;
         m_context = context;
         const auto database = byRegistry.isEmpty() ? Result<std::shared_ptr<Database>>(nullptr)
                                                    : openHistory({}, Database::Mode::ReadWrite, {});
@@ -260,6 +262,8 @@ void SharedHistory::read(Database &own, Database *earlier, const QList<HistorySo
                 lead();
             else if (const Result<void> done = earlier->read(lead); !done)
                 own.abort(done.error().detail);
+            if (source.registry.api() == Api::V2)
+                shared.addTests(m_tests, ownFeed);
             Feed &feed = view.feeds.emplaceBack(shared.feed(source));
             feed.era = ownFeed.era != 0 ? ownFeed.era : -feed.id;
             if (!ownFeed.spans.isEmpty())

@@ -36,6 +36,7 @@ public:
     /// `segments`: all that etcd has now, sorted by key. Returns whether they tell something that
     /// this session has not seen.
     bool update(const QList<Entry> &segments, const Context &context);
+    void setTests(const KeyClaims &tests) { m_tests = tests; } ///< see ClusterPast::sharedTests
     SharedStatus status() const;
 
     /// Call it in a transaction of `own`. `earlier`: the file that a scratch history continues.
@@ -63,6 +64,7 @@ private:
     bool isOverBudget() const;
 
     Context m_context;
+    KeyClaims m_tests;
     std::shared_ptr<Database> m_database;
     std::map<RegistryId, Chain> m_chains;
     QList<JournalEntry> m_notes;
