@@ -2,6 +2,7 @@
 #include "etcd/leaseid.h"
 #include "historyrecords.h"
 #include "model/health/healthmonitor.h"
+#include "model/health/rules.h"
 #include "model/rows/servicestate.h"
 #include "model/session/sessionteam.h"
 #include "model/sharing/answercache.h"
@@ -30,6 +31,8 @@ struct Place
     InstancePtr instance{};
     bool hasCrashed = false; ///< its last real process has
     bool isAccepted = false; ///< somebody has accepted that for everyone
+    EpochMs startedAt = 0;
+    bool mayBeReplaced = false; ///< it crashed just after another one had started, as in a deploy
 };
 
 /// A cluster and the truth about it. A copy is a snapshot.
@@ -159,6 +162,7 @@ private:
         instance.ttl = 10s;
         place.instance = std::make_shared<const Instance>(instance);
         place.holder = holder;
+        place.startedAt = m_now;
         place.hasCrashed &= isTest;
         emitChange(before ? Change::Kind::Renewed : Change::Kind::Joined, place.instance, before);
         if (isTest && api() == Api::V2) {
@@ -174,6 +178,11 @@ private:
         if (std::exchange(place.holder, Place::Holder::Nobody) == Place::Holder::Real) {
             place.hasCrashed = kind == Change::Kind::Expired;
             place.isAccepted = false;
+            place.mayBeReplaced = std::ranges::any_of(m_world.places, [&](const Place &each) {
+                return each.service == place.service && each.holder == Place::Holder::Real
+                       && each.startedAt > place.startedAt
+                       && m_now - each.startedAt <= inMs(HealthRules::maxOverlap);
+            });
         }
     }
 
@@ -436,7 +445,8 @@ private:
         const bool isCalm = alarmOf(verdict) == u"calm";
         if (!isAny(isUnanswered) && setting.minimum == 0 && !isCalm && verdict.restarts == 0)
             return u"a test or an accepted loss raises an alarm"_s;
-        if (!place.hasCrashed || (!isCalm && alarmOf(verdict) != u"question"))
+        if (!place.hasCrashed || (place.mayBeReplaced && !isAbsent)
+            || (!isCalm && alarmOf(verdict) != u"question"))
             return {};
         if (!(place.isAccepted && setting.minimum == 0) && !(setting.isOptional && isAbsent))
             return u"a death is hidden"_s;
