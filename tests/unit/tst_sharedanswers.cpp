@@ -312,6 +312,13 @@ private Q_SLOTS:
             QList<qint64>());
         // A real owner came after the recorder's last event.
         QCOMPARE(realEnds(life(75, 75, 90, false), {life(40, 40, 50, true)}), {90});
+
+        // Its two lives do not overlap, which would make one the successor of the other.
+        ServicePast past{{life(40, 60, 90, false)}};
+        past.departures[0].began = {40, ago(9min), ago(9min)};
+        past.merge({{life(40, 40, 50, true)}});
+        QCOMPARE(past.departures.size(), 2);
+        QCOMPARE(past.departures.constFirst().began.revision, 50);
     }
 
     void aV2TestClosesNoStoredLoss_data()

@@ -185,6 +185,15 @@ static qint64 finalCreateRevision(const Lifetime &known, const Lifetime &added)
     return (knowsMore ? added : known).createRevision();
 }
 
+/// Listings of v2 take several lives of a key for one. That then stands for the last of them.
+static void beginAfter(Lifetime &life, const Lifetime &other)
+{
+    if (const qint64 end = other.ended.revision; life.instance->api == Api::V2
+                                                 && life.began.revision < end
+                                                 && end <= lastKnownRevision(life))
+        life.began = {end, other.ended.earliest, life.ended.latest};
+}
+
 void ServicePast::merge(const ServicePast &other)
 {
     QMultiHash<QString, qsizetype> byKey;
@@ -201,6 +210,10 @@ void ServicePast::merge(const ServicePast &other)
         });
         if (same == last) {
             departures.append(added);
+            for (auto each = first; each != last; ++each) {
+                beginAfter(departures[*each], added);
+                beginAfter(departures.last(), departures.at(*each));
+            }
             continue;
         }
         Lifetime &known = departures[*same];
