@@ -23,12 +23,12 @@ void showTimesInUtc(bool utc)
 /// Qt examines the zone's file for each local time, so an offset is kept for its minute.
 static int localOffsetAt(const QDateTime &time)
 {
-    struct Offset
+    struct alignas(qint64) Offset // or clang needs libatomic
     {
         qint32 minute = -1;
         qint32 seconds = 0;
     };
-    alignas(qint64) static std::atomic<Offset> known;
+    static std::atomic<Offset> known;
     const auto minute = qint32(time.toSecsSinceEpoch() / 60);
     Offset offset = known;
     if (offset.minute != minute)
