@@ -247,8 +247,7 @@ private Q_SLOTS:
         // A further test is no recovery.
         test = start(join + " --test"_L1);
         QTRY_COMPARE(answerKeysIn(etcd).size(), isV2 ? 4 : 0);
-        COMPARE_STATUS(bob, "status", 1);
-        // The loss is confirmed once the recorder has shared it.
+        // status stores nothing, and the recorder may not have shared this short life yet.
         QTRY_VERIFY(bob.run(u"status"_s) == 1 && bob.printed.contains("Down except for tests"));
     }
 
