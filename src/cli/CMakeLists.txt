@@ -11,6 +11,7 @@ etcd_registry_library(cli
         commands/doctorcommand.cpp commands/doctorcommand.h
         commands/editcommand.cpp commands/editcommand.h
         commands/expectcommand.cpp commands/expectcommand.h
+        commands/expectdismissal.cpp
         commands/exportatcommand.cpp commands/exportatcommand.h
         commands/filteredwritecommand.cpp commands/filteredwritecommand.h
         commands/healthcheck.cpp commands/healthcheck.h

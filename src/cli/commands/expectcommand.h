@@ -36,19 +36,21 @@ private:
     void finishUnanswered(const QString &headline, ExitStatus status);
     bool reportUnknownName(const QList<ServiceId> &places);
     void printFile();
-    void setBaseline();
     bool hasPattern() const;
     void answerPattern();
     void setPattern();
     void setExpectation(const ServiceId &service, const QString &name);
+    QStringList remainingAnswers(const ServiceId &service) const;
+    QStringList replacedAnswers(const SessionTeam::Request &request) const;
+
+    // In expectdismissal.cpp:
+    void setBaseline();
     Rows rowsWithoutTtl() const;
     void acceptPermanent();
     QList<ServiceId> dismissCandidates() const;
     void dismiss(const QList<ServiceId> &services);
     QString dismissedText(const ServiceId &service, const QString &name) const;
     QString undoneText(const ServiceId &service, const QString &name) const;
-    QStringList remainingAnswers(const ServiceId &service) const;
-    QStringList replacedAnswers(const SessionTeam::Request &request) const;
 
     using Confirmations = QMap<ServiceId, QString>;
     void expect(const Confirmations &confirmations, const Expectation &expectation);
