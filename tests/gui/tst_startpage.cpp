@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "etcdcluster.h"
 #include "gui/connections/startpage.h"
 #include "gui/style/colors.h"
 #include "gui/style/theme.h"
@@ -7,6 +8,7 @@
 #include "isolatedtest.h"
 #include "model/connections/profiles.h"
 #include "testmain.h"
+#include "testwindow.h"
 #include "waiting.h"
 #include "widgets.h"
 
@@ -81,6 +83,7 @@ private Q_SLOTS:
         row("namespace", u"localhost/shop/eu/"_s, Kind::Help, u"shop/eu"_s);
         row("no namespace", u"localhost"_s, Kind::Help, u"the whole registry"_s);
         row("api", u"localhost?api=v3"_s, Kind::Help, u"v3"_s);
+        row("no api", u"localhost"_s, Kind::Help, u"v2 and v3"_s);
         row("login", u"ops:hunter2@localhost"_s, Kind::Help, u"ops, with a password"_s);
         row("discovery", u"https://discovery.etcd.io/0123abcd"_s, Kind::Help,
             u"discovered through https://discovery.etcd.io/0123abcd"_s);
@@ -233,6 +236,36 @@ private Q_SLOTS:
         QCOMPARE(list->topLevelItemCount(), 2);
         QCOMPARE(page.typed(), QString());
         QCOMPARE(connecting.size() + opening.size(), 0);
+    }
+
+    void aTlsErrorLeadsToItsFields()
+    {
+        EtcdCluster etcd({.tls = true});
+        QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+        const ConnectionString right = connectionTo(etcd.connectionString());
+        const TestWindow window;
+        QSignalSpy failed(window.operator->(), &MainWindow::connectingFailed);
+        window->connectTo(right.endpoints.constFirst().toString());
+        QTRY_COMPARE(failed.size(), 1);
+        const auto *page = window->findChild<StartPage *>();
+        auto *tls = child<QPushButton>(*page, u"tlsButton"_s);
+        QVERIFY(tls->isVisible());
+        tls->click();
+        QLineEdit *ca = child(*window.operator->(), u"ca"_s);
+        const QWidget &dialog = *ca->window();
+        QVERIFY(ca->isVisible());
+        QCOMPARE(dialog.focusWidget(), ca);
+        ca->setText(right.caFile);
+        child(dialog, u"certificate"_s)->setText(right.certFile);
+        child(dialog, u"key"_s)->setText(right.keyFile);
+        child<QPushButton>(dialog, u"connectButton"_s)->click();
+        QTRY_VERIFY(window->session() && window->session()->isComplete());
+
+        QVERIFY(etcd.kill(0));
+        window->connectTo(right.endpoints.constFirst().toString());
+        QTRY_COMPARE(failed.size(), 2);
+        QVERIFY(std::ranges::none_of(window->findChildren<QPushButton *>(u"tlsButton"_s),
+                                     &QWidget::isVisible));
     }
 
 private:

@@ -42,6 +42,9 @@ ProfileDialog::ProfileDialog(const Profile &profile, const Profiles &saved,
     ui.headline->setText(windowTitle());
     ui.address->setPlaceholderText(tr("e.g. %1").arg("127.0.0.1:2379"_L1));
     ui.proxy->setPlaceholderText(tr("e.g. %1").arg("socks5://127.0.0.1:1080"_L1));
+    ui.buttons->addButton(ui.connectButton, QDialogButtonBox::AcceptRole);
+    ui.buttons->addButton(ui.saveButton, QDialogButtonBox::AcceptRole);
+    ui.buttons->addButton(ui.cancelButton, QDialogButtonBox::RejectRole);
     ui.connectButton->setProperty("primary", true);
     ui.connectButton->setDefault(true);
     ui.connectButton->setToolTip(tr("Save the connection, and open it"));
@@ -186,9 +189,14 @@ void ProfileDialog::showProfile(const Profile &profile)
 
 void ProfileDialog::omitConnect()
 {
-    m_ui->connectButton->hide();
+    delete std::exchange(m_ui->connectButton, nullptr); // its box would show it again
     m_ui->saveButton->setProperty("primary", true);
     m_ui->saveButton->setDefault(true);
+}
+
+void ProfileDialog::showTls()
+{
+    m_ui->tls->setChecked(true);
 }
 
 bool ProfileDialog::eventFilter(QObject *watched, QEvent *event)

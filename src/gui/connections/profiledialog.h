@@ -30,6 +30,7 @@ public:
     ~ProfileDialog() override;
 
     void omitConnect();                ///< for a connection that is open already
+    void showTls();                    ///< opens that fold
     void fail(const QString &message); ///< it could not be saved, and stays open
 
     /// What the user typed; empty: the secret in the keychain stays.

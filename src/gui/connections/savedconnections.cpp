@@ -269,7 +269,7 @@ void SavedConnections::tell(const QString &fault)
         m_fault->say(FieldMessage::Kind::Error, fault);
 }
 
-void SavedConnections::edit(const Profile &profile)
+ProfileDialog *SavedConnections::edit(const Profile &profile)
 {
     const QString formerName = m_profiles.find(profile.name) ? profile.name : QString();
     auto *dialog = new ProfileDialog(profile, m_profiles, m_typed, window());
@@ -294,6 +294,7 @@ void SavedConnections::edit(const Profile &profile)
                 keep(Credentials::Secret::Passphrase, secrets.passphrase, saved.name, formerName);
             });
     dialog->open();
+    return dialog;
 }
 
 /// Keeps a secret under the name of its connection; an empty one is that which the former name has.
@@ -336,7 +337,7 @@ void SavedConnections::remove()
                                 QMessageBox::NoButton, window());
     box->setAttribute(Qt::WA_DeleteOnClose);
     box->setTextFormat(Qt::PlainText);
-    QPushButton *remove = box->addButton(tr("&Remove"), QMessageBox::DestructiveRole);
+    QPushButton *remove = box->addButton(tr("&Remove"), QMessageBox::AcceptRole);
     remove->setProperty("destructive", true);
     box->setDefaultButton(box->addButton(tr("&Cancel"), QMessageBox::RejectRole));
     connect(remove, &QPushButton::clicked, this, [this, name = profile->name] {

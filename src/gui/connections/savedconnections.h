@@ -13,6 +13,7 @@ class QTreeWidget;
 namespace EtcdRegistry {
 
 class FieldMessage;
+class ProfileDialog;
 
 /// The start page's list of connections: the saved ones, which it reads again whenever it is shown,
 /// and then the recent ones. A recent connection is a Profile without a name.
@@ -27,7 +28,7 @@ public:
     /// What the user has typed. Another selected row is deselected, and New starts from it.
     void setDraft(const QString &connection);
     /// Opens the editor, for a new saved connection unless one has this name.
-    void edit(const Profile &profile);
+    ProfileDialog *edit(const Profile &profile);
     const std::shared_ptr<TypedSecrets> &typedSecrets() const { return m_typed; }
     std::optional<Profile> find(const QString &name) const { return m_profiles.find(name); }
 

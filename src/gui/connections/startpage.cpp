@@ -4,6 +4,7 @@
 #include "base/connectionstring.h"
 #include "base/plaintext.h"
 #include "doctor/connectiontest.h"
+#include "gui/connections/profiledialog.h"
 #include "gui/connections/testdialog.h"
 #include "gui/style/colors.h"
 #include "gui/style/icons.h"
@@ -89,6 +90,10 @@ StartPage::StartPage(QWidget *parent)
         refresh();
     });
     connect(m_ui->saveButton, &QPushButton::clicked, this, [this] { save(typed().trimmed()); });
+    connect(m_ui->tlsButton, &QPushButton::clicked, this, [this] {
+        const Profile unsaved{.connection = typed().trimmed()};
+        m_ui->saved->edit(m_ui->saved->find(m_profile.name).value_or(unsaved))->showTls();
+    });
     connect(m_ui->testButton, &QPushButton::clicked, this, [this] {
         if (const auto connection = ConnectionString::parse(typed()))
             (new TestDialog(*connection, window(), m_ui->saved->typedSecrets(), m_profile.name))
@@ -162,6 +167,7 @@ void StartPage::setBusy(bool busy)
     m_ui->connectButton->setText(busy && !m_demoAsked ? tr("Connecting...") : tr("Co&nnect"));
     m_ui->demoButton->setText(busy && m_demoAsked ? tr("Starting...")
                                                   : tr("Start a de&mo session"));
+    m_ui->tlsButton->hide();
     m_ui->cancelButton->setVisible(busy);
     m_ui->saveButton->setVisible(!busy);
     m_ui->testButton->setVisible(!busy);
@@ -225,10 +231,11 @@ void StartPage::keyPressEvent(QKeyEvent *event)
         Q_EMIT backRequested();
 }
 
-void StartPage::showError(const QString &message)
+void StartPage::showError(const QString &message, bool offersTls)
 {
     setBusy(false);
     m_ui->outcome->say(Kind::Error, message);
+    m_ui->tlsButton->setVisible(offersTls);
     m_demoAsked ? focusIfShown(m_ui->demoButton) : focusIfShown(m_ui->connectionField);
 }
 
@@ -256,6 +263,7 @@ ConnectionString StartPage::withTypedSecrets(const ConnectionString &connection)
 void StartPage::refresh()
 {
     m_ui->outcome->clear();
+    m_ui->tlsButton->hide();
     m_ui->connectionMessage->clear();
     const QString text = m_ui->connectionField->text();
     const auto connection = ConnectionString::parse(text);

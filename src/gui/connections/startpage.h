@@ -46,7 +46,7 @@ public:
     void save(const QString &connection); ///< opens the editor for a new saved connection
     /// Adds the secrets that were just typed or tested for this connection.
     ConnectionString withTypedSecrets(const ConnectionString &connection) const;
-    void showError(const QString &message);
+    void showError(const QString &message, bool offersTls = false);
     void askForEtcd(const QString &message); ///< instead of an error: a demo takes one
 
 Q_SIGNALS:

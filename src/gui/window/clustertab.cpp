@@ -156,10 +156,13 @@ void ClusterTab::showPage()
 void ClusterTab::fail(const QString &message)
 {
     const bool needsEtcd = m_page && m_page->demo() && m_page->demo()->etcdIsMissing();
+    const Session *session = m_page ? m_page->session() : nullptr;
+    const bool isTls =
+        session && session->status().error.value_or(Error()).code == Error::Code::Tls;
     setCurrentWidget(m_start); // the page may have shown its progress
     if (m_page)
         std::exchange(m_page, nullptr)->end();
-    m_start->showError(message);
+    m_start->showError(message, isTls);
     if (needsEtcd)
         m_start->askForEtcd(message);
     m_pending.health = {InstanceState::Broken, message};

@@ -44,10 +44,11 @@ QList<Fact> connectionFacts(const ConnectionString &connection)
     QStringList nodes;
     for (const QUrl &endpoint : connection.endpoints)
         nodes.append(endpoint.toString());
-    const QString api = connection.api == Api::V2 ? u"v2"_s
-                        : connection.api == Api::V3
-                            ? u"v3"_s
-                            : ConnectionFactsText::tr("v2 if available, otherwise v3");
+    const QString api =
+        connection.api == Api::V2 ? u"v2"_s
+        : connection.api == Api::V3
+            ? u"v3"_s
+            : ConnectionFactsText::tr("v2 and v3, as far as the cluster serves them");
     const QString login = connection.user.isEmpty() ? ConnectionFactsText::tr("none")
                           : !connection.credentials
                               ? u"%1"_s
