@@ -30,7 +30,7 @@ private Q_SLOTS:
     void initTestCase();
     void init();
     void cleanup() { m_dialog.reset(); }
-    void beginsWithNothingToRun();
+    void beginsWithACrashAndAFlap();
     void readsWindowsLineEnds();
     void showsWhereItIsWrong();
     void runsAndStops();
@@ -85,20 +85,27 @@ void TestScenarioDialog::init()
     m_dialog->show();
 }
 
-void TestScenarioDialog::beginsWithNothingToRun()
+void TestScenarioDialog::beginsWithACrashAndAFlap()
 {
     QVERIFY(!m_dialog->isUnsaved());
     QVERIFY(the("goButton")->isHidden());
-    QVERIFY(!the("runButton")->isEnabled());
+    QVERIFY(the<QLabel>("headline")->isVisible());
     QCOMPARE(m_dialog->windowTitle(), u"New[*] — scenario"_s);
+    QCOMPARE(the<FieldMessage>("message")->kind(), FieldMessage::Kind::Help);
 
-    QVERIFY(editor()->find(u"// {"_s)); // its example works once it is no longer a comment
-    editor()->insertPlainText(u"{"_s);
-    QVERIFY(editor()->find(u"port"_s));
-    QCOMPARE(the<QLabel>("fieldPath")->text(), u"registrations.0.port"_s);
-    const QSignalSpy asked(m_dialog.get(), &ScenarioDialog::runRequested);
+    QVERIFY(editor()->find(u"crashAfter"_s));
+    QCOMPARE(the<QLabel>("fieldPath")->text(), u"registrations.1.behaviour.crashAfter"_s);
+    QVERIFY(editor()->find(uR"("flap")"_s));
+    QCOMPARE(the<QLabel>("fieldPath")->text(), u"registrations.2.behaviour.flap"_s);
+    Scenario run;
+    connect(m_dialog.get(), &ScenarioDialog::runRequested, m_dialog.get(),
+            [&run](const Scenario &scenario) { run = scenario; });
     the("runButton")->click();
-    QCOMPARE(asked.size(), 1);
+    QCOMPARE(run.groups.size(), 3);
+    for (const Scenario::Group &group : std::as_const(run.groups))
+        QVERIFY(group.service.name.startsWith("example-"_L1));
+    editor()->setPlainText(u" "_s);
+    QTRY_VERIFY(!the("runButton")->isEnabled());
 
     m_dialog->loadExample();
     QVERIFY(editor()->toPlainText().contains(u"orders"));

@@ -275,7 +275,7 @@ void TestScenarios::leavesAllWhenItCloses()
 void TestScenarios::asksAboutTheText()
 {
     action("editScenarioAction")->trigger();
-    QVERIFY(!child<QPushButton>(*dialog(), u"runButton"_s)->isEnabled()); // no sample services
+    QVERIFY(!child<DocumentEdit>(*dialog(), {})->toPlainText().contains(u"orders")); // the demo's
     child<DocumentEdit>(*dialog(), {})->insertPlainText(u"// mine\n"_s);
     QVERIFY(!m_window->close());
     auto *box = dialog()->findChild<QMessageBox *>();

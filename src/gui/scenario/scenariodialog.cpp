@@ -21,30 +21,52 @@
 namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
-using Kind = FieldMessage::Kind;
 
 constexpr qsizetype mostOfItsName = 40; ///< a button has room for it
+
+/// The names keep it apart from a cluster's real services.
+static QString newScenarioText()
+{
+    return uR"({
+  "registrations": [
+    // %1
+    { "name": "example-steady", "port": 8081, "count": 2 },
+
+    // %2
+    {
+      "name": "example-crash", "port": 8083, "ttl": 5,
+      "behaviour": { "crashAfter": 20 }
+    },
+
+    // %3
+    {
+      "name": "example-flap", "port": 8084,
+      "behaviour": { "flap": { "every": 15, "for": 5 } }
+    }
+  ]
+}
+)"_s.arg(ScenarioDialog::tr("Two instances that stay healthy"),
+         ScenarioDialog::tr("Stops its heartbeat after 20 s, so that its key expires"),
+         ScenarioDialog::tr("Absent for 5 of every 15 s"));
+}
 
 ScenarioDialog::ScenarioDialog(const ConnectionString &connection, QWidget *parent)
     : QDialog(parent)
     , m_ui(std::make_unique<Ui::ScenarioDialog>())
     , m_connection(connection)
-    , m_skeleton(uR"({
-  "registrations": [
-    // %1
-    // { "name": "my-service", "port": 8080, "count": 2 }
-  ]
-}
-)"_s.arg(tr("Add an entry for each service, such as:")))
     , m_cluster(plainText(clusterName(connection), mostOfItsName).replace(u'&', u"&&"_s))
 {
     m_ui->setupUi(this);
     Measures::fit(*this);
+    m_ui->buttons->addButton(m_ui->runButton, QDialogButtonBox::AcceptRole);
+    m_ui->buttons->addButton(m_ui->closeButton, QDialogButtonBox::RejectRole);
     m_ui->runButton->setProperty("primary", true);
     DocumentEdit &edit = m_ui->editor->edit();
     edit.highlightComments();
     edit.setProperty("field", true);
     m_ui->message->setBuddy(&edit);
+    m_ui->message->setHelp(tr("All times are in seconds. Comments are allowed. Nothing is "
+                              "registered until you run the scenario."));
     m_checkTimer.setSingleShot(true);
     m_checkTimer.setInterval(std::chrono::milliseconds(300));
     m_checkTimer.callOnTimeout(this, [this] { check(); });
@@ -64,7 +86,7 @@ ScenarioDialog::ScenarioDialog(const ConnectionString &connection, QWidget *pare
         else
             run();
     });
-    setText(m_skeleton, {});
+    setText(newScenarioText(), {});
     showState(State::Idle, {});
 }
 
@@ -100,8 +122,7 @@ void ScenarioDialog::showRunButton()
 
 bool ScenarioDialog::isBlank() const
 {
-    const QString text = m_ui->editor->toPlainText().simplified();
-    return text.isEmpty() || text == m_skeleton.simplified();
+    return m_ui->editor->toPlainText().trimmed().isEmpty();
 }
 
 /// Shows the text's first error or its warnings, and returns the scenario if it can run.
@@ -113,10 +134,7 @@ std::optional<Scenario> ScenarioDialog::check(bool goesToFault)
     edit.markFault({});
     m_ui->goButton->hide();
     showRunButton();
-    m_ui->message->setHelp(
-        isBlank() ? tr("A scenario registers test instances, which can crash, flap or change on a "
-                       "schedule. Add a registration, or open a file.")
-                  : tr("All times are in seconds. Comments are allowed."));
+    m_ui->message->clear();
     if (isBlank())
         return {};
     const auto parsed =
@@ -126,7 +144,7 @@ std::optional<Scenario> ScenarioDialog::check(bool goesToFault)
         const int position =
             line.position() + std::max(std::min(int(fault->position.column), line.length()) - 1, 0);
         edit.markFault(position);
-        m_ui->message->say(Kind::Error, fault->message());
+        m_ui->message->say(FieldMessage::Kind::Error, fault->message());
         m_ui->goButton->show();
         if (goesToFault) {
             edit.select({position, position});
@@ -141,7 +159,7 @@ std::optional<Scenario> ScenarioDialog::check(bool goesToFault)
     warnings += scenario.changeWarnings(m_connection);
     warnings.removeDuplicates();
     if (!warnings.isEmpty())
-        m_ui->message->say(Kind::Warning, warnings.mid(0, maxWarnings).join(u' '));
+        m_ui->message->say(FieldMessage::Kind::Warning, warnings.mid(0, maxWarnings).join(u' '));
     return scenario;
 }
 
@@ -182,7 +200,7 @@ bool ScenarioDialog::load(const QString &path)
         setText(QString::fromUtf8(m_fileContent), path);
         return true;
     }
-    m_ui->message->say(Kind::Error, text.error().detail);
+    m_ui->message->say(FieldMessage::Kind::Error, text.error().detail);
     m_ui->goButton->hide();
     return false;
 }
@@ -202,7 +220,7 @@ void ScenarioDialog::save(const std::function<void()> &next)
     if (const auto stored = readUserFile(m_path, FileKind::Scenario);
         stored ? *stored != m_fileContent : QFileInfo(m_path).isReadable()) {
         m_ui->goButton->hide();
-        return m_ui->message->say(Kind::Error,
+        return m_ui->message->say(FieldMessage::Kind::Error,
                                   tr("%1 was changed by another window or program. Use Save as to "
                                      "replace it or to keep both versions.")
                                       .arg(QDir::toNativeSeparators(m_path)));
@@ -224,7 +242,7 @@ bool ScenarioDialog::write(const QString &path)
     const QString text = m_ui->editor->toPlainText();
     const QString error = saveFile(path, text.toUtf8());
     if (!error.isEmpty()) {
-        m_ui->message->say(Kind::Error, error);
+        m_ui->message->say(FieldMessage::Kind::Error, error);
         m_ui->goButton->hide();
         return false;
     }

@@ -57,7 +57,6 @@ private:
 
     std::unique_ptr<Ui::ScenarioDialog> m_ui;
     const ConnectionString m_connection;
-    const QString m_skeleton; ///< the text of a new scenario
     const QString m_cluster;  ///< as its name stands in a button
     QString m_path;           ///< empty: the text has no file yet
     QString m_savedText;      ///< the text as it was loaded or saved last
