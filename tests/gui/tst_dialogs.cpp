@@ -1,15 +1,19 @@
 // SPDX-License-Identifier: MIT
 #include "etcdcluster.h"
 #include "gui/browser/leavedialog.h"
+#include "gui/connections/profiledialog.h"
 #include "gui/document/detailspanel.h"
 #include "gui/document/documentview.h"
 #include "gui/document/inspectdialog.h"
 #include "gui/edit/instancelist.h"
 #include "gui/page/closedialog.h"
+#include "gui/scenario/scenariodialog.h"
 #include "gui/style/theme.h"
 #include "gui/widgets/factsview.h"
 #include "gui/widgets/fieldmessage.h"
+#include "gui/widgets/writeguards.h"
 #include "layout/nativelayout.h"
+#include "model/connections/typedsecrets.h"
 #include "model/join/joinlike.h"
 #include "model/session/session.h"
 #include "process/freeport.h"
@@ -21,10 +25,12 @@
 #include <QApplication>
 #include <QCheckBox>
 #include <QClipboard>
+#include <QDialogButtonBox>
 #include <QPointer>
 #include <QScrollArea>
 #include <QSignalSpy>
 #include <QTcpServer>
+#include <QTemporaryDir>
 #include <QTest>
 #include <QTreeWidget>
 
@@ -71,6 +77,48 @@ class TestDialogs : public QObject
     Q_OBJECT
 private Q_SLOTS:
     void initTestCase() { Theme::apply(*qApp, Theme::Scheme::Light); }
+
+    void cancelIsOnOneSide_data()
+    {
+        QTest::addColumn<int>("desktop");
+        QTest::newRow("Windows") << int(QDialogButtonBox::WinLayout);
+        QTest::newRow("macOS") << int(QDialogButtonBox::MacLayout);
+        QTest::newRow("KDE") << int(QDialogButtonBox::KdeLayout);
+        QTest::newRow("GNOME") << int(QDialogButtonBox::GnomeLayout);
+    }
+    void cancelIsOnOneSide()
+    {
+        QFETCH(const int, desktop);
+        QWidget parent;
+        const auto isLeft = [desktop](QDialog *made, const QString &cancel,
+                                      const QString &confirm) {
+            const std::unique_ptr<QDialog> dialog(made);
+            dialog->setStyleSheet(u"QDialogButtonBox { button-layout: %1 }"_s.arg(desktop));
+            dialog->show();
+            drainEvents();
+            const auto x = [&](const QString &text) {
+                return button(*dialog, text)->mapTo(dialog.get(), QPoint()).x();
+            };
+            return x(cancel) < x(confirm);
+        };
+        const ConnectionString connection = connectionTo(u"127.0.0.1:1"_s);
+        Session unstarted(connection);
+        const bool inLeave = isLeft(new LeaveDialog(unstarted, {instanceOf(u"web"_s, 80)}, &parent),
+                                    u"Cancel"_s, u"Leave"_s);
+        QCOMPARE(inLeave, desktop == QDialogButtonBox::MacLayout
+                              || desktop == QDialogButtonBox::GnomeLayout);
+        const QTemporaryDir folder;
+        const Profiles saved(folder.filePath(u"connections.json"_s));
+        QCOMPARE(isLeft(new ProfileDialog({}, saved, std::make_shared<TypedSecrets>(), &parent),
+                        u"Cancel"_s, u"Connect"_s),
+                 inLeave);
+        QCOMPARE(
+            isLeft(new ScenarioDialog(connection, &parent), u"Close"_s, u"Run on 127.0.0.1:1"_s),
+            inLeave);
+        QCOMPARE(isLeft(confirmLoss(&parent, {u"Delete it?"_s, u"Delete"_s, u"Cancel"_s}, [] {}),
+                        u"Cancel"_s, u"Delete"_s),
+                 inLeave);
+    }
 
     void leave_data()
     {

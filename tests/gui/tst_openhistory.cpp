@@ -172,7 +172,7 @@ private:
                 chooseHistory(*files);
             } else if (const auto *box = qobject_cast<QMessageBox *>(dialog)) {
                 for (const auto buttons = box->buttons(); QAbstractButton * each : buttons) {
-                    if (box->buttonRole(each) == QMessageBox::DestructiveRole)
+                    if (each->text().contains(QRegularExpression(u"Discard|Replay|Remove"_s)))
                         each->click();
                 }
             } else {

@@ -41,7 +41,7 @@ QDialog *confirmLoss(QWidget *dialog, const LossQuestion &question,
                                 QMessageBox::NoButton, dialog);
     box->setAttribute(Qt::WA_DeleteOnClose);
     box->setTextFormat(Qt::PlainText);
-    const QPushButton *confirm = box->addButton(question.confirm, QMessageBox::DestructiveRole);
+    const QPushButton *confirm = box->addButton(question.confirm, QMessageBox::AcceptRole);
     box->setDefaultButton(box->addButton(question.cancel, QMessageBox::RejectRole));
     QObject::connect(confirm, &QPushButton::clicked, dialog, proceed);
     box->open();
