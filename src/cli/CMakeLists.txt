@@ -38,7 +38,6 @@ etcd_registry_library(cli
         commands/statuscommand.cpp commands/statuscommand.h
         commands/storeddrains.cpp commands/storeddrains.h
         commands/survey.cpp commands/survey.h
-        commands/transfer.cpp commands/transfer.h
         commands/transfercommands.cpp commands/transfercommands.h
         commands/waitcommand.cpp commands/waitcommand.h
         commands/watchcommand.cpp commands/watchcommand.h

@@ -235,8 +235,10 @@ etcd_registry_library(model
         sharing/sharedkeys.cpp sharing/sharedkeys.h
         sharing/sharedreader.cpp sharing/sharedreader.h
         sharing/testmarker.cpp sharing/testmarker.h
+        transfer/exportlines.cpp transfer/exportlines.h
         transfer/importrecords.cpp transfer/importrecords.h
         transfer/recordplace.cpp transfer/recordplace.h
+        transfer/savesnapshot.cpp transfer/savesnapshot.h
 )
 
 include(EtcdRegistryTranslations)

@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: MIT
+#include "crowdedwindow.h"
 #include "files.h"
+#include "gui/browser/commands.h"
 #include "gui/compare/comparewindow.h"
 #include "gui/history/historyview.h"
+#include "gui/history/incidentlist.h"
 #include "gui/widgets/fieldmessage.h"
+#include "gui/widgets/noticebar.h"
 #include "gui/widgets/tableview.h"
 #include "isolatedtest.h"
 #include "layout/nativelayout.h"
@@ -20,6 +24,7 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QProcess>
 #include <QTest>
 
 using namespace EtcdRegistry;
@@ -35,6 +40,9 @@ private Q_SLOTS:
     void comparesNameSpacesAndFiles();
     void reportsAStaleTab();
     void comparesAMomentWithNow();
+    void showsNoIndexOfV2();
+    void savesWhatTheCommandExports();
+    void savesASnapshotAndComparesLater();
 };
 
 static CompareWindow &openCompare(const TestWindow &window)
@@ -252,6 +260,111 @@ void TestCompareWindow::comparesAMomentWithNow()
     QTRY_VERIFY(summary(compare).startsWith("The comparison is incomplete"_L1));
     enter(a, u"soon"_s);
     QTRY_VERIFY(child<QLabel>(a, u"sourceMessage"_s)->text().contains("is not a time"_L1));
+}
+
+void TestCompareWindow::showsNoIndexOfV2()
+{
+    EtcdCluster etcd;
+    QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+    const TestWindow window;
+    QVERIFY(window.open(etcd.connectionString(u"?api=v2"_s)));
+    QTRY_VERIFY(window->session()->history().isSettled());
+    window->session()->health().setDevelopment(false);
+    const auto record = nativeLayout().encode({.name = u"orders"_s, .port = 80});
+    QVERIFY(etcd.put(Api::V2, record->key, record->value, 2));
+    QTRY_COMPARE(window->session()->update()->rows.size(), 1);
+    QTRY_COMPARE(window->session()->rows().size(), 0);
+    window.trigger("showHistory");
+    const auto *history = window->findChild<HistoryView *>();
+    auto *incidents = history->findChild<IncidentList *>();
+    QVERIFY(eventually([&] {
+        incidents->setCurrentIndex(incidents->model()->index(0, 1));
+        return incidents->selected() && incidents->selected()->isIncident;
+    }));
+    QVERIFY(history->momentToCompare().revision > 0);
+    const CompareWindow &compare = openCompare(window);
+    QTRY_COMPARE(summary(compare), u"The only service differs."_s);
+    const QString shown = child(side(compare, u"A"_s), u"sourceText"_s)->text();
+    QVERIFY2(Moment::parse(shown) && Moment::parse(shown)->revision == 0, qPrintable(shown));
+    QVERIFY(!compare.comparison()->titles[0].contains(u"revision"));
+}
+
+/// Accepts the open file dialog.
+static void saveAs(const TestWindow &window, const QString &path)
+{
+    const std::unique_ptr<QFileDialog> dialog(window->findChild<QFileDialog *>());
+    Q_EMIT dialog->fileSelected(path);
+}
+
+void TestCompareWindow::savesWhatTheCommandExports()
+{
+    CrowdedCluster cluster;
+    QVERIFY2(cluster.start(), qPrintable(cluster.error()));
+    const CrowdedWindow window;
+    QVERIFY(window.open(cluster));
+    const QTemporaryDir folder;
+    const QString path = folder.filePath(u"all.jsonl"_s);
+    window.trigger("saveSnapshot");
+    saveAs(window, path);
+    QTRY_VERIFY(textIn(&window.page().notice()).startsWith(u"Saved "));
+    QCOMPARE(QFile::permissions(path) & (QFile::ReadGroup | QFile::ReadOther),
+             QFile::Permissions());
+
+    QProcess command;
+    command.start(programPath("etcd-registry"), {u"-e"_s, cluster.connectionString(), u"export"_s});
+    QTRY_COMPARE(command.state(), QProcess::NotRunning);
+    // Some documents change at every heartbeat, and v2 reports only the remaining TTL.
+    const auto steady = [](const QByteArray &lines) {
+        static const QRegularExpression number(uR"((?<=":)\d{5,}|\d{4}-\d\d-\d\dT[^"]*)"_s);
+        static const QRegularExpression ttl(uR"("ttl":\d+(?=.*"api":"v2"\}$))"_s,
+                                            QRegularExpression::MultilineOption);
+        return QString::fromUtf8(lines).remove(number).remove(ttl).split(u'\n');
+    };
+    QCOMPARE(steady(bytesInFile(path)), steady(command.readAllStandardOutput()));
+
+    window.browser().choose(Scope::of(window.idOf(u"shop/search"_s)));
+    QTRY_COMPARE(window.panel().shown().rows.size(), 1);
+    const QString part = folder.filePath(u"search.jsonl"_s);
+    window.trigger("export");
+    saveAs(window, part);
+    QTRY_COMPARE(bytesInFile(part).count('\n'), 1);
+    QVERIFY(bytesInFile(path).contains(bytesInFile(part)));
+}
+
+void TestCompareWindow::savesASnapshotAndComparesLater()
+{
+    EtcdCluster etcd({.v2 = false});
+    QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+    const TestWindow window;
+    QVERIFY(window.open(etcd.connectionString()));
+    const QTemporaryDir folder;
+    const QString path = folder.filePath(u"before.jsonl"_s);
+    CompareWindow *compare = &openCompare(window);
+    auto *save = child<QPushButton>(*compare, u"snapshotButton"_s);
+    QVERIFY(save->isVisible());
+    save->click();
+    saveAs(window, path);
+    QTRY_COMPARE(child<QLabel>(*compare, u"outcome"_s)->text(),
+                 u"There are no instances to save."_s);
+    QVERIFY(!QFile::exists(path));
+
+    QVERIFY(join(etcd, {}, 1, R"({"version":"1","password":"hunter2"})"));
+    QTRY_COMPARE(window->session()->rows().size(), 1);
+    save->click();
+    saveAs(window, path);
+    QTRY_COMPARE(summary(*compare), u"The only service is the same on both sides."_s);
+    QVERIFY(bytesInFile(path).contains("hunter2")); // a mask could not be imported
+    delete compare;
+
+    QVERIFY(join(etcd, {}, 2, R"({"version":"2"})"));
+    QTRY_COMPARE(window->session()->rows().size(), 2);
+    compare = &openCompare(window);
+    QTRY_COMPARE(summary(*compare), u"The only service differs."_s);
+
+    window->session()->setPaused(true);
+    window.trigger("saveSnapshot");
+    saveAs(window, path);
+    QTRY_VERIFY(textIn(&window.page().notice()).contains(u"incomplete"));
 }
 
 QTEST_MAIN(TestCompareWindow)

@@ -2,11 +2,11 @@
 #include "base/error.h"
 #include "base/json.h"
 #include "base/plaintext.h"
-#include "cli/commands/transfer.h"
 #include "cli/options/options.h"
 #include "cli/output/output.h"
 #include "cli/output/table.h"
 #include "hostiletexts.h"
+#include "model/transfer/exportlines.h"
 #include "testmain.h"
 
 #include <QTest>
@@ -139,7 +139,7 @@ void TestHostileTexts::exports()
 {
     QFETCH(QString, text);
     const Instance instance = hostileInstance(text);
-    const QByteArray lines = Cli::toLines({instance});
+    const QByteArray lines = toLines({instance});
     if (!instance.key.isValidUtf16()) { // it would be another key there
         QCOMPARE(lines, "");
         return;

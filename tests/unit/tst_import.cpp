@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "base/json.h"
 #include "cli/commands/importservices.h"
-#include "cli/commands/transfer.h"
 #include "layout/layouts.h"
+#include "model/transfer/exportlines.h"
 #include "model/transfer/importrecords.h"
 #include "seededrandom.h"
 #include "testmain.h"

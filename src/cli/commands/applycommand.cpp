@@ -3,10 +3,10 @@
 
 #include "base/continuation.h"
 #include "base/userfile.h"
-#include "cli/commands/transfer.h"
 #include "cli/output/output.h"
 #include "cli/output/resulttable.h"
 #include "layout/layouts.h"
+#include "model/transfer/exportlines.h"
 #include "platform/terminationsignals.h"
 
 #include <utility>

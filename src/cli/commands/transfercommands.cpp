@@ -5,12 +5,12 @@
 #include "base/plaintext.h"
 #include "cli/commands/exportatcommand.h"
 #include "cli/commands/survey.h"
-#include "cli/commands/transfer.h"
 #include "cli/output/output.h"
 #include "cli/output/registrationreporter.h"
 #include "model/edit/edittexts.h"
 #include "model/join/copyas.h"
 #include "model/sharing/testmarker.h"
+#include "model/transfer/exportlines.h"
 #include "registryaccess.h"
 
 #include <algorithm>
@@ -19,43 +19,13 @@ using namespace Qt::StringLiterals;
 
 namespace EtcdRegistry::Cli {
 
-static void tellWhatIsLeftOut(const QList<Instance> &instances)
-{
-    const auto broken =
-        std::ranges::count(instances, Instance::Problem::NotAnObject, &Instance::problem);
-    const auto all = instances.size() - std::ranges::count_if(instances, isWhole);
-    if (broken > 0) {
-        complain(broken == 1 ? ExportCommand::tr("Skipped 1 invalid value.")
-                             : ExportCommand::tr("Skipped %n invalid values.", {}, int(broken)));
-    }
-    if (all > broken) {
-        complain(all - broken == 1 ? ExportCommand::tr("Skipped 1 key that is not valid UTF-8.")
-                                   : ExportCommand::tr("Skipped %n keys that are not valid UTF-8.",
-                                                       {}, int(all - broken)));
-    }
-}
-
-/// v3's leases are known to the leader only.
-static void tellUnknownTtls(const Snapshot &snapshot, const ConnectionString &connection)
-{
-    const auto isUnknown = [](const Instance &each) { return each.hasTtl && !each.ttl; };
-    if (std::ranges::any_of(snapshot.instances, isUnknown)) {
-        complain(
-            ExportCommand::tr("TTLs could not be read. Using the connection's TTL, %1 s, instead.")
-                .arg(std::chrono::ceil<std::chrono::seconds>(connection.ttl).count()));
-    }
-}
-
 QByteArray exportLines(const Snapshot &snapshot, const ConnectionString &connection)
 {
-    tellWhatIsLeftOut(snapshot.instances);
-    tellUnknownTtls(snapshot, connection);
-    QList<Instance> instances = snapshot.instances;
-    for (Instance &instance : instances) {
-        if (instance.hasTtl)
-            instance.ttl = ttlOf(instance, connection);
-    }
-    return toLines(instances, connection, instances.value(0).api);
+    QStringList notes;
+    QByteArray lines = EtcdRegistry::exportLines(snapshot.instances, connection, notes);
+    for (const QString &note : std::as_const(notes))
+        complain(note);
+    return lines;
 }
 
 CommandFactory ExportCommand::parse(CommandLine &line)
@@ -172,7 +142,9 @@ CopyAsCommand::CopyAsCommand(const Options &options, QString format)
 void CopyAsCommand::selected(const Snapshot &listed)
 {
     readTtls(listed, [this](const Snapshot &snapshot) {
-        tellUnknownTtls(snapshot, m_options.connection);
+        if (const QString note = unknownTtlsNote(snapshot.instances, m_options.connection);
+            !note.isEmpty())
+            complain(note);
         const QList<CopyFormat> formats = copyFormats();
         const auto format = std::ranges::find(formats, m_format, &CopyFormat::name);
         QByteArray text;

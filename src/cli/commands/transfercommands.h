@@ -5,7 +5,7 @@
 
 namespace EtcdRegistry::Cli {
 
-/// toLines() with the granted TTLs. Reports on stderr what is left out or guessed.
+/// Reports on stderr what is left out or guessed.
 QByteArray exportLines(const Snapshot &snapshot, const ConnectionString &connection);
 
 /// The command `export [NAME]`: prints instances in a format that `import` reads.

@@ -114,12 +114,6 @@ QByteArray trees(const QList<Instance> &instances, bool color, Secrets secrets)
     return result.toUtf8();
 }
 
-QByteArray documentJson(const Instance &instance)
-{
-    return instance.isObject() ? Json::compact(instance.document)
-                               : Json::quoted(QString::fromUtf8(instance.document));
-}
-
 QByteArray jsonElements(const QList<Instance> &instances)
 {
     qsizetype size = 0;

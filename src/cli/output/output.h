@@ -4,6 +4,7 @@
 #include "base/json.h"
 #include "cli/options/options.h"
 #include "layout/instance.h"
+#include "model/transfer/exportlines.h"
 
 #include <QHash>
 #include <QList>
@@ -19,9 +20,6 @@ QByteArray names(const QList<Instance> &instances, bool color); ///< one name a 
 QByteArray trees(const QList<Instance> &instances, bool color, Secrets secrets = Secrets::Masked);
 
 QString timeLeft(const Instance &instance); ///< until it expires, for the column EXPIRES IN
-
-/// The document as JSON; a text where the registry's values are no JSON.
-QByteArray documentJson(const Instance &instance);
 
 Json::Fields identityFields(const Instance &instance); ///< layout, namespace, name, url and key
 /// The field `permanent`, which import reads. Omitted for a key that expires as usual in its

@@ -312,6 +312,8 @@ QStringList Actions::synonymsOf(const QAction &action)
         {u"showProblems"_s, {tr("doctor")}},
         {u"showNodes"_s, {tr("members")}},
         {u"present"_s, {tr("wall"), tr("full screen"), tr("dashboard")}},
+        {u"saveSnapshot"_s, {tr("backup")}},
+        {u"compare"_s, {tr("diff")}},
         {u"drain"_s, {tr("maintenance")}},
         {u"notify"_s, {tr("notifications"), tr("alerts")}},
     };

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "gui/actions/pageactions.h"
 
+#include "base/continuation.h"
 #include "gui/actions/actions.h"
 #include "gui/actions/contextmenu.h"
 #include "gui/browser/browser.h"
@@ -17,11 +18,14 @@
 #include "gui/problems/answers.h"
 #include "gui/scenario/scenarios.h"
 #include "gui/wall/wall.h"
+#include "gui/widgets/exportdialog.h"
+#include "gui/widgets/noticebar.h"
 #include "gui/widgets/tableview.h"
 #include "model/join/copyas.h"
 #include "model/session/alerts.h"
 #include "model/session/session.h"
 #include "model/session/settings.h"
+#include "model/transfer/savesnapshot.h"
 
 #include <QAction>
 #include <QClipboard>
@@ -147,6 +151,21 @@ void PageActions::setUpInstanceActions()
     on("export"_L1, [this] {
         const InstancePanel *instances = m_page->browser()->instances();
         m_page->commands()->exportTable(instances->shown(), exportName(instances->model().scope()));
+    });
+    on("saveSnapshot"_L1, [this] {
+        SessionPage *page = m_page;
+        const auto show = [page,
+                           compare = m_actions["compare"_L1]](const Result<SavedSnapshot> &saved) {
+            if (!saved)
+                return page->notice().show(saved.error().message(), {}, {});
+            page->notice().inform(
+                saved->text, tr("Compare..."), [compare] { compare->trigger(); },
+                saved->isComplete ? std::nullopt : std::optional(InstanceState::Late));
+        };
+        chooseSnapshotFile(page, page->name(), [page, show](const QString &path) {
+            if (page->state() == SessionPage::State::Open)
+                saveSnapshot(*page->session(), path) | then(page, show);
+        });
     });
     on("openUrl"_L1, [this] { m_page->commands()->openUrls(m_page->selection().rows); });
 }

@@ -23,6 +23,7 @@
 #include "model/session/session.h"
 #include "model/session/sessionedits.h"
 #include "model/session/settings.h"
+#include "model/transfer/savesnapshot.h"
 #include "process/freeport.h"
 #include "registryaccess.h"
 
@@ -432,8 +433,8 @@ void Commands::exportTable(const InstanceTable &table, const QString &name)
                && !rowsOfService(m_session.rows(), ServiceId::of(*row.instance)).empty();
     }) > 0;
     chooseExport(m_window, tr("Export instances"),
-                 {tr("CSV (*.csv)"), tr("TSV (*.tsv)"), tr("JSON (*.json)")}, name,
-                 hasLost ? tr("Include the lost instances of degraded services") : QString(),
+                 {tr("CSV (*.csv)"), tr("TSV (*.tsv)"), tr("JSON (*.json)"), snapshotFormat()},
+                 name, hasLost ? tr("Include the lost instances of degraded services") : QString(),
                  [this, table, withoutLost](const QString &path, bool withLost) {
                      exportTo(path, withLost ? table : withoutLost);
                  });
@@ -441,16 +442,33 @@ void Commands::exportTable(const InstanceTable &table, const QString &name)
 
 void Commands::exportTo(const QString &path, const InstanceTable &table)
 {
+    const auto fail = [this, path, table](const QString &error) {
+        m_notice->show(error, tr("Export &again..."), [this, path, table] {
+            exportTable(table, QFileInfo(path).completeBaseName());
+        });
+    };
+    if (path.endsWith(".jsonl"_L1, Qt::CaseInsensitive)) {
+        QSet<InstanceId> shown;
+        for (const Row &row : table.rows)
+            shown += row.instance->id();
+        saveSnapshot(m_session, path, shown)
+            | then(this, [this, fail](const Result<SavedSnapshot> &saved) {
+                  if (!saved)
+                      fail(saved.error().message());
+                  else if (saved->isComplete)
+                      Q_EMIT done(saved->text);
+                  else
+                      m_notice->inform(saved->text, {}, {}, InstanceState::Late);
+              });
+        return;
+    }
     const auto write = [path, table] { return exportInstances(path, table); };
-    m_workers.run(write) | then(this, [this, path, table](const QString &error) {
-        if (error.isEmpty())
-            Q_EMIT done(
-                tr("Exported %1 to %2.")
-                    .arg(instancesText(int(table.rows.size())), QDir::toNativeSeparators(path)));
-        else
-            m_notice->show(error, tr("Export &again..."), [this, path, table] {
-                exportTable(table, QFileInfo(path).completeBaseName());
-            });
+    m_workers.run(write) | then(this, [this, path, table, fail](const QString &error) {
+        if (!error.isEmpty())
+            return fail(error);
+        Q_EMIT done(
+            tr("Exported %1 to %2.")
+                .arg(instancesText(int(table.rows.size())), QDir::toNativeSeparators(path)));
     });
 }
 

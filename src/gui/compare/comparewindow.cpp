@@ -11,6 +11,8 @@
 #include "model/base/savefile.h"
 #include "model/base/timetext.h"
 #include "model/compare/comparisontext.h"
+#include "model/session/session.h"
+#include "model/transfer/savesnapshot.h"
 
 #include <QCheckBox>
 #include <QClipboard>
@@ -35,6 +37,7 @@ CompareWindow::CompareWindow(QWidget *parent)
     , m_remarks(new FieldMessage(this))
     , m_pages(new QStackedWidget(this))
     , m_empty(new EmptyState(this))
+    , m_snapshot(m_empty->addButton(tr("Save a sna&pshot...")))
     , m_tables(new DifferenceTables(this))
     , m_outcome(new FieldMessage(this))
 {
@@ -44,6 +47,9 @@ CompareWindow::CompareWindow(QWidget *parent)
     m_summary->setProperty("headline", true);
     m_remarks->setObjectName(u"remarks"_s);
     m_outcome->setObjectName(u"outcome"_s);
+    m_snapshot->setObjectName(u"snapshotButton"_s);
+    m_snapshot->setAutoDefault(false);
+    connect(m_snapshot, &QPushButton::clicked, this, &CompareWindow::takeSnapshot);
     m_pages->addWidget(m_empty);
     m_pages->addWidget(m_tables);
     auto *layout = new QVBoxLayout(this);
@@ -148,6 +154,37 @@ void CompareWindow::choose(const SourcePicker::Choice &a, const SourcePicker::Ch
     refresh();
 }
 
+void CompareWindow::chooseLastSnapshot(const CompareTab &tab)
+{
+    if (const QString path = tab.session ? lastSnapshot(*tab.session) : QString(); !path.isEmpty())
+        choose({.text = path}, {.kind = SourcePicker::Kind::Live, .tab = tab});
+}
+
+/// The tab of one side, while the other waits for a file.
+CompareTab CompareWindow::tabWithoutFile() const
+{
+    const SourcePicker::Choice &a = m_pickers[0]->choice(), &b = m_pickers[1]->choice();
+    return a.kind == SourcePicker::Kind::File   ? b.tab
+           : b.kind == SourcePicker::Kind::File ? a.tab
+                                                : CompareTab();
+}
+
+void CompareWindow::takeSnapshot()
+{
+    const CompareTab tab = tabWithoutFile();
+    const auto show = [this, tab](const Result<SavedSnapshot> &saved) {
+        if (!saved)
+            return m_outcome->say(FieldMessage::Kind::Error, saved.error().message());
+        chooseLastSnapshot(tab);
+        m_outcome->say(saved->isComplete ? FieldMessage::Kind::Help : FieldMessage::Kind::Warning,
+                       saved->text);
+    };
+    chooseSnapshotFile(this, tab.name, [this, tab, show](const QString &path) {
+        if (tab.session)
+            saveSnapshot(*tab.session, path) | then(this, show);
+    });
+}
+
 void CompareWindow::refresh()
 {
     const int run = ++m_run;
@@ -163,9 +200,10 @@ void CompareWindow::refresh()
         });
     }
     if (sides.size() < 2) {
-        return showNothing(tr("Choose what to compare"),
-                           tr("Each side is an open cluster, now or earlier, or an export file. "
-                              "Open another cluster in a tab to compare the two."));
+        showNothing(tr("Choose what to compare"),
+                    tr("Each side is an open cluster, now or earlier, or a snapshot file. Save a "
+                       "snapshot now, and compare with it later to see what has changed."));
+        return m_snapshot->setVisible(!tabWithoutFile().session.isNull());
     }
     showNothing(tr("Comparing..."), {});
     whenAll(sides, this) | then(this, [this, run](const QList<Result<CompareSide>> &read) {
@@ -193,6 +231,7 @@ void CompareWindow::showNothing(const QString &title, const QString &hint)
 {
     m_comparison.reset();
     m_summary->hide();
+    m_snapshot->hide();
     m_remarks->clear();
     m_outcome->clear();
     m_empty->setText(title, hint);

@@ -26,6 +26,7 @@ public:
 
     void setTabs(const QList<CompareTab> &tabs);
     void choose(const SourcePicker::Choice &a, const SourcePicker::Choice &b);
+    void chooseLastSnapshot(const CompareTab &tab); ///< against the tab now, if it has saved one
 
     /// No value: a side is not chosen, is being read, or can't be read.
     const std::optional<Comparison> &comparison() const { return m_comparison; }
@@ -38,6 +39,8 @@ private:
     void showNothing(const QString &title, const QString &hint);
     void showComparison(const Comparison &comparison);
     void exportTo(const QString &path);
+    CompareTab tabWithoutFile() const;
+    void takeSnapshot();
 
     PerSide<SourcePicker *> m_pickers;
     QCheckBox *m_ignoresAddresses;
@@ -46,6 +49,7 @@ private:
     FieldMessage *m_remarks;
     QStackedWidget *m_pages;
     EmptyState *m_empty;
+    QPushButton *m_snapshot;
     DifferenceTables *m_tables;
     FieldMessage *m_outcome; ///< of copying and exporting
     QPushButton *m_copy = nullptr;

@@ -111,7 +111,7 @@ void SourcePicker::showChoice()
         add(tr("%1, now").arg(plainLine(tab.name)), {.kind = Kind::Live, .tab = tab});
     for (const CompareTab &tab : std::as_const(m_tabs))
         add(tr("%1, earlier").arg(plainLine(tab.name)), {.kind = Kind::Past, .tab = tab});
-    add(tr("Export file"), {});
+    add(tr("Snapshot file"), {});
     m_text->setPlaceholderText(m_choice.kind == Kind::Past ? tr("e.g. 90m, 18:02 or rev:1234")
                                                            : tr("Path of the file"));
     m_text->setVisible(m_choice.kind != Kind::Live);
@@ -163,9 +163,9 @@ void SourcePicker::chooseText(const QString &text)
 
 void SourcePicker::browse()
 {
-    auto *dialog = newFileDialog(this, tr("Select an export file"), m_choice.text);
+    auto *dialog = newFileDialog(this, tr("Select a snapshot"), m_choice.text);
     dialog->setFileMode(QFileDialog::ExistingFile);
-    dialog->setNameFilters({tr("Exports (*.jsonl *.json)"), tr("All files (*)")});
+    dialog->setNameFilters({tr("Snapshots (*.jsonl *.json)"), tr("All files (*)")});
     connect(dialog, &QFileDialog::fileSelected, this, &SourcePicker::chooseText);
     dialog->open();
 }

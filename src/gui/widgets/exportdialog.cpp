@@ -4,7 +4,10 @@
 #include "gui/widgets/filedialog.h"
 
 #include <QCheckBox>
+#include <QCoreApplication>
+#include <QDateTime>
 #include <QGridLayout>
+#include <QRegularExpression>
 
 namespace EtcdRegistry {
 
@@ -42,6 +45,24 @@ void chooseExport(QWidget *parent, const QString &title, const QStringList &form
     QObject::connect(dialog, &QFileDialog::fileSelected, parent,
                      [chosen, box](const QString &path) { chosen(path, box && box->isChecked()); });
     dialog->open();
+}
+
+QString snapshotFormat()
+{
+    return QCoreApplication::translate("EtcdRegistry::Export",
+                                       "JSON Lines, for Compare and import (*.jsonl)");
+}
+
+void chooseSnapshotFile(QWidget *parent, const QString &cluster,
+                        const std::function<void(const QString &path)> &chosen)
+{
+    constexpr qsizetype maxLength = 50; // file systems take 255 bytes
+    static const QRegularExpression unsafe(u"\\W+"_s,
+                                           QRegularExpression::UseUnicodePropertiesOption);
+    const QString name = u"snapshot %1 %2"_s.arg(
+        cluster.left(maxLength), QDateTime::currentDateTime().toString(u"yyyy-MM-dd HHmm"));
+    chooseExport(parent, QCoreApplication::translate("EtcdRegistry::Export", "Save a snapshot"),
+                 {snapshotFormat()}, QString(name).replace(unsafe, u"-"_s), chosen);
 }
 
 } // namespace EtcdRegistry

@@ -19,4 +19,9 @@ void chooseExport(QWidget *parent, const QString &title, const QStringList &form
                   const QString &name, const QString &option,
                   const std::function<void(const QString &path, bool isChecked)> &chosen);
 
+QString snapshotFormat(); ///< for `formats`
+/// chooseExport() for a snapshot, whose name has the cluster's and the time.
+void chooseSnapshotFile(QWidget *parent, const QString &cluster,
+                        const std::function<void(const QString &path)> &chosen);
+
 } // namespace EtcdRegistry

@@ -35,6 +35,8 @@ static CompareWindow *newCompareWindow(PageTabs &tabs)
     for (qsizetype side = 0; side < std::min<qsizetype>(open.size(), 2); ++side)
         choices[size_t(side)] = {SourcePicker::Kind::Live, open[(current + side) % open.size()]};
     window->choose(choices[0], choices[1]);
+    if (const SessionPage *page = tabs.currentPage())
+        window->chooseLastSnapshot({page->name(), page->session()});
     return window;
 }
 
@@ -48,8 +50,9 @@ static void chooseHistorySelection(CompareWindow &window, const SessionPage &pag
     // A typed time is local unless it names its zone.
     const QString zone =
         shownTime(moment.time).timeSpec() == Qt::UTC ? QStringLiteral(" UTC") : QString();
-    const QString text = moment.revision > 0 ? QStringLiteral("rev:%1").arg(moment.revision)
-                                             : QString(recentTimeText(moment.time) + zone);
+    const qint64 revision = shownMoment(*page.session(), moment).revision;
+    const QString text = revision > 0 ? QStringLiteral("rev:%1").arg(revision)
+                                      : QString(recentTimeText(moment.time) + zone);
     window.choose({.kind = SourcePicker::Kind::Past, .tab = tab, .text = text, .moment = moment},
                   {.kind = SourcePicker::Kind::Live, .tab = tab});
 }

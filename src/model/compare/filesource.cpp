@@ -34,7 +34,7 @@ public:
     static QString tableRefusal(const QString &title)
     {
         return tr("%1 is an exported table, which has no documents to compare. Choose a JSON Lines "
-                  "export from the command line, or the cluster at an earlier time.")
+                  "snapshot, or the cluster at an earlier time.")
             .arg(title);
     }
 

@@ -136,9 +136,16 @@ CompareSource liveSource(Session &session, const QString &title)
     });
 }
 
+Moment shownMoment(const Session &session, const Moment &moment)
+{
+    const bool isV3Only = session.cluster() && session.cluster()->api == Api::V3;
+    return moment.time.isValid() && !isV3Only ? Moment{.time = moment.time} : moment;
+}
+
 CompareSource pastSource(Session &session, const QString &title, const Moment &moment)
 {
-    const QString pastTitle = SessionSourceText::tr("%1 at %2").arg(title, moment.toString());
+    const QString pastTitle =
+        SessionSourceText::tr("%1 at %2").arg(title, shownMoment(session, moment).toString());
     return sourceOfSession(session, moment,
                            [pastTitle, moment](const Session &listed, Workers &workers) {
                                const auto complete = [side = placeOf(listed, pastTitle)](

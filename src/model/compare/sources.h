@@ -28,5 +28,7 @@ Result<CompareSide> parseSide(const QByteArray &text, const QString &title,
 CompareSource liveSource(Session &session, const QString &title);
 /// What its registries had at that moment; those whose past is not known are gaps.
 CompareSource pastSource(Session &session, const QString &title, const Moment &moment);
+/// The moment as the user should read it: its time alone where its revision may be an index of v2.
+Moment shownMoment(const Session &session, const Moment &moment);
 
 } // namespace EtcdRegistry
