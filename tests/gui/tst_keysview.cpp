@@ -47,6 +47,7 @@ private Q_SLOTS:
     void tabsInReadingOrder();
     void filtersShareOnePlace();
     void oneFieldBrowsesAndSearches();
+    void leadsToMatchesInTheOtherStore();
     void opensOnTheLargerStore_data();
     void opensOnTheLargerStore();
     void namesWhoUsesEachPrefixAndLease();
@@ -298,6 +299,8 @@ void TestKeysView::linksInstanceKeyAndLease()
     enter(window, "leaseSearch", QString::number(instance.lease));
     QCOMPARE(leases->model()->rowCount(), 1);
     leases->setCurrentIndex(leases->model()->index(0, 0));
+    QCOMPARE(leases->currentIndex().data(TableModel::ShownRole), u"account"_s);
+    QTRY_COMPARE(part<QLabel>(window, "listHeadline")->text(), u"Kratos / account"_s);
     click(window, "showLeaseKeyButton");
     QTRY_VERIFY(valueIn(window).contains(u":%1"_s.arg(instance.port)));
     click(window, "showInstanceButton");
@@ -428,6 +431,40 @@ void TestKeysView::oneFieldBrowsesAndSearches()
     QCOMPARE(part<QLineEdit>(window, "keySearch")->text(), QString());
 }
 
+void TestKeysView::leadsToMatchesInTheOtherStore()
+{
+    EtcdCluster etcd;
+    QVERIFY(etcd.start() && etcd.put(Api::V3, u"app/new"_s, "1") && etcd.put(Api::V3, u"b"_s, "1")
+            && etcd.put(Api::V2, u"app/old"_s, "needle"));
+    const TestWindow window;
+    QVERIFY(window.open(etcd.connectionString()));
+    window.trigger("showKeys");
+    const QAbstractItemModel *tree = part<KeyTree>(window)->model();
+    const QAbstractItemModel *matches = part<TableView>(window, "keyMatches")->model();
+    const auto *link = part<QPushButton>(window, "otherStoreLink");
+    const auto *next = part<QPushButton>(window, "noKeysButton");
+    QTRY_COMPARE(tree->index(1, 0).data(), u"b"_s);
+    QVERIFY(!link->isVisible());
+
+    enter(window, "keySearch", u"app/"_s);
+    QTRY_VERIFY(link->isVisible());
+    QCOMPARE(link->text(), u"v2 has matches too"_s);
+    click(window, "otherStoreLink");
+    QTRY_COMPARE(tree->index(0, 0, tree->index(0, 0)).data(), u"old"_s);
+
+    enter(window, "keySearch", u"new"_s);
+    QTRY_VERIFY(next->isVisible() && next->text() == u"Show matches in v3");
+    click(window, "noKeysButton");
+    QTRY_COMPARE(matches->index(0, 0).data(), u"app/new"_s);
+    QVERIFY(!link->isVisible());
+
+    enter(window, "keySearch", u"needle"_s);
+    click(window, "valuesSearch");
+    QTRY_VERIFY(next->isVisible() && next->text() == u"Show matches in v2");
+    click(window, "noKeysButton");
+    QTRY_COMPARE(matches->index(0, 0).data(), u"app/old"_s);
+}
+
 void TestKeysView::opensOnTheLargerStore_data()
 {
     QTest::addColumn<Api>("larger");
@@ -492,8 +529,8 @@ void TestKeysView::namesWhoUsesEachPrefixAndLease()
     Q_EMIT part<QFileDialog>(window)->fileSelected(folder.filePath(u"leases.csv"_s));
     const QByteArray exported =
         bytesInFile(folder.filePath(u"leases.csv"_s)).simplified().replace('"', "");
-    QVERIFY2(exported.startsWith("Lease,Remaining,TTL,Keys,Used by,Address ")
-                 && exported.endsWith(",go-zero/user.rpc,10.4.9.9:8430"),
+    QVERIFY2(exported.startsWith("Used by,Address,Remaining,TTL,Keys,Lease "
+                                 "go-zero/user.rpc,10.4.9.9:8430,"),
              exported.constData());
 }
 

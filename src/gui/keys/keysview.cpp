@@ -8,6 +8,7 @@
 #include "gui/keys/keytree.h"
 #include "gui/problems/titleline.h"
 #include "gui/widgets/emptystate.h"
+#include "gui/widgets/linkbutton.h"
 #include "gui/widgets/noticebar.h"
 #include "gui/widgets/pagelayout.h"
 #include "gui/widgets/tableview.h"
@@ -28,6 +29,11 @@ namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
 
+static QString storeName(Api api)
+{
+    return api == Api::V2 ? u"v2"_s : u"v3"_s;
+}
+
 KeysView::KeysView(ClusterKeys &keys, KeyCommands &commands, QLineEdit &field, QWidget *parent)
     : ListPage(tr("Keys"), parent)
     , m_keys(keys)
@@ -35,18 +41,19 @@ KeysView::KeysView(ClusterKeys &keys, KeyCommands &commands, QLineEdit &field, Q
     , m_apis(keys.apis())
     , m_model(keys)
     , m_search(keys)
+    , m_otherSearch(keys)
     , m_history(keys)
     , m_stores(new ViewSwitch(Qt::Horizontal))
     , m_modes(new ViewSwitch(Qt::Horizontal))
     , m_field(field)
     , m_cancel(makeSmallButton(u"cancelSearchButton"_s, tr("Cancel")))
     , m_nextStep(m_empty->addButton({}))
+    , m_otherLink(new LinkButton)
     , m_tree(new KeyTree(m_model))
     , m_matches(makeKeyTable(m_search.matches(), u"keyMatches"_s, tr("Search results")))
 {
     for (const Api api : m_apis)
-        m_stores->add(api == Api::V2 ? u"v2Store"_s : u"v3Store"_s,
-                      api == Api::V2 ? u"v2"_s : u"v3"_s);
+        m_stores->add(storeName(api) + "Store"_L1, storeName(api));
     setUpLayout();
     setUpContextMenu();
     m_notice->setNextStep(tr("Try again"), [this] { isSearching() ? open(mode()) : refresh(); });
@@ -59,11 +66,15 @@ KeysView::KeysView(ClusterKeys &keys, KeyCommands &commands, QLineEdit &field, Q
             enter();
     });
     connect(m_nextStep, &QPushButton::clicked, this, [this] {
+        if (hasOtherMatches())
+            return showOtherStore();
         if (mode() == Mode::Values)
             return m_field.clear();
         m_text.isEmpty() ? create() : open(isSearching() ? Mode::Values : Mode::Keys);
     });
-    connect(m_cancel, &QPushButton::clicked, &m_search, &KeySearch::stop);
+    connect(m_otherLink, &QPushButton::clicked, this, &KeysView::showOtherStore);
+    for (const KeySearch *search : {&m_search, &m_otherSearch})
+        connect(m_cancel, &QPushButton::clicked, search, &KeySearch::stop);
     for (const QTreeView *list : std::initializer_list<QTreeView *>{m_tree, m_matches})
         connect(list->selectionModel(), &QItemSelectionModel::selectionChanged, this,
                 &KeysView::followSelection);
@@ -77,6 +88,9 @@ KeysView::KeysView(ClusterKeys &keys, KeyCommands &commands, QLineEdit &field, Q
         if (m_search.error() && isSearching())
             m_notice->setState(m_search.error()->message());
         showState();
+    });
+    connect(&m_otherSearch, &KeySearch::progressed, this, [this] {
+        hasOtherMatches() && m_otherSearch.isRunning() ? m_otherSearch.stop() : showState();
     });
     connect(&m_history, &KeyHistory::changed, this, &KeysView::showState);
     connect(&keys.session(), &Session::guardsChanged, this, &KeysView::showState);
@@ -100,7 +114,9 @@ void KeysView::setUpLayout()
     auto *bar = new QWidget;
     QBoxLayout *row = makeControlRow();
     bar->setLayout(row);
+    m_otherLink->setObjectName(u"otherStoreLink"_s);
     row->addWidget(m_modes);
+    row->addWidget(m_otherLink);
     row->addStretch();
     row->addWidget(m_cancel);
 
@@ -190,9 +206,7 @@ void KeysView::open(Mode mode)
     m_modes->setCurrent(int(mode));
     m_searchesIfEmpty = false;
     m_notice->setState({});
-    QString prefix = keyFromText(m_text).value_or(m_text);
-    if (api() == Api::V2 && prefix.startsWith(u'/'))
-        prefix.remove(0, 1);
+    const QString prefix = prefixIn(api());
     if (const std::pair place(api(), prefix); std::exchange(m_opened, place) != place) {
         m_wanted = prefix;
         m_model.open(api(), prefix);
@@ -203,7 +217,24 @@ void KeysView::open(Mode mode)
         }
     }
     isSearching() ? m_search.start(api(), m_text, mode == Mode::Values) : m_search.stop();
+    if (m_apis.size() < 2 || m_text.isEmpty())
+        m_otherSearch.stop();
+    else if (isSearching())
+        m_otherSearch.start(otherApi(), m_text, mode == Mode::Values);
+    else
+        m_otherSearch.start(otherApi(), {}, false, prefixIn(otherApi()));
     m_history.open(api(), selectedKey());
+}
+
+QString KeysView::prefixIn(Api api) const
+{
+    const QString prefix = keyFromText(m_text).value_or(m_text);
+    return api == Api::V2 && prefix.startsWith(u'/') ? prefix.sliced(1) : prefix;
+}
+
+void KeysView::showOtherStore()
+{
+    m_stores->setCurrent(int(m_apis.indexOf(otherApi())));
 }
 
 void KeysView::followTree()
@@ -254,9 +285,15 @@ void KeysView::showEmptyState()
         : mode() == Mode::Keys
             ? std::pair(tr("No key contains %1").arg(text), tr("Search values too"))
             : std::pair(tr("No key or value contains %1").arg(text), tr("Clear search"));
-    m_empty->setText(title,
-                     m_apis.size() > 1 ? tr("v2 and v3 have separate keyspaces.") : QString());
-    m_nextStep->setText(step);
+    if (hasOtherMatches()) {
+        const QString other = storeName(otherApi());
+        m_empty->setText(title, tr("This is %1, but %2 has matches.").arg(storeName(api()), other));
+        m_nextStep->setText(tr("Show matches in %1").arg(other));
+    } else {
+        m_empty->setText(title,
+                         m_apis.size() > 1 ? tr("v2 and v3 have separate keyspaces.") : QString());
+        m_nextStep->setText(step);
+    }
     showRefusal(m_nextStep, text.isEmpty() ? canCreate().refusal : QString());
     m_lists->setCurrentWidget(m_empty);
 }
@@ -272,6 +309,8 @@ void KeysView::showState()
         showEmptyState();
     else
         m_lists->setCurrentWidget(isSearching() ? static_cast<QWidget *>(m_matches) : m_tree);
+    m_otherLink->setPlainText(tr("%1 has matches too").arg(storeName(otherApi())));
+    m_otherLink->setVisible(hasOtherMatches() && m_lists->currentWidget() != m_empty);
     setDetails(keyLine(m_history.key()), m_history.status());
     Q_EMIT selectionChanged();
 }
@@ -335,7 +374,9 @@ void KeysView::keyPressEvent(QKeyEvent *event)
 {
     if (event->key() != Qt::Key_Escape || m_field.text().isEmpty())
         return ListPage::keyPressEvent(event);
-    m_search.isRunning() ? m_search.stop() : m_field.clear();
+    if (!m_search.isRunning())
+        return m_field.clear();
+    m_cancel->click();
 }
 
 } // namespace EtcdRegistry

@@ -11,6 +11,7 @@ namespace EtcdRegistry {
 
 class KeyCommands;
 class KeyTree;
+class LinkButton;
 class ViewSwitch;
 
 /// The Keys view: the tree of a store or the results of a search, and the selected key. Enter
@@ -51,9 +52,16 @@ private:
     void setUpContextMenu();
     Mode mode() const;
     bool isSearching() const { return mode() != Mode::Prefix; }
+    Api otherApi() const { return api() == Api::V2 ? Api::V3 : Api::V2; }
+    bool hasOtherMatches() const
+    {
+        return !m_text.isEmpty() && m_otherSearch.matches().rowCount() > 0;
+    }
     QString selectedKey() const;
     QString selectedPrefix() const;
     void open(Mode mode);
+    QString prefixIn(Api api) const;
+    void showOtherStore();
     void enter();
     void followSelection();
     void followTree();
@@ -65,12 +73,14 @@ private:
     const QList<Api> m_apis;
     KeyTreeModel m_model;
     KeySearch m_search;
+    KeySearch m_otherSearch; ///< the same search in the other store, up to its first match
     KeyHistory m_history;
     ViewSwitch *m_stores;
     ViewSwitch *m_modes;
     QLineEdit &m_field;
     QPushButton *m_cancel;
     QPushButton *m_nextStep;
+    LinkButton *m_otherLink;
     KeyTree *m_tree;
     TableView *m_matches;
     QString m_text;                                  ///< of the field, when it was last entered

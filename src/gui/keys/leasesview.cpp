@@ -146,7 +146,7 @@ void LeasesView::showDetails()
 {
     const qint64 id = selectedLease();
     const LeaseDetails *lease = m_model.details(id);
-    QList<Fact> facts{{tr("Decimal"), QString::number(id)}};
+    QList<Fact> facts{{tr("Lease"), leaseIdText(id)}, {tr("Decimal"), QString::number(id)}};
     QString state;
     if (lease) {
         const auto age = std::chrono::duration_cast<std::chrono::milliseconds>(
@@ -161,7 +161,7 @@ void LeasesView::showDetails()
     }
     m_facts->setFacts(facts);
     m_attached.setItems(m_model.attachedKeys(id));
-    setDetails(id == 0 ? QString() : leaseIdText(id), state);
+    setDetails(id == 0 ? QString() : m_model.titleOf(id), state);
     showLinks();
     Q_EMIT selectionChanged();
 }

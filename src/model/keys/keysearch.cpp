@@ -34,7 +34,7 @@ KeySearch::KeySearch(ClusterKeys &keys)
     : m_keys(keys)
 {}
 
-void KeySearch::start(Api api, const QString &text, bool inValues)
+void KeySearch::start(Api api, const QString &text, bool inValues, const QString &prefix)
 {
     m_api = api;
     m_users.emplace(m_keys, api);
@@ -45,7 +45,7 @@ void KeySearch::start(Api api, const QString &text, bool inValues)
     m_error.reset();
     m_matches.setItems({});
     m_pager =
-        m_keys.keyspace(api).list({}, inValues ? KeyPager::Mode::Values : KeyPager::Mode::Keys);
+        m_keys.keyspace(api).list(prefix, inValues ? KeyPager::Mode::Values : KeyPager::Mode::Keys);
     readPage();
     Q_EMIT progressed();
 }

@@ -16,8 +16,8 @@ public:
 
     explicit KeySearch(ClusterKeys &keys);
 
-    /// `text` may have the escapes of keyText().
-    void start(Api api, const QString &text, bool inValues);
+    /// `text` may have the escapes of keyText(). Only keys with the prefix are searched.
+    void start(Api api, const QString &text, bool inValues, const QString &prefix = {});
     void stop(); ///< the matches so far stay
 
     KeyListModel &matches() { return m_matches; }

@@ -228,7 +228,25 @@ std::optional<ServiceId> LeaseModel::onlyService(qint64 id) const
 QString LeaseModel::shownName(qint64 id) const
 {
     const std::optional<ServiceId> service = onlyService(id);
-    return service ? service->name : usedBy(id, Spelling::Window);
+    const QString name = service ? service->name : usedBy(id, Spelling::Window);
+    return name.isEmpty() && details(id) ? tr("(no keys)") : name;
+}
+
+QString LeaseModel::titleOf(qint64 id) const
+{
+    const LeaseDetails *lease = details(id);
+    const bool isKnown =
+        m_instances.contains(id) || (lease && lease->keys && !lease->keys->isEmpty());
+    return isKnown ? usedBy(id, Spelling::Window) : tr("Lease %1").arg(leaseIdText(id));
+}
+
+QVariant LeaseModel::headerData(int section, Qt::Orientation orientation, int role) const
+{
+    // The settings have the users' widths under these numbers.
+    constexpr std::array<int, ColumnCount> keys{4, 5, 6, 1, 2, 3, 0};
+    return role == ColumnKeyRole && section >= 0 && section < ColumnCount
+               ? keys.at(size_t(section))
+               : ColumnModel::headerData(section, orientation, role);
 }
 
 /// The first address of its instances, and the number of the others.
@@ -287,9 +305,8 @@ QString LeaseModel::remainingText(qint64 id) const
 QString LeaseModel::spokenRow(int row) const
 {
     const qint64 id = at(row);
-    return tr("Lease %1, remaining: %2, %3")
-        .arg(leaseIdText(id), remainingText(id),
-             QString(usedBy(id, Spelling::Window) + u' ' + addressOf(id)).trimmed());
+    return tr("%1, remaining: %2")
+        .arg(QString(titleOf(id) + u' ' + addressOf(id)).trimmed(), remainingText(id));
 }
 
 QList<LeaseModel::ColumnSpec> LeaseModel::columns(LeaseModel *model)
@@ -304,26 +321,25 @@ QList<LeaseModel::ColumnSpec> LeaseModel::columns(LeaseModel *model)
     const auto keys = [](Lease each) {
         return each.keys ? QLocale().toString(each.keys->size()) : QString();
     };
-    return {{tr("Lease"), leaseIdText, ColumnFormat{23}, std::identity()},
-            {tr("Remaining"), std::bind_front(&LeaseModel::remainingText, model),
-             ColumnFormat::number(15), ifRead([](Lease each) { return each.time.left.count(); })},
-            {tr("TTL"), ifRead([](Lease each) { return wholeDurationText(each.time.granted); }),
-             ColumnFormat::number(12, 2),
-             ifRead([](Lease each) { return each.time.granted.count(); })},
-            {tr("Keys"), ifRead(keys), ColumnFormat::number(10, 1),
-             ifRead([](Lease each) { return each.keys ? each.keys->size() : 0; })},
-            {.title = tr("Used by"),
-             .text = [model](qint64 id) { return model->usedBy(id, Spelling::Export); },
-             .format = ColumnFormat::name(24, 30),
-             .shown = std::bind_front(&LeaseModel::shownName, model)},
-            {QString(),
-             [model](qint64 id) {
-                 const std::optional<ServiceId> service = model->onlyService(id);
-                 return service ? model->m_titles.place(*service) : QString();
-             },
-             registryFormat},
-            {tr("Address"), std::bind_front(&LeaseModel::addressOf, model),
-             ColumnFormat::name(20, 20)}};
+    return {
+        {.title = tr("Used by"),
+         .text = [model](qint64 id) { return model->usedBy(id, Spelling::Export); },
+         .format = ColumnFormat::name(24, 30),
+         .shown = std::bind_front(&LeaseModel::shownName, model)},
+        {QString(),
+         [model](qint64 id) {
+             const std::optional<ServiceId> service = model->onlyService(id);
+             return service ? model->m_titles.place(*service) : QString();
+         },
+         registryFormat},
+        {tr("Address"), std::bind_front(&LeaseModel::addressOf, model), ColumnFormat::name(20, 20)},
+        {tr("Remaining"), std::bind_front(&LeaseModel::remainingText, model),
+         ColumnFormat::number(15), ifRead([](Lease each) { return each.time.left.count(); })},
+        {tr("TTL"), ifRead([](Lease each) { return wholeDurationText(each.time.granted); }),
+         ColumnFormat::number(12, 2), ifRead([](Lease each) { return each.time.granted.count(); })},
+        {tr("Keys"), ifRead(keys), ColumnFormat::number(10, 1),
+         ifRead([](Lease each) { return each.keys ? each.keys->size() : 0; })},
+        {tr("Lease"), leaseIdText, ColumnFormat{23}, std::identity()}};
 }
 
 } // namespace EtcdRegistry

@@ -17,7 +17,7 @@ class LeaseModel : public ColumnModel<qint64, qint64>
 {
     Q_OBJECT
 public:
-    enum Column { Id, Remaining, Ttl, Keys, UsedBy, Place, Address, ColumnCount };
+    enum Column { UsedBy, Place, Address, Remaining, Ttl, Keys, Id, ColumnCount };
 
     LeaseModel(ClusterKeys &keys, int queriesPerSecond);
 
@@ -38,6 +38,9 @@ public:
     bool isListed() const { return m_listedAt.isValid(); }
     const std::optional<Error> &error() const { return m_error; } ///< of the last round
     QString summary() const;
+    QString titleOf(qint64 id) const; ///< its services, or else its first key, or else its ID
+
+    QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
 Q_SIGNALS:
     void updated();
