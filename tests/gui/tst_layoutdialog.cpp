@@ -71,13 +71,16 @@ private Q_SLOTS:
         window.trigger("showAsServices");
         const auto *dialog = window->findChild<LayoutDialog *>();
         const QAbstractItemModel *preview = dialog->findChild<TableView *>()->model();
-        QTRY_COMPARE(preview->index(0, 1).data(), u"blue"_s);
+        QTRY_COMPARE(preview->index(0, 0).data(), u"blue"_s);
+        QVERIFY(child<QLabel>(*dialog, u"headline"_s)->isVisible());
         const QList<QComboBox *> roles = dialog->findChildren<QComboBox *>(u"segmentRole"_s);
         auto *save = dialog->findChild<QPushButton *>(u"saveLayoutButton"_s);
         roles.at(2)->setCurrentText(u"Version"_s);
         QVERIFY(!save->isEnabled());
         roles.at(1)->setCurrentText(u"Service"_s);
-        QCOMPARE(preview->index(0, 1).data(), u"web"_s);
+        QCOMPARE(preview->index(0, 0).data(), u"web"_s);
+        QCOMPARE(preview->headerData(1, Qt::Horizontal), u"Namespace"_s);
+        QTRY_VERIFY(dialog->findChild<TableView *>()->isColumnHidden(1));
         dialog->findChild<QCheckBox *>()->click();
         save->click();
         QTRY_COMPARE(servicesIn(window), u"myco web"_s);
@@ -89,7 +92,7 @@ private Q_SLOTS:
         QTRY_COMPARE(servicesIn(window), u"myco web"_s);
         window.trigger("showAsServices");
         dialog = window->findChild<LayoutDialog *>();
-        QTRY_COMPARE(dialog->findChild<TableView *>()->model()->index(0, 1).data(), u"web"_s);
+        QTRY_COMPARE(dialog->findChild<TableView *>()->model()->index(0, 0).data(), u"web"_s);
         QVERIFY(dialog->findChild<QCheckBox *>()->isChecked());
     }
 

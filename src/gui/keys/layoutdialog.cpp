@@ -25,8 +25,8 @@ LayoutDialog::LayoutDialog(const QList<Keyspace *> &stores, const QString &prefi
     : QDialog(parent)
     , m_ui(std::make_unique<Ui::LayoutDialog>())
     , m_stores(stores)
-    , m_rows({{tr("Namespace"), &Instance::nameSpace, ColumnFormat{12, 8}},
-              {tr("Service"), &Instance::service, ColumnFormat::name(16, 10)},
+    , m_rows({{tr("Service"), &Instance::service, ColumnFormat::name(16, 10)},
+              {tr("Namespace"), &Instance::nameSpace, ColumnFormat{12, 8}},
               {tr("Address"), &Instance::url,
                ColumnFormat{.width = 20, .minWidth = 14, .isName = true, .isShownIfEmpty = true}},
               {tr("Key"), &Instance::key, {30, 10}}})
