@@ -11,6 +11,7 @@
 #include "testwindow.h"
 
 #include <QLabel>
+#include <QScrollBar>
 
 using namespace EtcdRegistry;
 using namespace Qt::StringLiterals;
@@ -75,6 +76,36 @@ private Q_SLOTS:
         QVERIFY2(texts.contains(u"You can undo this with Ctrl+Z."), qPrintable(texts.join(u'|')));
         QCOMPARE(consequencesIn(*dialog).section(u'\n', 0, 0),
                  u"etcd-registry (v3) / shop / search, 1, 1 → 0, Last instance"_s);
+    }
+
+    void showsAWholeHostWithOneWarning()
+    {
+        QList<Instance> host;
+        QSet<ServiceId> services;
+        QHash<RegistryId, int> counts;
+        const auto isNew = [&](const Instance &each) {
+            if (isInferred(each.registry) || !each.hasTtl || services.contains(ServiceId::of(each)))
+                return false;
+            services += ServiceId::of(each);
+            return ++counts[each.registry] <= 3;
+        };
+        for (const auto all = instancesOf(m_window->page().session()->rows());
+             const Instance &each : all) {
+            if (isNew(each))
+                host += each;
+        }
+        QCOMPARE_GT(host.size(), 8);
+        commands().leave(host);
+        const auto *dialog = child<ConfirmDialog>(m_window->page(), {});
+        drainEvents();
+        const auto *table = child<DialogTable>(*dialog, u"traffic"_s);
+        QCOMPARE(table->topLevelItemCount(), host.size());
+        QCOMPARE(table->verticalScrollBar()->maximum(), 0);
+        QCOMPARE(textsIn(*dialog).filter(u"re-register"_s).size(), 1);
+        QCOMPARE(textsIn(*dialog).filter(u"join again"_s), QStringList());
+        child<QAbstractButton>(*dialog, u"details"_s)->click();
+        drainEvents();
+        QCOMPARE(textsIn(*dialog).filter(u"re-register"_s).size(), 3); // Kratos and go-zero
     }
 
     void rowsDifferAtAnyWidth()

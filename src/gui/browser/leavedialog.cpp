@@ -43,7 +43,10 @@ LeaveDialog::LeaveDialog(Session &session, const QList<Instance> &selected, QWid
     for (qsizetype row = 0; row < instances.size(); ++row)
         list->setRemark(row, instances.at(row).key);
     list->fitColumns();
-    addDetails(list, tr("&Keys"));
+    const bool isMixed =
+        std::ranges::adjacent_find(instances, std::not_equal_to(), &Instance::registry)
+        != instances.end();
+    addDetails(list, isMixed ? tr("Deta&ils") : tr("&Keys"));
     setCountTitle(tr("Leaving"));
     const int count = int(instances.size());
     const QString question =
@@ -58,7 +61,7 @@ LeaveDialog::LeaveDialog(Session &session, const QList<Instance> &selected, QWid
              .button = count == 1 ? tr("&Leave") : tr("&Leave (%1)").arg(instancesText(count)),
              .plan = plan,
              .hint = undoHint(plan),
-             .showsNotes = true,
+             .showsNotes = !isMixed,
              .spared = refused.size() == 1
                            ? tr("1 instance stays registered.")
                            : tr("%L1 instances stay registered.").arg(refused.size()),

@@ -44,6 +44,7 @@ ConfirmDialog::ConfirmDialog(const QString &title, const WriteGuard &guard, QWid
     m_ui->column->insertWidget(place, m_notes);
     m_ui->traffic->setHeaderLabels({tr("Service"), QString(), tr("In traffic"), QString()});
     m_ui->traffic->hideColumn(TrafficCount);
+    m_ui->column->setStretchFactor(m_ui->traffic, 1); // it scrolls before the warnings do
     m_ui->spared->setSign(InstanceState::Late);
     // The obstacles continue the table. Not through m_ui: this also runs during destruction.
     connect(m_ui->traffic->header(), &QHeaderView::sectionResized, m_ui->obstacles,
@@ -140,7 +141,7 @@ QAbstractButton *ConfirmDialog::addDetails(QWidget *part, const QString &title)
 
 void ConfirmDialog::showTraffic()
 {
-    constexpr int maxVisibleRows = 8;
+    constexpr int maxVisibleRows = 24;
     DialogTable *table = m_ui->traffic;
     QFont strong;
     strong.setWeight(QFont::DemiBold);
@@ -163,12 +164,8 @@ void ConfirmDialog::showTraffic()
             item->setData(TrafficRemark, TableModel::SignRole, int(InstanceState::Late));
     }
     table->fitColumns();
-    const auto heightOf = [table](int rows) {
-        return table->header()->sizeHint().height() + Measures::narrowGap()
-               + Measures::rowHeight() * std::min(table->topLevelItemCount(), rows);
-    };
-    table->setMinimumHeight(heightOf(2));
-    table->setMaximumHeight(heightOf(maxVisibleRows));
+    table->setMinimumHeight(table->heightFor(std::min(table->topLevelItemCount(), 2)));
+    table->setMaximumHeight(table->heightFor(std::min(table->topLevelItemCount(), maxVisibleRows)));
     table->setVisible(table->topLevelItemCount() > 0);
 }
 

@@ -58,6 +58,16 @@ void DialogTable::fitColumns()
     resizeColumns();
 }
 
+int DialogTable::heightFor(int rows) const
+{
+    return header()->sizeHint().height() + Measures::narrowGap() + Measures::rowHeight() * rows;
+}
+
+QSize DialogTable::sizeHint() const
+{
+    return {0, heightFor(topLevelItemCount())};
+}
+
 void DialogTable::resizeEvent(QResizeEvent *event)
 {
     QTreeWidget::resizeEvent(event);

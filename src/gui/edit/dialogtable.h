@@ -14,7 +14,9 @@ class DialogTable : public QTreeWidget
 public:
     explicit DialogTable(QWidget *parent = nullptr);
 
-    void fitColumns(); ///< call it after the rows have changed
+    void fitColumns();               ///< call it after the rows have changed
+    int heightFor(int rows) const;   ///< with the header
+    QSize sizeHint() const override; ///< for all rows
 
 protected:
     void resizeEvent(QResizeEvent *event) override;

@@ -2,13 +2,10 @@
 #include "gui/edit/instancelist.h"
 
 #include "base/plaintext.h"
-#include "gui/style/measures.h"
 #include "model/base/shortener.h"
 #include "model/items/tablemodel.h"
 #include "model/rows/registrytitles.h"
 #include "model/rows/rowoverlay.h"
-
-#include <QHeaderView>
 
 namespace EtcdRegistry {
 
@@ -72,8 +69,7 @@ InstanceList::InstanceList(const QString &remarkTitle, const QList<Instance> &in
 QSize InstanceList::sizeHint() const
 {
     constexpr int minRows = 2, maxRows = 12;
-    return {0, header()->sizeHint().height() + 2 * frameWidth()
-                   + Measures::rowHeight() * std::clamp(topLevelItemCount(), minRows, maxRows)};
+    return {0, heightFor(std::clamp(topLevelItemCount(), minRows, maxRows))};
 }
 
 void InstanceList::setRemark(qsizetype row, const QString &text, std::optional<InstanceState> sign)

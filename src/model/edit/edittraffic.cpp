@@ -177,7 +177,14 @@ EditPlan planLeave(const EditRequest &request, const QHash<InstanceId, Instance>
         return all;
     };
     EditPlan plan{.notes = texts(notes), .harm = Harm::Deletes};
-    plan.warnings = compareTraffic(plan, request, registered, remaining) + texts(warnings);
+    plan.warnings = compareTraffic(plan, request, registered, remaining);
+    if (warnings.size() > 1) { // a host has many frameworks, whose rules would bury the table
+        plan.warnings += EditTrafficText::tr("A running instance may not re-register until its "
+                                             "process restarts. See Details for each framework.");
+        plan.notes = texts(warnings) + plan.notes;
+    } else {
+        plan.warnings += texts(warnings);
+    }
     return plan;
 }
 
