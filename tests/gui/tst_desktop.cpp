@@ -5,6 +5,7 @@
 #include "gui/style/colors.h"
 #include "gui/style/motion_dbus.h"
 #include "gui/wall/wall.h"
+#include "gui/window/notification.h"
 #include "isolatedtest.h"
 #include "layout/nativelayout.h"
 #include "testmain.h"
@@ -46,8 +47,10 @@ public:
     QString title, body;
     QStringList actions;
     QVariant urgency;
+    QStringList capabilities{u"body"_s, u"body-markup"_s};
 
 public Q_SLOTS:
+    QStringList GetCapabilities() { return capabilities; }
     uint Notify(const QString &, uint, const QString &, const QString &newTitle,
                 const QString &newBody, const QStringList &newActions, const QVariantMap &hints,
                 int)
@@ -195,6 +198,22 @@ private Q_SLOTS:
         click();
         QTRY_COMPARE(page.browser()->page(), Browser::Page::Nodes);
         QVERIFY(m_etcd.restart(0));
+    }
+
+    void escapesOnlyForAServerWithMarkup()
+    {
+        QObject context;
+        const QString text = uR"("a" & <b>)"_s;
+        m_notifications.capabilities.removeLast();
+        showNotification({.title = u"plain"_s, .text = text, .clicked = {}}, 0, &context,
+                         [](auto) {});
+        QTRY_COMPARE(m_notifications.title, u"plain"_s);
+        QCOMPARE(m_notifications.body, text);
+        m_notifications.capabilities += u"body-markup"_s;
+        showNotification({.title = u"markup"_s, .text = text, .clicked = {}}, 0, &context,
+                         [](auto) {});
+        QTRY_COMPARE(m_notifications.title, u"markup"_s);
+        QCOMPARE(m_notifications.body, text.toHtmlEscaped());
     }
 
     void theWallKeepsTheScreenAwake()

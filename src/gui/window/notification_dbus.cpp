@@ -51,6 +51,22 @@ private:
     QHash<uint, std::function<void()>> m_handlers;
 };
 
+template <typename Value, typename Take>
+static void callNotifications(const QString &method, const QVariantList &arguments,
+                              QObject *context, Take take)
+{
+    auto message = QDBusMessage::createMethodCall(notificationService, notificationPath,
+                                                  notificationService, method);
+    message.setArguments(arguments);
+    auto *call =
+        new QDBusPendingCallWatcher(QDBusConnection::sessionBus().asyncCall(message), context);
+    QObject::connect(call, &QDBusPendingCallWatcher::finished, context, [call, take] {
+        call->deleteLater();
+        const QDBusPendingReply<Value> reply = *call;
+        take(reply.isError() ? std::nullopt : std::optional(reply.value()));
+    });
+}
+
 void showNotification(const Notification &notification, uint replaced, QObject *context,
                       const std::function<void(std::optional<uint>)> &done)
 {
@@ -59,30 +75,29 @@ void showNotification(const Notification &notification, uint replaced, QObject *
     auto *clicks = context->findChild<NotificationClicks *>();
     if (!clicks)
         clicks = new NotificationClicks(context);
-    const QString program = u"etcd-registry-browser"_s;
-    auto message = QDBusMessage::createMethodCall(notificationService, notificationPath,
-                                                  notificationService, u"Notify"_s);
-    constexpr int defaultTimeout = -1;
-    constexpr uchar normal = 1, critical = 2;
-    const QVariantMap hints{
-        {u"desktop-entry"_s, program},
-        {u"urgency"_s, QVariant::fromValue(notification.isCritical ? critical : normal)}};
-    // Desktops show the title as plain text, but interpret markup in the body.
-    message.setArguments({QGuiApplication::applicationDisplayName(), replaced, program,
-                          notification.title, notification.text.toHtmlEscaped(),
-                          QStringList{u"default"_s, NotificationClicks::tr("Show")}, hints,
-                          defaultTimeout});
-    auto *call =
-        new QDBusPendingCallWatcher(QDBusConnection::sessionBus().asyncCall(message), context);
-    QObject::connect(call, &QDBusPendingCallWatcher::finished, context,
-                     [call, done, clicks, clicked = notification.clicked] {
-                         call->deleteLater();
-                         const QDBusPendingReply<uint> reply = *call;
-                         if (reply.isError())
-                             return done({});
-                         clicks->expect(reply.value(), clicked);
-                         done(reply.value());
-                     });
+    const auto take = [done, clicks, clicked = notification.clicked](std::optional<uint> id) {
+        if (id)
+            clicks->expect(*id, clicked);
+        done(id);
+    };
+    const auto notify = [=](const std::optional<QStringList> &capabilities) {
+        const QString program = u"etcd-registry-browser"_s;
+        constexpr int defaultTimeout = -1;
+        constexpr uchar normal = 1, critical = 2;
+        const QVariantMap hints{
+            {u"desktop-entry"_s, program},
+            {u"urgency"_s, QVariant::fromValue(notification.isCritical ? critical : normal)}};
+        // The title is always plain text.
+        const bool readsMarkup = capabilities && capabilities->contains("body-markup"_L1);
+        callNotifications<uint>(
+            u"Notify"_s,
+            {QGuiApplication::applicationDisplayName(), replaced, program, notification.title,
+             readsMarkup ? notification.text.toHtmlEscaped() : notification.text,
+             QStringList{u"default"_s, NotificationClicks::tr("Show")}, hints, defaultTimeout},
+            context, take);
+    };
+    // Each time, because another server may have taken over.
+    callNotifications<QStringList>(u"GetCapabilities"_s, {}, context, notify);
 }
 
 } // namespace EtcdRegistry
