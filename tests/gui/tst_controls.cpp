@@ -6,6 +6,7 @@
 #include "gui/widgets/linkbutton.h"
 #include "gui/widgets/noticebar.h"
 #include "gui/widgets/rowdelegate.h"
+#include "gui/widgets/viewswitch.h"
 #include "isolatedtest.h"
 #include "testmain.h"
 
@@ -78,6 +79,23 @@ private Q_SLOTS:
         QCOMPARE(areaOf(Role::Accent, *button), button->rect());
         QVERIFY(!areaOf(Role::Base, *button).isEmpty());
         QCOMPARE(areaOf(Role::Text, *button), QRect());
+    }
+
+    void fillsOnlyTheSelectedView()
+    {
+        for (const Qt::Orientation orientation : {Qt::Vertical, Qt::Horizontal}) {
+            ViewSwitch views(orientation);
+            views.add(u"selected"_s, u"Services"_s);
+            views.add(u"hovered"_s, u"Keys"_s);
+            views.show();
+            QWidget &hovered = *views.button(1);
+            const QImage before = hovered.grab().toImage();
+            hovered.setAttribute(Qt::WA_UnderMouse);
+            QVERIFY(hovered.grab().toImage() != before);
+            QVERIFY(areaOf(Role::Selection, *views.button(0)).width() > hovered.width() / 2);
+            QVERIFY(hovered.grab().toImage().pixel(4, hovered.height() / 2)
+                    != Theme::color(Role::Selection, QApplication::palette()).rgb());
+        }
     }
 
     void keepsRoomBesideAnIcon()

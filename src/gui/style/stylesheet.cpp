@@ -101,6 +101,7 @@ QToolButton[small="true"] { padding: 0; }
 #segments QToolButton { border-radius: 4u; padding: 2u 4u; }
 #rail QToolButton, #segments QToolButton:enabled { color: $dim; }
 #rail QToolButton:checked, #rail QToolButton:hover, #segments QToolButton:checked:enabled, #segments QToolButton:hover:enabled { color: $text; }
+#rail QToolButton:hover:!checked, #segments QToolButton:hover:!checked { background: transparent; border-color: $line; }
 #tabsBar { background: $line; border: 0; }
 #clusterTabs { background: transparent; }
 #clusterTabs::tab { color: $text; border: 1px solid transparent; padding: 6u 4u 4u 8u; }
