@@ -151,8 +151,12 @@ void addColumns(Timeline &timeline, const QList<Feed> &feeds, const QList<Stretc
         const qint64 maxCount =
             std::max<qint64>(1, timelineColumns / 2 / std::max<qint64>(replayed, 1));
         const bool isWidened = revisions > 0 && observedMs > timelineColumns / 2 * minColumnMs;
-        const qint64 count =
-            isWidened ? (maxCount + 1) / 2 : std::clamp<qint64>(revisions, 1, maxCount);
+        qint64 count = isWidened ? (maxCount + 1) / 2 : std::clamp<qint64>(revisions, 1, maxCount);
+        // Between two observations, it is never wider than an observed time of the same length.
+        if (&each != &stretches.constFirst()) {
+            const qint64 columnMs = std::max(observedMs / timelineColumns, minColumnMs);
+            count = std::clamp<qint64>((each.ended - each.began) / columnMs, 1, count);
+        }
         for (qint64 i = 1; i <= count; ++i)
             timeline.columns.append(
                 {.end = {when.latest, each.from + (revisions * i + count - 1) / count, each.era},
