@@ -43,7 +43,7 @@ void ServiceDelegate::paintCell(QPainter &painter, const QRect &rect,
     const QVariant matching = index.data(ServiceModel::MatchingRole);
     const bool isFiltered = matching.isValid() && matching.toInt() < counts.total();
     const QString count =
-        isGone ? tr("gone") : QLocale().toString(isFiltered ? matching.toInt() : counts.total());
+        isGone ? tr("removed") : QLocale().toString(isFiltered ? matching.toInt() : counts.total());
     using enum Theme::Role;
     painter.setFont(Theme::smallFont(option.font));
     if (!isSelected(option))

@@ -29,7 +29,7 @@ QVariant InstanceModel::data(const QModelIndex &index, int role) const
     switch (role) {
     case Qt::DisplayRole:
         if (index.column() == LivesOn && (isGone || isExpired))
-            return isGone ? tr("gone") : tr("Paused, expired");
+            return isGone ? tr("removed") : tr("Paused, expired");
         if (isExpired
             && InstanceColumn::timingOf(index.column()) != InstanceColumn::Spec::Timing::None)
             return QString();
@@ -66,7 +66,7 @@ QVariant InstanceModel::data(const QModelIndex &index, int role) const
         if (isExpired)
             return tr("%1, %2, paused, expired, registered by this app")
                 .arg(plainLine(row.instance->service), plainLine(row.instance->host()));
-        return isGone ? tr("%1, %2, gone")
+        return isGone ? tr("%1, %2, removed")
                             .arg(plainLine(row.instance->service), plainLine(row.instance->host()))
                       : spokenRow(row, m_now, m_silentSince);
     case EndpointsRole:

@@ -45,6 +45,16 @@ void ServiceModel::setServices(const QList<ServiceCounts> &services,
     }
     if (wanted.size() > 1)
         m_hasRegistryLevel = hasRegistryLevel;
+    // A registry's label changes when a namesake comes or goes, as in the other API, but its row
+    // has not gone.
+    for (int row = 0; hasRegistryLevel && row < std::ssize(items); ++row) {
+        const auto same = std::ranges::find_if(wanted, [&](const ServiceItem &each) {
+            return each.kind == items[row].kind && each.registry == items[row].registry;
+        });
+        if (same != wanted.end() && std::exchange(items[row].name, same->name) != same->name)
+            Q_EMIT dataChanged(index(row, 0), index(row, 0));
+    }
+    reorder(items, {});
     merge(*m_root, std::move(wanted), {});
     m_ranked = m_worstFirst;
 }
@@ -293,7 +303,7 @@ QVariant ServiceModel::data(const QModelIndex &index, int role) const
         return textOf(index);
     case Qt::AccessibleTextRole: {
         if (item->news == News::Gone)
-            return tr("%1: gone").arg(textOf(index));
+            return tr("%1: removed").arg(textOf(index));
         const StateCounts &counts = item->counts;
         const ServiceCounts *shortage =
             item->kind == Kind::Service

@@ -99,7 +99,7 @@ QString seenForText(const Row &row, const Now &now)
 QString expiryText(const Row &row, const Now &now)
 {
     if (row.state == InstanceState::Down)
-        return ColumnText::tr("gone");
+        return ColumnText::tr("lost");
     if (!row.instance->hasTtl)
         return ColumnText::tr("never");
     const Span left = timeLeft(row, now);

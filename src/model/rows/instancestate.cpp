@@ -164,8 +164,9 @@ QString stateMeaning(InstanceState state)
     case InstanceState::Failed:
         return InstanceStateText::tr("It is registered, but reports a failure or no longer runs.");
     case InstanceState::Question:
-        return InstanceStateText::tr("A service is gone or smaller, with no evidence of a failure. "
-                                     "Problems asks whether this was intended.");
+        return InstanceStateText::tr(
+            "A service with no instance left, and no evidence of a failure. "
+            "It is a question.");
     case InstanceState::Unreachable:
         return InstanceStateText::tr(
             "It is registered, but failed a reachability check, which repeats every minute.");
