@@ -72,6 +72,8 @@
 #                  `tests/etcds.sh sid` first; leases-100k has 100,000 with four times the TTLs
 #   status-follower  status on 4,000 leases through one follower, against the time that the lease
 #                  budget allows for as many queries; and with every member named
+#   service-week   the Down key held in the tree, on a week of 2,000 instances and 60,000 events: the
+#                  longest stall against 50 ms, and the wait for the last service's past against 1 s
 #   first-verdict  status on 20,000 and 100,000 instances, against etcdctl's read and BASELINE_COMMAND
 #   compacted-verdict  the same on 2,000 instances with one lease each and no past, in 7 times that
 #                  read
@@ -120,7 +122,7 @@ names=("$@")
     select-100k palette-100k places-100k hold-10k-v3 hold-5k-v2 failover-list failover-write leases-10k
     status-follower first-verdict compacted-verdict distant-verdict kratos-verdict no-quorum doctor-hung
     ten-clusters overview-5k idle-guest keys-1m history-1m history-start history-backfill list-1m
-    history-week history-cron team-week team-heartbeats team-status team-memory distant-answers checks
+    service-week history-week history-cron team-week team-heartbeats team-status team-memory distant-answers checks
     maintenance shared-store history-growth large-document changing-document highlight-10k join-10k
 )
 
@@ -239,9 +241,9 @@ for name in "${names[@]}"; do
         build bench_historycommand
         build/ci/bin/bench_historycommand "$name"
         ;;
-    history-week)
+    history-week | service-week)
         build bench_historyview
-        build/ci/bin/bench_historyview
+        build/ci/bin/bench_historyview "$name"
         ;;
     leases-10k)
         build bench_leases

@@ -38,7 +38,7 @@ set(long_tst_rewrites SCALED succeedsInProduction commandsOutrunAnOwner racesWit
 
 # Further faults and set-ups of features that other classes test in the first tier
 foreach(class authchanges authenticatednodes clifailures clifindings cliinput confirmations
-        crowdedpast elections legibility
+        crowdedpast onetrouble elections legibility
         demobuttons demoeffects demonodes demooutages drains everywindow goodguest healthinvariants
         holdingfaults hostile hostilemodels hostilewindow incident invariants livecluster liveproof
         loading names newaddresses nodechanges npmlife npmreadme paging quiet referencewindow replay rotation
@@ -193,7 +193,7 @@ set(test_seconds
     tst_wrongnodes=90 tst_legibility=150 tst_crowdedpast=100 tst_elections=110 tst_historynoise_long=200
     tst_incidents_long=90 tst_team=90 tst_teamfaults=260 tst_sharedstories_long=90
     tst_reload=40 tst_reload_long=100 tst_teamanswers=120 tst_teamanswers_long=150 tst_teamwindow=260
-    tst_teamstories_long=120
+    tst_teamstories_long=120 tst_onetrouble=170
     tst_allowedfields=40 tst_passwords=30 tst_passwords_long=90 tst_otherskeys_long=120
     tst_sharedhistory_long=70 tst_manyresolvers_long=90 tst_upgrade_long=150
     tst_recovery=80 tst_recovery_long=1100 tst_newaddresses=40 tst_checks=80 tst_checks_long=150

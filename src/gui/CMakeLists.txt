@@ -37,6 +37,7 @@ etcd_registry_library(gui
         widgets/factsview.cpp widgets/factsview.h
         widgets/fieldmessage.cpp widgets/fieldmessage.h
         widgets/foldbutton.cpp widgets/foldbutton.h
+        widgets/incidenttable.cpp widgets/incidenttable.h
         widgets/jsonhighlighter.cpp widgets/jsonhighlighter.h
         widgets/linkbutton.cpp widgets/linkbutton.h
         widgets/linklabel.cpp widgets/linklabel.h
@@ -76,6 +77,8 @@ etcd_registry_library(gui
         history/historyview.cpp history/historyview.h
         history/incidentlist.cpp history/incidentlist.h
         history/momentpanel.cpp history/momentpanel.h
+        history/periodpicker.cpp history/periodpicker.h
+        history/servicehistory.cpp history/servicehistory.h
         history/servicelabels.cpp history/servicelabels.h
         history/storypanel.cpp history/storypanel.h
         history/timelinechart.cpp history/timelinechart.h
@@ -87,10 +90,12 @@ etcd_registry_library(gui
         problems/answers.cpp problems/answers.h
         problems/clusterfindings.cpp problems/clusterfindings.h
         problems/monitoringdialog.cpp problems/monitoringdialog.h
-        problems/problemfinder.cpp problems/problemfinder.h
-        problems/problemmodel.cpp problems/problemmodel.h
+        problems/problemdetails.cpp problems/problemdetails.h
+        problems/problemlist.cpp problems/problemlist.h
         problems/problemmonitor.cpp problems/problemmonitor.h
+        problems/problems.cpp problems/problems.h
         problems/problemsview.cpp problems/problemsview.h
+        problems/rowfindings.cpp problems/rowfindings.h
         problems/sharechoice.cpp problems/sharechoice.h
         problems/titleline.cpp problems/titleline.h
         keys/keycommands.cpp keys/keycommands.h

@@ -14,6 +14,7 @@ etcd_registry_library(model
         base/durationtext.cpp base/durationtext.h
         base/fuzzymatch.cpp base/fuzzymatch.h
         base/healthclock.h
+        base/lostmember.h
         base/linediff.cpp base/linediff.h
         base/linematch.cpp base/linematch.h
         base/markdown.cpp base/markdown.h

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: MIT
-// The benchmark history-week; see tests/bench.sh.
+// The benchmarks history-week and service-week; see tests/bench.sh.
+#include "benchwindow.h"
 #include "gui/history/historyview.h"
 #include "gui/history/incidentlist.h"
+#include "gui/history/servicehistory.h"
 #include "gui/history/timelineview.h"
 #include "gui/style/theme.h"
 #include "historyrecords.h"
@@ -57,6 +59,17 @@ public:
         m_store.write(HistoryRecords::source(), {m_step});
     }
 
+    Rows rows() const ///< at the end of the week
+    {
+        Rows all;
+        for (int slot = 0; slot < weekInstances; ++slot)
+            all.emplaceBack().instance =
+                PackedInstancePtr(HistoryRecords::instance(recordOf(slot), 1));
+        std::ranges::sort(
+            all, [](const Row &a, const Row &b) { return clusterLess(*a.instance, *b.instance); });
+        return all;
+    }
+
 private:
     Layout::Record recordOf(int slot) const
     {
@@ -100,15 +113,20 @@ struct Opening
     int rows = 0;
 };
 
-Opening openWeek(const QString &folder)
+void openHistory(History &history, const QString &folder)
 {
-    Session session(ConnectionString::parse(u"http://127.0.0.1:1"_s).value()); // it never starts
-    History &history = session.history();
     history.setOptions({.folder = folder, .mode = Database::Mode::ReadOnly});
     history.setOwner({});
     if (!runUntil([&history] { return history.isOpen(); }, 1min))
         qFatal("the history did not open");
     history.setRegistries({{HistoryRecords::source().registry, false}});
+}
+
+Opening openWeek(const QString &folder)
+{
+    Session session(ConnectionString::parse(u"http://127.0.0.1:1"_s).value()); // it never starts
+    History &history = session.history();
+    openHistory(history, folder);
     QWidget page;
     page.resize(1200, 700);
     page.show();
@@ -156,6 +174,45 @@ Opening medianOpening(qint64 events, Churn churn)
     return runs[1];
 }
 
+/// Holds the Down key in the tree, several times, and waits for the past of each last service.
+void browseServices(Churn churn, const QString &deploys)
+{
+    constexpr int holds = 6;
+    constexpr int repeats = 30;
+    const QTemporaryDir folder;
+    const Week week(folder.path(), 60'000, churn);
+    ViewBench::Window window;
+    openHistory(window.session().history(), folder.path());
+    window.show(week.rows());
+    run(500ms);
+    const ServiceHistory &past = *window.findChild<ServiceHistory *>();
+    std::vector<double> waits;
+    StallMeter meter;
+    meter.start();
+    for (int hold = 0; hold < holds; ++hold) {
+        QElapsedTimer timer;
+        for (int repeat = 0; repeat < repeats; ++repeat) {
+            QCoreApplication::postEvent(window.tree(),
+                                        new QKeyEvent(QEvent::KeyPress, Qt::Key_Down, {}));
+            timer.start();
+            run(repeat == 0 ? 500ms : 33ms); // a reading begins before the key repeats
+        }
+        if (!runUntil([&past] { return !past.isLoading(); }, 1min)
+            || past.findChild<IncidentTable *>()->rows().isEmpty())
+            qFatal("the service's past did not load");
+        waits.push_back(double(timer.nsecsElapsed()) / 1e6);
+    }
+    Line(u"service-week-stall"_s)
+        .value(meter.longest(), "ms", u"target"_s, 50)
+        .add("deploys", deploys)
+        .print();
+    Line(u"service-week"_s)
+        .value(std::ranges::max(waits), "ms", u"target"_s, 1000)
+        .add("deploys", deploys)
+        .add("median_ms", median(waits))
+        .print();
+}
+
 } // namespace
 
 int main(int argc, char **argv)
@@ -166,6 +223,10 @@ int main(int argc, char **argv)
     for (const auto &[churn, deploys] : {std::pair(Churn::StartFirst, u"start first"_s),
                                          std::pair(Churn::ExpireFirst, u"expire first"_s),
                                          std::pair(Churn::Crashes, u"none, but crashes"_s)}) {
+        if (QCoreApplication::arguments().contains("service-week"_L1)) {
+            browseServices(churn, deploys);
+            continue;
+        }
         const Opening tenth = medianOpening(6000, churn);
         const Opening week = medianOpening(60'000, churn);
         const Opening tenfold = medianOpening(600'000, churn);

@@ -78,6 +78,7 @@ etcd_registry_tests(gui
         layoutdialog
         controls
         crowdedpast
+        onetrouble
         crowdedviews
         inspect
         heartbeatwindow

@@ -2,7 +2,7 @@
 #include "etcdcluster.h"
 #include "fill.h"
 #include "gui/overview/banner.h"
-#include "gui/problems/problemfinder.h"
+#include "gui/problems/problems.h"
 #include "layout/nativelayout.h"
 #include "model/rows/headline.h"
 #include "model/session/session.h"
@@ -27,7 +27,7 @@ private Q_SLOTS:
     void ranksTheTroubleOfEtcd();
     void reportsTheQuotaOfTheOtherStore();
     void prefersTheGreaterLoss();
-    void listsCausesUnderOneHeading();
+    void listsCausesWithoutAHistory();
     void keepsNoTroubleWaiting();
 };
 
@@ -94,6 +94,7 @@ void TestBanner::leadsWithTheWorst()
             update.causes += cause;
         const ServiceId open = update.services.at(random.bounded(update.services.size())).id();
         session.model().apply(std::make_shared<const RowsUpdate>(update));
+        banner.setCounts(findProblems({.rows = session.update()}).counts);
         banner.setScope(random.bounded(2) == 0 ? Scope() : Scope::of(open));
 
         const Fate worst = std::ranges::max(fates);
@@ -113,8 +114,12 @@ void TestBanner::leadsWithTheWorst()
         QCOMPARE(text.contains(" down"_L1), worst == Fate::Down);
         QCOMPARE(text.contains("Nothing points to a failure"_L1), worst == Fate::Note);
         QCOMPARE(text.contains("Was this intended?"_L1), worst == Fate::Question);
-        const auto others =
-            fates.size() - std::ranges::count(fates, Fate::Healthy) - subjects.size();
+        // A cause counts once, and a note never.
+        const qsizetype inCause = cause.down.size() + cause.degraded.size();
+        const qsizetype troubles =
+            std::ranges::count_if(fates, [](Fate each) { return each > Fate::Note; })
+            - std::max<qsizetype>(inCause - 1, 0);
+        const qsizetype others = std::max<qsizetype>(troubles - 1, 0);
         QCOMPARE(more.isVisible() ? more.text() : u"0 more"_s, u"%1 more"_s.arg(others));
     }
     QCOMPARE(tried.size(), 5);
@@ -127,13 +132,11 @@ void TestBanner::ranksTheTroubleOfEtcd()
     for (int round = 0; round < 500; ++round) {
         RowsUpdate update;
         Fate worst = Fate::Healthy;
-        int unwell = 0;
         for (int i = 0, count = random.bounded(4); i < count; ++i) {
             const auto fate = Fate(random.bounded(int(Fate::Down) + 1));
             update.services += serviceWith(fate, i, random.bounded(2) == 0);
             update.counts += update.services.constLast().counts;
             worst = std::max(worst, fate);
-            unwell += fate == Fate::Healthy ? 0 : 1;
         }
         for (const auto &[kind, leads] : {std::pair(NodeAway, worst < Fate::Degraded),
                                           {NodeAlarm, worst < Fate::Down},
@@ -144,7 +147,6 @@ void TestBanner::ranksTheTroubleOfEtcd()
             QCOMPARE(headline.level, kind == NodeAway && worst < Fate::Down
                                          ? Headline::Level::Degraded
                                          : Headline::Level::Down);
-            QCOMPARE(headline.others(), unwell);
         }
     }
 }
@@ -184,18 +186,18 @@ void TestBanner::prefersTheGreaterLoss()
     }
 }
 
-void TestBanner::listsCausesUnderOneHeading()
+void TestBanner::listsCausesWithoutAHistory()
 {
     RowsUpdate update;
     update.services = {serviceWith(Fate::Degraded, 0, false), serviceWith(Fate::Down, 1, false)};
     update.causes = {hostCause(u"10.0.0.9"_s), hostCause(u"10.0.0.1"_s)};
     update.causes[0].down = {update.services[1].id()};
     update.causes[1].degraded = {update.services[0].id()};
-    const std::vector<Problem> lines = ProblemFinder().find(
-        {.connection = {}, .rows = std::make_shared<const RowsUpdate>(update)});
-    QCOMPARE(std::ranges::count(lines, u"Causes"_s, &Problem::subject), 1);
-    QCOMPARE(lines.at(0).finding.severity, Finding::Severity::Error);
-    QCOMPARE(lines.at(1).subject, u"10.0.0.9"_s);
+    const Problems found = findProblems({.rows = std::make_shared<const RowsUpdate>(update)});
+    QCOMPARE(found.counts.text(), u"2 alarms"_s);
+    QCOMPARE(found.rows.at(0).sign, InstanceState::Down);
+    QCOMPARE(found.rows.at(0).title, u"All 2 instances on 10.0.0.9 expired"_s);
+    QCOMPARE(found.rows.at(0).parts.at(0).title, u"s01x"_s);
 }
 
 void TestBanner::keepsNoTroubleWaiting()

@@ -5,7 +5,7 @@
 #include "gui/browser/nodespanel.h"
 #include "gui/overview/banner.h"
 #include "gui/problems/monitoringdialog.h"
-#include "gui/problems/problemmodel.h"
+#include "gui/problems/problemlist.h"
 #include "gui/problems/problemsview.h"
 #include "gui/widgets/noticebar.h"
 #include "layout/nativelayout.h"
@@ -50,7 +50,7 @@ private:
         return qobject_cast<Dialog *>(QApplication::activeModalWidget());
     }
     QMenu *openContextMenu() const;
-    const ProblemModel &problems() const;
+    ProblemList &problems() const;
     [[nodiscard]] bool selectProblem(const QString &subject) const;
     const ServiceCounts &service(const QString &path) const
     {
@@ -76,19 +76,22 @@ QMenu *TestCrowdedActions::openContextMenu() const
     return qobject_cast<QMenu *>(QApplication::activePopupWidget());
 }
 
-const ProblemModel &TestCrowdedActions::problems() const
+ProblemList &TestCrowdedActions::problems() const
 {
-    return *m_window->browser().findChild<ProblemModel *>();
+    return *m_window->browser().findChild<ProblemList *>();
 }
 
 bool TestCrowdedActions::selectProblem(const QString &subject) const
 {
     m_window->trigger("showProblems");
-    const auto row = [&] { return problems().find(subject, &Problem::subject); };
-    if (!eventually([&] { return row() >= 0; }))
+    const QList<IncidentRow> &rows = problems().rows();
+    const auto row = [&] {
+        return std::ranges::find_if(
+            rows, [&](const IncidentRow &each) { return each.title.contains(subject); });
+    };
+    if (!eventually([&] { return row() != rows.end(); }))
         return false;
-    child<TableView>(m_window->browser(), u"problems"_s)
-        ->setCurrentIndex(problems().index(row(), 0));
+    problems().selectRow(row() - rows.begin());
     return true;
 }
 
@@ -99,7 +102,9 @@ void TestCrowdedActions::reportsAnIncident()
     const QLabel &sentence = *child<QLabel>(banner, u"cause"_s);
     QVERIFY2(sentence.text().contains("warehouse / returns is gone. All 3 of its instances"_L1),
              qPrintable(sentence.text()));
-    QVERIFY(button(banner, u"1 more"_s)->isVisible());
+    const ProblemCounts &counts = window.browser().findChild<ProblemsView *>()->counts();
+    QTRY_COMPARE(counts.text(), u"1 question"_s); // the note is not counted
+    QVERIFY(!button(banner, u"0 more"_s) || !button(banner, u"0 more"_s)->isVisible());
 
     // A loss is an alarm only if the window has seen the lease run out.
     QTRY_VERIFY(std::ranges::all_of(window.session().rows(), [](const Row &row) {
@@ -109,7 +114,8 @@ void TestCrowdedActions::reportsAnIncident()
     QTRY_VERIFY2(sentence.text().contains("shop / eu / orders is down. Both of its instances"_L1),
                  qPrintable(sentence.text()));
     QCOMPARE(sentence.parentWidget()->property("tone"), u"error"_s);
-    QCOMPARE(button(banner, u"2 more"_s)->toolTip(), u"1 question, 1 note"_s);
+    QTRY_COMPARE(counts.text(), u"1 alarm · 1 question"_s);
+    QCOMPARE(button(banner, u"1 more"_s)->toolTip(), u"In all: 1 alarm · 1 question"_s);
     QTRY_COMPARE(paintedCell(*window.panel().currentTable(),
                              window.rowOf(u"orders"_s, u"shop/eu"_s), Summary::Versions),
                  u"2.14.1"_s); // its last one
@@ -117,31 +123,28 @@ void TestCrowdedActions::reportsAnIncident()
     m_cluster->killHost();
     QTRY_VERIFY2(sentence.text().contains("search is down; 2 services are degraded"_L1),
                  qPrintable(sentence.text()));
-    QCOMPARE(button(banner, u"3 more"_s)->toolTip(), u"1 alarm, 1 question, 1 note"_s);
+    QTRY_COMPARE(counts.text(), u"2 alarms · 1 question"_s);
     window.browser().setScope(Scope::of(window.idOf(u"warehouse/returns"_s)));
     QCOMPARE(sentence.parentWidget()->property("tone"), u"error"_s);
     QVERIFY(
         child<QLabel>(window.panel(), u"explanation"_s)->text().startsWith("returns is gone."_L1));
 
     // The others are not mixed up with the leading alarm, which an answer would then silence.
-    button(banner, u"3 more"_s)->click();
-    QTRY_VERIFY(problems().find(u"account"_s, &Problem::subject) >= 0); // the note is unfolded
+    button(banner, u"2 more"_s)->click();
+    QVERIFY(problems().isVisible());
     QVERIFY(window.page().selection().services.isEmpty());
 
-    // A broken key degrades a service, which the heading counts too.
+    // A broken key degrades a service, and is one more row.
     QVERIFY(m_cluster->etcd().put(Api::V3, u"services/shop/cart/%1"_s.arg(QString(40, u'a')), "{",
                                   600));
     window.trigger("showProblems");
-    const auto sizeOf = [this](const QString &heading) {
-        const int row = problems().find(heading, &Problem::subject);
-        return row < 0 ? 0 : problems().problem(row).groupSize;
-    };
-    QTRY_COMPARE(sizeOf(u"Services degraded"_s), 3);
-    QTRY_COMPARE(sizeOf(u"Services down"_s), 2);
+    QTRY_COMPARE(counts.text(), u"3 alarms · 1 question"_s);
+    QVERIFY(selectProblem(u"shop / cart was broken"_s));
+    QVERIFY(problems().selected().constFirst()->advice.startsWith("Delete the key"_L1));
 
     // The host's services had 1, 3 and 6 instances.
     QVERIFY(selectProblem(CrowdedCluster::doomedHost));
-    button(window.browser(), u"Must run..."_s)->click();
+    window.trigger("required");
     QCOMPARE(openDialog<MonitoringDialog>()->expectation().minimum, 1);
     openDialog<MonitoringDialog>()->reject();
 
@@ -167,11 +170,12 @@ void TestCrowdedActions::leadsWithAnAlarmOfEtcd()
     QTRY_VERIFY2(sentence.text().startsWith("Storage quota exceeded"_L1),
                  qPrintable(sentence.text()));
     QCOMPARE(sentence.parentWidget()->property("tone"), u"error"_s);
-    QCOMPARE(button(banner, u"2 more"_s)->toolTip(), u"1 question, 1 note"_s);
+    QTRY_COMPARE(problems().problems().counts.text(), u"1 alarm · 1 question"_s);
+    QVERIFY(button(banner, u"1 more"_s)->isVisible());
     // The connection's own registry is in v2, which has no quota.
     QCOMPARE(window.page().health().sign, InstanceState::Broken);
     window.trigger("showProblems");
-    QTRY_COMPARE(problems().count(Finding::Severity::Error), 1);
+    QVERIFY(problems().rows().constFirst().effect.contains("NOSPACE"_L1));
     button(banner, u"Show"_s)->click();
     QVERIFY(window.browser().findChild<NodesPanel *>()->isVisible());
     QVERIFY(sentence.isVisible());
@@ -363,11 +367,12 @@ void TestCrowdedActions::offersWhatTheFrameworkCanDo()
         return ids.join(u' ');
     };
     QCOMPARE(entriesFor(u"blue/ledger"_s),
-             u"inspect monitoring notifyService showKey probe copy"_s);
+             u"inspect monitoring notifyService showKey probe copy showHistory"_s);
     QVERIFY(!entriesFor(u"shop/orders"_s).contains("weight"_L1));
     for (const QString &path : {u"shop/orders"_s, u"pricing"_s, u"user.rpc"_s}) {
         QCOMPARE_LE(entriesFor(path).split(u' ').size(), 12);
         QVERIFY(entriesFor(path).contains("leave"_L1));
+        QVERIFY(entriesFor(path).contains("showHistory"_L1));
     }
 
     const auto *toolBar = child<QToolBar>(*window.operator->(), u"toolBar"_s);
@@ -446,12 +451,12 @@ void TestCrowdedActions::acceptsAPermanentEntry()
     const auto *view = window.browser().findChild<ProblemsView *>();
     QVERIFY(put(5432));
     QVERIFY(selectProblem(u"db"_s));
-    const int count = view->count();
+    const int count = view->counts().total();
     button(*view, u"Accept as normal..."_s)->click();
     button(*openDialog<QDialog>(), u"Accept as normal"_s)->click();
-    QTRY_COMPARE(view->count(), count - 1);
+    QTRY_COMPARE(view->counts().total(), count - 1);
     QVERIFY(put(5433));
-    QTRY_COMPARE(view->count(), count);
+    QTRY_COMPARE(view->counts().total(), count);
 }
 
 void TestCrowdedActions::givesNoticesFreeLetters()

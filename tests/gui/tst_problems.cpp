@@ -3,6 +3,7 @@
 #include "doctor/connectiontest.h"
 #include "fill.h"
 #include "gui/browser/nodespanel.h"
+#include "gui/problems/problemlist.h"
 #include "gui/problems/problemmonitor.h"
 #include "gui/problems/problemsview.h"
 #include "gui/style/theme.h"
@@ -40,6 +41,7 @@ private Q_SLOTS:
     void restsWhenIdleOrHidden();
     void omitsAcceptedKeys();
     void warnsBeforeTheQuota();
+    void reportsALostSpare();
     void explainsARebuildWithTheSameId();
     void listsMembersBehindForwardedPort();
 };
@@ -72,7 +74,7 @@ static void showPage(QWidget &page)
 static QModelIndex rowWith(const TableView &table, const QString &text)
 {
     return table.model()
-        ->match(table.model()->index(0, 0), Qt::DisplayRole, text, 1, Qt::MatchContains)
+        ->match(table.model()->index(0, 1), Qt::DisplayRole, text, 1, Qt::MatchContains)
         .value(0);
 }
 
@@ -110,27 +112,26 @@ void TestProblems::incidentOnTheReferenceCluster()
     cluster.crashInstance(0);
     const QString broken = u"/microservices/cart/broken"_s;
     QVERIFY(cluster.etcd().put(Api::V3, broken, "<b>"));
-    TRY_SHOWS(view, u"Late heartbeats (1)");
-    TRY_SHOWS(view, u"9 up, was 10");
-    TRY_SHOWS(view, u"Services down (1)");
-    TRY_SHOWS(view, u"Broken documents (1)");
+    TRY_SHOWS(view, u"1 late");
+    TRY_SHOWS(view, u"account is down");
+    TRY_SHOWS(view, u"cart is degraded");
     auto *table = child<TableView>(view, u"problems"_s);
-    QCOMPARE(rowWith(*table, u"Services down"_s).row(), 0);
-    const auto openFirstOf = [table](const QString &group) {
-        table->setCurrentIndex(rowWith(*table, group));
-        QTest::keyClick(table, Qt::Key_Down);
+    QTRY_COMPARE(view.counts().text(), u"3 alarms"_s);
+    const auto openFirstOf = [table](const QString &title) {
+        table->setCurrentIndex(rowWith(*table, title));
         QTest::keyClick(table, Qt::Key_Return);
     };
+    QCOMPARE(rowWith(*table, u"account"_s).row(), 0);
     ServiceId service;
     QList<InstanceId> instances;
     connect(&view, &ProblemsView::serviceRequested, this,
             [&](const ServiceId &id) { service = id; });
     connect(&view, &ProblemsView::instancesRequested, this,
             [&](const QList<InstanceId> &ids) { instances = ids; });
-    openFirstOf(u"Services down"_s);
+    openFirstOf(u"account"_s);
     QCOMPARE(service.name, u"account"_s);
     QCOMPARE(service.registry.layout(), u"kratos"_s);
-    openFirstOf(u"Broken documents"_s);
+    openFirstOf(u"cart is degraded"_s);
     QCOMPARE(instances, (QList<InstanceId>{{service.registry, broken}}));
 
     const int killed = cluster.killLeader();
@@ -144,12 +145,12 @@ void TestProblems::incidentOnTheReferenceCluster()
     TRY_SHOWS(nodes, u"became the leader");
     TRY_SHOWS(nodes, u"NOSPACE");
     TRY_SHOWS(view, u"NOSPACE");
-    TRY_SHOWS(view, u"Unreachable nodes (1)");
+    TRY_SHOWS(view, u"is unreachable, One more failure would stop the cluster");
     const QSignalSpy toNodes(&view, &ProblemsView::nodesRequested);
-    openFirstOf(u"Unreachable nodes"_s);
+    openFirstOf(u"is unreachable"_s);
     QCOMPARE(toNodes.size(), 1);
     QVERIFY(cluster.etcd().kill((killed + 1) % 3));
-    TRY_SHOWS(view, u"Quorum lost");
+    QTRY_COMPARE(rowWith(*table, u"etcd has no leader"_s).row(), 0);
 }
 
 void TestProblems::connectionTestNamesAllRegistries()
@@ -187,7 +188,8 @@ void TestProblems::unknownIsNotHealthy()
     session.setPaused(false);
     QVERIFY(etcd.kill(0));
     TRY_SHOWS(view, u"No updates since");
-    TRY_SHOWS(view, u"Unreachable nodes");
+    TRY_SHOWS(view, u"Alarm, etcd cannot be read from this machine");
+    QTRY_COMPARE(view.counts().text(), u"1 alarm"_s);
     QVERIFY(etcd.restart(0));
     session.refresh();
     TRY_SHOWS(view, u"No problems"); // although the node keeps its last error
@@ -198,7 +200,7 @@ void TestProblems::unknownIsNotHealthy()
         QVERIFY(etcd.put(Api::V3, record.key, record.value, 600));
     }
     TRY_SHOWS(view, u"instances were not checked");
-    QCOMPARE(view.count(), 0);
+    QCOMPARE(view.counts().total(), 0);
 }
 
 void TestProblems::keepsSelectionAndPosition()
@@ -213,19 +215,29 @@ void TestProblems::keepsSelectionAndPosition()
     ProblemsView view(session);
     showPage(view);
     session.start();
-    TRY_SHOWS(view, u"first 500 of 600");
-    auto *table = child<TableView>(view, u"problems"_s);
+    TRY_SHOWS(view, u"Warning, Missing or unsafe TTLs, 600 findings, collapsed");
+    auto *table = child<ProblemList>(view, u"problems"_s);
+    table->selectRow(0);
+    QTest::keyClick(table, Qt::Key_Right);
+    TRY_SHOWS(view, u"597 more findings");
+    table->selectRow(4);
+    QTest::keyClick(table, Qt::Key_Return);
+    QCOMPARE(table->selectedText({1}), u"s103"_s);
+    TRY_SHOWS(view, u"100 more are not listed");
+    const TableModel &exported = table->findings();
+    QCOMPARE(exported.match(exported.index(0, 0), Qt::DisplayRole, u"s"_s, -1).size(), 600);
+    QCOMPARE(exported.headerData(0, Qt::Horizontal), u"Affected"_s);
     table->setCurrentIndex(rowWith(*table, u"s300"_s));
     const QRect place = table->visualRect(table->currentIndex());
     QVERIFY(table->verticalScrollBar()->value() > 0);
 
-    const QSignalSpy counted(&view, &ProblemsView::countChanged);
+    const QSignalSpy counted(&view, &ProblemsView::countsChanged);
     QVERIFY(fill(session.connection(), Api::V3,
                  {recordOf(u"a"_s), recordOf(u"s300"_s, 81), {recordOf(u"a"_s, 81).key, "["}}));
     TRY_SHOWS(view, u"Show 2 instances");
-    QCOMPARE(view.count(), 602);
+    QCOMPARE(view.counts().text(), u"1 alarm · 1 warning"_s);
     QCOMPARE(counted.size(), 1);
-    QCOMPARE(table->selectedText({0}), u"s300"_s);
+    QCOMPARE(table->selectedText({1}), u"s300"_s);
     QCOMPARE(table->visualRect(table->currentIndex()), place);
 
     QTest::keyClick(table, Qt::Key_Left);
@@ -268,10 +280,10 @@ void TestProblems::restsWhenIdleOrHidden()
     QCOMPARE(runs.size(), 0);
 
     QVERIFY(fill(session.connection(), Api::V3, {recordOf(u"web"_s)}));
-    QTRY_COMPARE(view.count(), 1);
-    QCOMPARE(hidden.count(), 0);
+    QTRY_COMPARE(view.counts().total(), 1);
+    QCOMPARE(hidden.counts().total(), 0);
     hidden.setActive(true);
-    QTRY_COMPARE(hidden.count(), 1);
+    QTRY_COMPARE(hidden.counts().total(), 1);
 }
 
 void TestProblems::listsMembersBehindForwardedPort()
@@ -304,6 +316,40 @@ void TestProblems::warnsBeforeTheQuota()
     TRY_SHOWS(view, u"of its 1.0 MiB quota");
     TRY_SHOWS(nodes, u"Low space");
     QCOMPARE(session.nodes().first().raftLag, 0);
+}
+
+/// The connection names one member, as in the README.
+void TestProblems::reportsALostSpare()
+{
+    EtcdCluster etcd({.members = 3, .v2 = false});
+    QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+    const int follower = (etcd.leaderIndex() + 1) % 3;
+    const TestWindow window;
+    QVERIFY(window.open(etcd.endpoints().at(etcd.leaderIndex()).authority()));
+    Session &session = *window->session();
+    session.registry().setNodesInterval(200ms);
+    QTRY_COMPARE(std::ranges::count(session.nodes(), true, &Node::reachable), 3);
+    const auto name = [&] {
+        return std::ranges::find(session.nodes(), etcd.endpoints().at(follower), &Node::endpoint)
+            ->name;
+    };
+    QTRY_VERIFY(!name().isEmpty());
+    QVERIFY(etcd.kill(follower));
+    const Problems *found = nullptr;
+    const auto isInHistory = [&] {
+        found = &window->findChild<ProblemList *>()->problems();
+        return !found->rows.empty() && !found->rows.front().historyRow.isEmpty();
+    };
+    QTRY_VERIFY(isInHistory());
+    QCOMPARE(found->rows.front().title, u"etcd member %1 is unreachable"_s.arg(name()));
+    QCOMPARE(found->counts.total(), 1);
+    QVERIFY(child<QLabel>(window.page(), u"cause"_s)->text().startsWith(name()));
+    QVERIFY(etcd.restart(follower));
+    QTRY_COMPARE(window->findChild<ProblemsView *>()->counts().total(), 0);
+
+    const Node neverReached{.asked = true, .lastError = Error(), .isSpare = true};
+    QCOMPARE(findProblems({.nodes = {{.asked = true, .reachable = true}, neverReached}}).counts,
+             ProblemCounts());
 }
 
 void TestProblems::explainsARebuildWithTheSameId()

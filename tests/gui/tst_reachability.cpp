@@ -7,7 +7,7 @@
 #include "gui/edit/confirmdialog.h"
 #include "gui/edit/probedialog.h"
 #include "gui/overview/banner.h"
-#include "gui/problems/problemmodel.h"
+#include "gui/problems/problemlist.h"
 #include "gui/problems/problemsview.h"
 #include "gui/widgets/tableview.h"
 #include "isolatedtest.h"
@@ -124,17 +124,13 @@ private:
         return names.join(u' ');
     }
     QString banner() const { return textIn(browser().instances()->banner()).trimmed(); }
-    TableView &problemTable() const { return *child<TableView>(window(), u"problems"_s); }
     /// The rows of Problems that are about a check, or about a degraded service.
     QList<Problem> problems() const
     {
-        auto &model = *static_cast<ProblemModel *>(problemTable().model());
         QList<Problem> found;
-        for (int row = 0; row < model.rowCount(); ++row) {
-            if (model.problem(row).isHeading())
-                model.setCollapsed(row, false);
-            else if (model.problem(row).finding.check == Finding::Check::Degraded)
-                found += model.problem(row);
+        for (const Problem &each : child<ProblemList>(window(), {})->problems().rows) {
+            if (each.kind == Problem::Kind::Alarm || !each.unreachable.isEmpty())
+                found += each;
         }
         return found;
     }
@@ -178,7 +174,8 @@ void TestReachability::aFailureCountsUntilItAnswers()
     QCOMPARE(current.siblingAtColumn(InstanceModel::State).data(), u"Unreachable"_s);
     QCOMPARE(current.data(InstanceModel::StateRole), int(InstanceState::Unreachable));
     QTRY_COMPARE(problems().size(), 1);
-    QVERIFY(problems().constFirst().finding.what.contains(bad.url().authority()));
+    QVERIFY2(problems().constFirst().effect.contains(bad.url().authority()),
+             qPrintable(problems().constFirst().title));
 
     // Filters, exports and the history keep to what etcd shows.
     QCOMPARE(session().counts()[InstanceState::Alive], 2);
@@ -238,7 +235,7 @@ void TestReachability::silenceIsOneNote()
     QCOMPARE(degraded(), QString());
     QVERIFY2(!banner().contains(u"degraded"), qPrintable(banner()));
     QTRY_COMPARE(problems().size(), 1);
-    QCOMPARE(problems().constFirst().section, Problem::Section::Notes);
+    QCOMPARE(problems().constFirst().kind, Problem::Kind::Note);
 
     later.forget("/");
     later.on("/", FakeServer::reply(200, {}));

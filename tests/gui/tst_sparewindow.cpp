@@ -69,7 +69,7 @@ private Q_SLOTS:
         QTRY_VERIFY2(textIn(bar).contains(u"Using spare member 127.0.0.1:"),
                      qPrintable(textIn(bar)));
         QTRY_VERIFY2(
-            troubleIn(window).startsWith(u"localhost:%1 is unreachable"_s.arg(nodes[0].port())),
+            troubleIn(window).contains(u"localhost:%1 is unreachable"_s.arg(nodes[0].port())),
             qPrintable(troubleIn(window)));
         QVERIFY(await(session.registry().join("web", {{u"port"_s, 2}})));
         QTRY_COMPARE(session.rows().size(), 2);
@@ -80,7 +80,7 @@ private Q_SLOTS:
         QTRY_VERIFY(textIn(bar).contains(u"Endpoint localhost:") && troubleIn(window).isEmpty());
         QVERIFY(etcd.areAllHealthy() && etcd.kill(2));
         QTRY_VERIFY(sparesIn(window).contains(nodes[2].toString() + " Unreachable"_L1));
-        QTRY_COMPARE(troubleIn(window), QString());
+        QTRY_VERIFY(troubleIn(window).contains(nodes[2].authority() + " is unreachable"_L1));
 
         QVERIFY(etcd.kill(0));
         QTRY_VERIFY2(troubleIn(window).startsWith(u"Quorum lost"), qPrintable(troubleIn(window)));

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: MIT
 #include "gui/compare/differencetables.h"
-#include "gui/problems/problemmodel.h"
 #include "gui/widgets/tableview.h"
 #include "model/base/timetext.h"
 #include "seededrandom.h"
@@ -146,22 +145,6 @@ private Q_SLOTS:
         QTRY_COMPARE(table.columnWidth(1), table.viewport()->width() - 250);
         Q_EMIT table.header()->sectionHandleDoubleClicked(0);
         QTRY_VERIFY(table.columnWidth(0) > usual);
-    }
-
-    void sortsProblemsUnderTheirHeadings()
-    {
-        std::vector<Problem> problems;
-        for (const auto severity : {Finding::Severity::Error, Finding::Severity::Warning}) {
-            const Finding finding{.check = Finding::Check::Down, .severity = severity};
-            problems.push_back({.finding = finding, .subject = u"m"_s, .groupSize = 2});
-            for (const QString &name : {u"a"_s, u"z"_s})
-                problems.push_back({.finding = finding, .subject = name, .identity = name});
-        }
-        ProblemModel model;
-        model.sort(ProblemModel::Subject, Qt::DescendingOrder);
-        model.setProblems(problems);
-        QCOMPARE(firstColumn(model), u"m (2) z a m (2) z a"_s);
-        QCOMPARE(model.problem(1).finding.severity, Finding::Severity::Error);
     }
 
     void comparesRealDifferencesFirst()

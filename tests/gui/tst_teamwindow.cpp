@@ -4,7 +4,7 @@
 #include "gui/browser/joindialog.h"
 #include "gui/problems/answerdialog.h"
 #include "gui/problems/monitoringdialog.h"
-#include "gui/problems/problemmodel.h"
+#include "gui/problems/problemlist.h"
 #include "gui/problems/problemsview.h"
 #include "leasekeeper.h"
 #include "model/history/history.h"
@@ -318,19 +318,11 @@ private Q_SLOTS:
 
         QCOMPARE(server.stopRecorder(), 0);
         bob.window.trigger("showProblems");
-        auto *problems = child<ProblemModel>(bob.window.page(), {});
-        const auto stoppedNotes = [problems] {
-            int count = 0;
-            for (int row = 0; row < problems->rowCount(); ++row) {
-                if (problems->problem(row).isHeading())
-                    problems->setCollapsed(row, false);
-                const Problem &each = problems->problem(row);
-                count += each.section == Problem::Section::Notes
-                                 && each.finding.what.contains(u"has stopped")
-                             ? 1
-                             : 0;
-            }
-            return count;
+        const auto *list = child<ProblemList>(bob.window.page(), {});
+        const auto stoppedNotes = [list] {
+            return std::ranges::count_if(list->problems().rows, [](const Problem &each) {
+                return each.kind == Problem::Kind::Note && each.effect.contains(u"has stopped");
+            });
         };
         QTRY_COMPARE(stoppedNotes(), 1);
     }

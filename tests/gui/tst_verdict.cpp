@@ -5,7 +5,7 @@
 #include "files.h"
 #include "gui/browser/instancepanel.h"
 #include "gui/overview/summaryview.h"
-#include "gui/problems/problemfinder.h"
+#include "gui/problems/problemlist.h"
 #include "gui/style/theme.h"
 #include "gui/window/mainwindow.h"
 #include "historyrecords.h"
@@ -181,13 +181,14 @@ private Q_SLOTS:
         }
         QCOMPARE(session.counts().worst() == InstanceState::Unchecked, !isWatched);
         QTRY_COMPARE(statusOf(connection), statesOf(session));
-        const auto problems = ProblemFinder().find({session.connection(), session.update()});
-        QVERIFY(std::ranges::count(problems, line->text(),
-                                   [](const Problem &each) { return each.finding.what; })
+        const QList<ListedFinding> exported = RowFindings::ofServices(*session.update());
+        QVERIFY(std::ranges::count(exported, line->text(),
+                                   [](const ListedFinding &each) { return each.finding.what; })
                 == (isWatched ? 1 : 0));
         QStringList inProblems;
-        for (const Problem &each : problems) {
-            if (each.service && each.isCounted && each.section == Problem::Section::Findings)
+        for (const ListedFinding &each : exported) {
+            if (each.finding.severity != Finding::Severity::Unknown
+                && !each.finding.where.isEmpty())
                 inProblems += each.finding.where;
         }
         QStringList inDoctor;
@@ -400,16 +401,16 @@ private Q_SLOTS:
         undo->trigger();
         QTRY_COMPARE(session.counts().questions, 2);
         button(*line->parentWidget(), u"Show"_s)->click();
-        auto *problems = window.findChild<QTreeView *>(u"problems"_s);
+        auto *problems = window.findChild<ProblemList *>();
         QTRY_VERIFY(problems->isVisible());
-        const auto subjects = [model = problems->model()] {
+        const auto subjects = [problems] {
             QStringList all;
-            for (int row = 0; row < model->rowCount(); ++row)
-                all += model->index(row, 0).data().toString();
+            for (const IncidentRow &row : problems->rows())
+                all += row.title;
             return all.join(u", ");
         };
         // The notes are folded. "Not checked" can outlast its reason until the next refresh.
-        QTRY_COMPARE(subjects(), u"Was this intended? (2), cart, account, Notes (1)"_s);
+        QTRY_COMPARE(subjects(), u"Was this intended?, cart is gone, account is smaller, 1 note"_s);
         photograph(window, u"changes"_s);
         problems->selectAll();
         button(window, u"Accept as normal..."_s)->click();

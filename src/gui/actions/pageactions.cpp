@@ -309,7 +309,7 @@ void PageActions::setUpPageSwitches()
     switchTo("showNodes"_L1, Browser::Page::Nodes);
     switchTo("showKeys"_L1, Browser::Page::Keys);
     switchTo("showLeases"_L1, Browser::Page::Leases);
-    switchTo("showHistory"_L1, Browser::Page::History);
+    on("showHistory"_L1, [this] { m_page->browser()->showHistory(); });
 }
 
 void PageActions::leaveSelected(bool asksAlways)

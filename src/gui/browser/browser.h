@@ -92,6 +92,7 @@ public:
     void showJournal();
     void showAsServices(); ///< for the selected keys, or else the registry in view
     void showNodes();
+    void showHistory(); ///< of the highlighted service, if there is exactly one
     void followLinksOf(const DetailsPanel &details); ///< to Keys, Leases and the table
     Service joinTemplate() const; ///< with the name and namespace of the chosen service
     /// That of the scope or the selected instance, if writable; else Session::mainRegistry().
@@ -118,6 +119,7 @@ protected:
 private:
     void setUpTabs();
     void setUpRail();
+    void showHistoryOf(const ServiceId &service);
     void showProblems(const QList<ServiceId> &services);
     void highlight(const Rows &rows);
     void placeTools();

@@ -7,7 +7,9 @@
 #include "gui/browser/servicetree.h"
 #include "gui/document/detailspanel.h"
 #include "gui/history/historyview.h"
+#include "gui/history/servicehistory.h"
 #include "gui/keys/keypages.h"
+#include "gui/overview/banner.h"
 #include "gui/overview/summaryview.h"
 #include "gui/problems/problemsview.h"
 #include "gui/style/fonts.h"
@@ -49,7 +51,7 @@ void Browser::setUpRail()
     m_rail->add(u"nodesPage"_s, tr("Nodes"), Theme::icon("nodes"_L1));
     connect(m_rail, &ViewSwitch::currentChanged, this, [this] {
         if (page() == Page::History)
-            historyView();
+            historyView().releaseService();
         m_panels->pages()->setCurrentIndex(int(page()));
         Q_EMIT selectionChanged();
     });
@@ -61,16 +63,32 @@ void Browser::setUpRail()
     auto *corner = new QVBoxLayout(problems);
     corner->setContentsMargins({});
     corner->addWidget(badge, 0, Qt::AlignTop | Qt::AlignRight);
-    connect(m_problems, &ProblemsView::countChanged, badge, [this, problems, badge] {
-        const int count = m_problems->count();
-        badge->setText(count > 99 ? u"99+"_s : QString::number(count));
-        badge->setVisible(count > 0);
-        badge->setProperty("error", m_problems->errorCount() > 0);
+    connect(m_problems, &ProblemsView::countsChanged, badge, [this, problems, badge] {
+        const ProblemCounts &counts = m_problems->counts();
+        badge->setText(counts.total() > 99 ? u"99+"_s : QString::number(counts.total()));
+        badge->setVisible(counts.total() > 0);
+        badge->setProperty("error", counts.hasOutage);
         badge->style()->polish(badge); // for the style sheet to see the property
-        problems->setAccessibleDescription(count == 0   ? QString()
-                                           : count == 1 ? tr("1 problem")
-                                                        : tr("%L1 problems").arg(count));
+        problems->setAccessibleDescription(counts.text());
+        problems->setToolTip(counts.text());
+        m_instances->banner()->setCounts(counts);
     });
+    connect(m_problems, &ProblemsView::hostRequested, this, [this](const QString &host) {
+        openHost(host);
+        focusPage();
+    });
+    connect(m_problems, &ProblemsView::historyRequested, this,
+            [this](const QList<ServiceId> &services, const QString &row) {
+                setPage(Page::History);
+                historyView().showStoryOf(services);
+                historyView().selectWhenRead(row);
+                focusPage();
+            });
+    connect(m_instances->past(), &ServiceHistory::historyRequested, this,
+            [this](const ServiceId &service, const QString &row) {
+                showHistoryOf(service);
+                historyView().selectWhenRead(row);
+            });
     connect(m_problems, &ProblemsView::nodesRequested, this, &Browser::showNodes);
     connect(m_problems, &ProblemsView::instancesRequested, this, &Browser::showInstances);
     connect(m_problems, &ProblemsView::serviceRequested, this, [this](const ServiceId &id) {
@@ -220,6 +238,22 @@ void Browser::showProblems(const QList<ServiceId> &services)
 {
     setPage(Page::Problems);
     m_problems->select(services);
+}
+
+void Browser::showHistoryOf(const ServiceId &service)
+{
+    setPage(Page::History);
+    historyView().keepTo(service, ServiceHistory::periodStart());
+    focusPage();
+}
+
+void Browser::showHistory()
+{
+    const QList<ServiceId> services = selection().services;
+    if (page() == Page::Services && services.size() == 1)
+        return showHistoryOf(services.constFirst());
+    setPage(Page::History);
+    focusPage();
 }
 
 void Browser::showNodes()

@@ -9,6 +9,7 @@
 #include "gui/browser/otherstorenotice.h"
 #include "gui/browser/scopeheading.h"
 #include "gui/browser/statechips.h"
+#include "gui/history/servicehistory.h"
 #include "gui/overview/banner.h"
 #include "gui/overview/summaryview.h"
 #include "gui/style/measures.h"
@@ -78,6 +79,7 @@ InstancePanel::InstancePanel(Session &session, QWidget *parent)
     , m_nothingMatches(new EmptyState)
     , m_nothingLeft(new EmptyState)
     , m_banner(new Banner(session, this))
+    , m_past(new ServiceHistory(session, this))
 {
     setAutoFillBackground(true);
     setBackgroundRole(QPalette::Base);
@@ -157,6 +159,7 @@ InstancePanel::InstancePanel(Session &session, QWidget *parent)
     layout->addLayout(top);
     layout->addLayout(below);
     layout->addWidget(m_content, 1);
+    layout->addWidget(m_past);
 
     m_visibleTimer.setSingleShot(true);
     m_visibleTimer.setInterval(100ms);
@@ -444,7 +447,21 @@ void InstancePanel::summarize()
     }
     if (shownBefore != m_stack->currentWidget())
         Q_EMIT selectionChanged();
+    fitPast();
     visibleRowsChanged();
+}
+
+/// The past of an open service takes only the room that its instances leave.
+void InstancePanel::fitPast()
+{
+    const Scope &scope = m_model.scope();
+    constexpr int emptyStateRows = 5;
+    const qint64 rows = m_stack->currentWidget() == m_table ? m_model.rowCount() : emptyStateRows;
+    const qint64 needed = Measures::headerHeight() + rows * Measures::rowHeight()
+                          + Measures::dialogMargin(); // or a horizontal scroll bar
+    m_content->setMaximumHeight(
+        scope.service.isNull() ? QWIDGETSIZE_MAX : int(std::min<qint64>(needed, QWIDGETSIZE_MAX)));
+    m_past->setService(scope.service.isNull() ? std::nullopt : std::optional(scope.serviceId()));
 }
 
 /// Says why the open service is not healthy, unless the banner does.

@@ -18,6 +18,7 @@ class InstanceColumns;
 class InstanceTimes;
 class NoServices;
 class ScopeHeading;
+class ServiceHistory;
 class Session;
 class SignLabel;
 class StateChips;
@@ -53,6 +54,7 @@ public:
     Selection selection() const;
     TableView *currentTable() const; ///< of the mode, even while an empty state covers it
     Banner *banner() const;          ///< for the browser to place above the table and the details
+    ServiceHistory *past() const { return m_past; }
     SummaryView *hosts() const { return m_hosts; }
     std::optional<Row> currentRow() const;
     void select(const InstanceId &id);          ///< now, or when the filter lets it through
@@ -94,6 +96,7 @@ private:
     void summarize();
     void highlightOpened();
     void explainService();
+    void fitPast();
     void visibleRowsChanged();
     void awaitReturn(int first, int last);
     void chooseReturned();
@@ -121,6 +124,7 @@ private:
     EmptyState *m_nothingMatches;
     EmptyState *m_nothingLeft;
     Banner *m_banner;
+    ServiceHistory *m_past;
     Highlight m_toHighlight = Highlight::None; ///< when what was opened has rows
     InstanceId m_awaited; ///< the selected row that has gone: if it comes back, it is selected
     QTimer m_visibleTimer;

@@ -3,6 +3,7 @@
 
 #include "base/plaintext.h"
 #include "gui/history/incidentlist.h"
+#include "gui/history/periodpicker.h"
 #include "gui/keys/parts.h"
 #include "gui/problems/titleline.h"
 #include "gui/style/measures.h"
@@ -15,7 +16,6 @@
 #include "model/history/report.h"
 
 #include <QBoxLayout>
-#include <QComboBox>
 #include <QDir>
 #include <QElapsedTimer>
 #include <QKeyEvent>
@@ -30,7 +30,6 @@ namespace EtcdRegistry {
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
-constexpr qsizetype maxSummarizedEvents = 100'000;
 constexpr int idleReadings = 25;
 
 HistoryView::HistoryView(History &history, std::function<QString()> clusterName, QWidget *parent)
@@ -39,7 +38,7 @@ HistoryView::HistoryView(History &history, std::function<QString()> clusterName,
     , m_clusterName(std::move(clusterName))
     , m_title(new TitleLine(tr("History")))
     , m_recorder(new ElidedLabel)
-    , m_period(new QComboBox)
+    , m_period(new PeriodPicker)
     , m_splitter(new QSplitter(Qt::Vertical))
     , m_incidents(new IncidentList)
     , m_story(new StoryPanel(history))
@@ -48,7 +47,10 @@ HistoryView::HistoryView(History &history, std::function<QString()> clusterName,
     setBackgroundRole(QPalette::Base);
     setAutoFillBackground(true);
     setUpLayout();
-    setUpPeriods();
+    connect(m_period, &PeriodPicker::changed, this, [this] {
+        restart();
+        reload();
+    });
     m_reloadTimer.setSingleShot(true);
     connect(&m_reloadTimer, &QTimer::timeout, this, &HistoryView::reload);
     connect(&history, &History::eventsWritten, this, [this] { reloadWithin(10); });
@@ -62,9 +64,8 @@ HistoryView::HistoryView(History &history, std::function<QString()> clusterName,
     connect(m_story, &StoryPanel::closeRequested, m_incidents, &IncidentList::clearSelection);
     connect(m_story, &StoryPanel::errorChanged, this, &HistoryView::showStatus);
     connect(m_story, &StoryPanel::problemsRequested, this, &HistoryView::problemsRequested);
-    connect(m_story, &StoryPanel::serviceActivated, this, [this](const ServiceId &service) {
-        Q_EMIT filterRequested(m_history.titles().placeAndName(service));
-    });
+    connect(m_story, &StoryPanel::serviceActivated, this,
+            [this](const ServiceId &service) { setKept(service); });
     m_incidents->setSpan(std::make_shared<const HistorySpan>(), tr("Loading..."));
     showStatus();
 }
@@ -90,25 +91,6 @@ void HistoryView::setUpLayout()
     layout->addWidget(m_notice);
 }
 
-void HistoryView::setUpPeriods()
-{
-    m_period->setObjectName(u"historyPeriod"_s);
-    m_period->setAccessibleName(tr("Period"));
-    const auto addPeriod = [this](const QString &text, std::chrono::seconds length) {
-        m_period->addItem(text, qint64(length.count()));
-    };
-    addPeriod(tr("Last 15 minutes"), 15min);
-    addPeriod(tr("Last hour"), 1h);
-    addPeriod(tr("Last 24 hours"), 24h);
-    m_period->setCurrentIndex(m_period->count() - 1);
-    addPeriod(tr("Last 7 days"), std::chrono::days(7));
-    addPeriod(tr("Everything"), 0s);
-    connect(m_period, &QComboBox::currentIndexChanged, this, [this] {
-        restart();
-        reload();
-    });
-}
-
 void HistoryView::fill(QWidget &page)
 {
     auto *layout = new QVBoxLayout(&page);
@@ -128,20 +110,41 @@ void HistoryView::setFilter(const QString &text)
 {
     if (std::exchange(m_filter, text.trimmed()) == text.trimmed())
         return;
+    m_kept.reset();
     restart();
     m_reloadTimer.start(200ms);
+}
+
+void HistoryView::setKept(const ServiceId &service)
+{
+    Q_EMIT filterRequested(m_history.titles().placeAndName(service));
+    m_kept = service;
+    restart();
+    reload();
+}
+
+void HistoryView::keepTo(const ServiceId &service, const QDateTime &time)
+{
+    m_period->include(time);
+    setKept(service);
+}
+
+void HistoryView::releaseService()
+{
+    if (m_kept)
+        Q_EMIT filterRequested({});
+}
+
+void HistoryView::selectWhenRead(const QString &id)
+{
+    m_wantedRow = id;
+    setPage(Page::Timeline);
 }
 
 void HistoryView::showStoryOf(const QList<ServiceId> &services, const QDateTime &time)
 {
     Q_EMIT filterRequested({});
-    const qint64 age = time.secsTo(QDateTime::currentDateTime());
-    const auto isTooShort = [&] {
-        const qint64 seconds = m_period->currentData().toLongLong();
-        return seconds > 0 && seconds <= age;
-    };
-    while (isTooShort())
-        m_period->setCurrentIndex(m_period->currentIndex() + 1);
+    m_period->include(time);
     m_wanted = services;
     setPage(Page::Timeline);
     reload();
@@ -178,11 +181,14 @@ void HistoryView::keyPressEvent(QKeyEvent *event)
 
 HistoryQuery HistoryView::query() const
 {
-    HistoryQuery query{.host = m_filter, .foldsChanges = true, .omitsOtherGaps = true};
-    if (const qint64 seconds = m_period->currentData().toLongLong(); seconds > 0)
-        query.from.time = QDateTime::currentDateTime().addSecs(-seconds);
-    // A single word must not match every service by the title of its registry.
-    if (!m_filter.isEmpty())
+    HistoryQuery query{.from = {m_period->from()},
+                       .to = {m_period->to()},
+                       .host = m_kept ? QString() : m_filter,
+                       .foldsChanges = true,
+                       .omitsOtherGaps = true};
+    if (m_kept)
+        query.isWanted = [kept = *m_kept](const ServiceId &service) { return service == kept; };
+    else if (!m_filter.isEmpty()) // one word must not match every service by its registry's title
         query.isWanted = [text = m_filter, titles = m_history.titles()](const ServiceId &service) {
             const QString shown = titles.place(service) + placeSeparator + plainLine(service.name);
             return (text.contains(u'/') && shown.contains(text, Qt::CaseInsensitive))
@@ -193,7 +199,7 @@ HistoryQuery HistoryView::query() const
 
 StoryPanel::Subject HistoryView::subject() const
 {
-    StoryPanel::Subject subject{.period = query(), .periodText = m_period->currentText()};
+    StoryPanel::Subject subject{.period = query(), .periodText = m_period->text()};
     if (m_span)
         subject.period.summaries = m_span->summaries;
     if (const HistorySummary *summary = m_incidents->selected())
@@ -207,6 +213,7 @@ void HistoryView::restart()
     m_request.reset();
     m_span.reset();
     m_wanted.clear();
+    m_wantedRow.clear();
     m_isDeep = false;
     m_incidents->clearSelection();
     m_story->setSubject(subject());
@@ -230,7 +237,10 @@ void HistoryView::reload()
         return;
     HistoryQuery summaries = query();
     summaries.maxEvents = 1;
-    summaries.maxSummarized = m_isDeep ? maxSummarizedEvents : HistoryQuery::defaultMaxEvents;
+    if (QDateTime &end = summaries.to.time; end.isValid()) // to learn how its incidents ended
+        end = end.daysTo(QDateTime::currentDateTime()) > 1 ? end.addDays(1) : QDateTime();
+    summaries.maxSummarized =
+        m_isDeep ? HistoryQuery::deepMaxEvents : HistoryQuery::defaultMaxEvents;
     summaries.titles = m_history.titles();
     m_urgency = idleReadings;
     m_request = std::make_unique<QObject>();
@@ -251,7 +261,13 @@ void HistoryView::reload()
 
 void HistoryView::showSpan(const Result<HistorySpan> &read)
 {
-    m_span = std::make_shared<const HistorySpan>(read ? *read : HistorySpan());
+    HistorySpan inPeriod = read ? *read : HistorySpan();
+    if (const QDateTime end = m_period->to(); end.isValid()) {
+        const auto isLater = [&end](const auto &each) { return each.when.earliest > end; };
+        inPeriod.summaries.removeIf(isLater);
+        inPeriod.gaps.removeIf(isLater);
+    }
+    m_span = std::make_shared<const HistorySpan>(std::move(inPeriod));
     const HistorySpan &span = *m_span;
     const bool isReadingMore = span.cutAt && !m_isDeep;
     m_readError = read ? QString() : read.error().message();
@@ -260,13 +276,12 @@ void HistoryView::showSpan(const Result<HistorySpan> &read)
     m_story->setComplete(isComplete);
     m_incidents->setSpan(m_span, isLoading     ? tr("Loading...")
                                  : !isComplete ? tr("Events may be missing")
-                                 : m_filter.isEmpty() || span.isIncomplete()
+                                 : m_filter.isEmpty() || m_kept || span.isIncomplete()
                                      ? span.calmText()
                                      : tr("No incident matches the filter"));
     selectWanted();
     if (!m_wanted.isEmpty() && !isLoading)
-        Q_EMIT filterRequested(
-            m_history.titles().placeAndName(std::exchange(m_wanted, {}).constFirst()));
+        return setKept(ServiceId(m_wanted.constFirst()));
     m_story->refresh(subject());
 }
 
@@ -280,10 +295,16 @@ void HistoryView::selectWanted()
         return std::tuple(affected > 0, each.isOngoing ? affected : 0,
                           each.isIncident ? end + inMs(1min) : end);
     };
-    const auto best = std::ranges::max_element(m_span->summaries, {}, rankOf);
-    if (m_wanted.isEmpty() || best == m_span->summaries.end() || !std::get<0>(rankOf(*best)))
-        return;
+    const QList<HistorySummary> &all = m_span->summaries;
+    auto best =
+        m_wantedRow.isEmpty() ? all.end() : std::ranges::find(all, m_wantedRow, &IncidentRow::idOf);
+    if (best == all.end()) {
+        best = std::ranges::max_element(all, {}, rankOf);
+        if (m_wanted.isEmpty() || best == all.end() || !std::get<0>(rankOf(*best)))
+            return;
+    }
     m_wanted.clear();
+    m_wantedRow.clear();
     m_incidents->select(&*best);
     m_story->setSubject(subject());
 }
@@ -359,13 +380,15 @@ static QByteArray htmlOf(const QString &markdown)
 void HistoryView::exportTo(const QString &path)
 {
     QString whole =
-        tr("%1, up to %2").arg(m_period->currentText(), dateTimeText(QDateTime::currentDateTime()));
+        m_period->to().isValid()
+            ? m_period->text()
+            : tr("%1, up to %2").arg(m_period->text(), dateTimeText(QDateTime::currentDateTime()));
     if (!m_filter.isEmpty())
         whole = tr("%1, only for %2").arg(whole, m_filter);
     auto [exported, period] = m_story->exported().value_or(std::pair(query(), whole));
     exported.foldsChanges = !isEventExport(path);
     exported.withSummaries = !isEventExport(path);
-    exported.maxSummarized = maxSummarizedEvents;
+    exported.maxSummarized = HistoryQuery::deepMaxEvents;
     const auto save = [this, path, cluster = m_clusterName(),
                        period = period](const Result<HistorySpan> &span) {
         return m_exporter.run([=] {

@@ -6,7 +6,6 @@
 
 #include <QTimer>
 
-class QComboBox;
 class QLabel;
 class QSplitter;
 
@@ -14,6 +13,7 @@ namespace EtcdRegistry {
 
 class IncidentList;
 class NoticeBar;
+class PeriodPicker;
 class TitleLine;
 
 /// The History page: the incidents of a period, and below them the story of the selected one. It
@@ -31,6 +31,11 @@ public:
     void setFilter(const QString &text); ///< a part of a service's name, or else of a host's
     /// Selects the latest incident or change of these services, in a period that includes `time`.
     void showStoryOf(const QList<ServiceId> &services, const QDateTime &time = {});
+    /// Keeps to one service, as the filter then shows, in a period that includes `time`.
+    void keepTo(const ServiceId &service, const QDateTime &time = {});
+    void releaseService(); ///< clears the filter if keepTo() has set it
+    /// Selects the row with this IncidentRow::idOf() when it has been read.
+    void selectWhenRead(const QString &id);
     bool isLoading() const { return m_request != nullptr; }
     Moment momentToCompare() const
     {
@@ -52,9 +57,9 @@ protected:
 
 private:
     void setUpLayout();
-    void setUpPeriods();
     HistoryQuery query() const;
     StoryPanel::Subject subject() const;
+    void setKept(const ServiceId &service);
     void restart();
     void reload();
     void reloadWithin(int readings);
@@ -68,12 +73,14 @@ private:
     const std::function<QString()> m_clusterName;
     TitleLine *m_title;
     QLabel *m_recorder;
-    QComboBox *m_period;
+    PeriodPicker *m_period;
     QSplitter *m_splitter;
     IncidentList *m_incidents;
     StoryPanel *m_story;
     NoticeBar *m_notice;
     QString m_filter;
+    std::optional<ServiceId> m_kept;           ///< the one service that the filter stands for
+    QString m_wantedRow;                       ///< see selectWhenRead()
     std::shared_ptr<const HistorySpan> m_span; ///< null: none has been read for this period
     QList<ServiceId> m_wanted;                 ///< see showStoryOf()
     std::unique_ptr<QObject> m_request;        ///< replacing it abandons the request in flight

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "gui/widgets/tableview.h"
+#include "gui/widgets/incidenttable.h"
 #include "model/history/store/historyevent.h"
-#include "model/items/columnmodel.h"
 
 #include <memory>
 
@@ -11,7 +10,7 @@ namespace EtcdRegistry {
 
 /// The upper half of History: the incidents of a period with the newest on top, then its gaps, and
 /// its ordinary changes in one folded row.
-class IncidentList : public TableView
+class IncidentList : public IncidentTable
 {
     Q_OBJECT
 public:
@@ -21,45 +20,19 @@ public:
     void setSpan(const std::shared_ptr<const HistorySpan> &span, const QString &notice);
     const HistorySummary *selected() const;     ///< null: none
     void select(const HistorySummary *summary); ///< of the span; it is unfolded
-    int fittingHeight() const;                  ///< for all rows
 
 Q_SIGNALS:
     void summarySelected(); ///< or none
     void rowsChanged();
 
-protected:
-    void keyPressEvent(QKeyEvent *event) override;
-
 private:
-    enum Column : quint8 { Sign, Began, Lasted, Title, Effect };
-    enum class Fold : quint8 { None, BriefLosses, Absences, Silences, Gaps, Changes };
-    struct Line
-    {
-        QString id{};
-        const HistorySummary *summary = nullptr;
-        Fold fold = Fold::None; ///< that it opens
-        bool isWide = false;    ///< it has only a title
-        std::optional<InstanceState> sign{};
-        TimeBounds began{};
-        QString lasted{};
-        QString title{};
-        QString effect{};
-        QString details{};
-    };
-    class Delegate;
-
-    static Line lineOf(const HistorySummary &summary);
-    static Line lineOf(const HistoryGap &gap);
-    static QList<ColumnModel<Line>::ColumnSpec> columns();
-    void addFolded(QList<Line> &lines, Fold fold, const QString &title, qsizetype count,
-                   const std::function<Line(qsizetype)> &lineAt) const;
+    static IncidentRow rowOf(const HistoryGap &gap);
+    void addFolded(QList<IncidentRow> &lines, const QString &fold, const QString &title,
+                   qsizetype count, const std::function<IncidentRow(qsizetype)> &rowAt) const;
     void showRows();
-    void setOpen(Fold fold, bool isOpen);
 
-    std::shared_ptr<const HistorySpan> m_span; ///< the lines refer to it
+    std::shared_ptr<const HistorySpan> m_span; ///< the rows refer to it
     QString m_notice;
-    ColumnModel<Line> m_model;
-    QList<Fold> m_open;
     bool m_isUpdating = false;
 };
 

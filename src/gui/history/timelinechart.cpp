@@ -3,6 +3,7 @@
 
 #include "gui/style/colors.h"
 #include "gui/style/measures.h"
+#include "gui/style/painting.h"
 
 #include <QPainter>
 
@@ -43,6 +44,11 @@ QColor TimelineChart::shade(float alpha) const
     return color;
 }
 
+QBrush TimelineChart::hatching() const
+{
+    return {shade(0.5F), Qt::BDiagPattern};
+}
+
 void TimelineChart::paintClusterLine(QPainter &painter, int x, int top, int bottom,
                                      bool isOutage) const
 {
@@ -51,9 +57,9 @@ void TimelineChart::paintClusterLine(QPainter &painter, int x, int top, int bott
     painter.drawLine(x, top, x, bottom);
 }
 
-void TimelineChart::paintGround(QPainter &painter) const
+void TimelineChart::paintGround(QPainter &painter, int axisTop) const
 {
-    paintAxis(painter);
+    paintAxis(painter, axisTop);
     for (qsizetype i = 0; i < m_columns.size(); ++i) {
         const Timeline::Column &column = m_columns[i];
         const QRect area(QPoint(qRound(xOf(i)), m_area.top()),
@@ -61,26 +67,25 @@ void TimelineChart::paintGround(QPainter &painter) const
         if (!column.when.isExact())
             painter.fillRect(area, shade(unobservedShade));
         if (column.hasGap)
-            painter.fillRect(area, QBrush(shade(0.5F), Qt::BDiagPattern));
+            painter.fillRect(area, hatching());
         if (column.hasOutage || column.hasElection)
             paintClusterLine(painter, area.left(), area.top(), area.bottom(), column.hasOutage);
     }
 }
 
-void TimelineChart::paintAxis(QPainter &painter) const
+void TimelineChart::paintAxis(QPainter &painter, int top) const
 {
     const QFontMetrics metrics = painter.fontMetrics();
     const int height = Measures::rowHeight();
-    const int top = m_area.top() - height;
     double free = 0; // where the previous label ends
     for (qsizetype first = 0, end = 0; first < m_columns.size(); first = end) {
         end = stretchEnd(m_columns, first);
-        const QRectF room(QPointF(xOf(first), top), QPointF(xOf(end), m_area.top()));
+        const QRectF room(QPointF(xOf(first), top), QPointF(xOf(end), top + height));
         painter.setPen(Theme::color(Role::Dim, m_palette));
         if (!m_columns[first].when.isExact()) {
             const QString bounds = m_columns[first].when.text();
             for (const QString &label :
-                 {tr("Not observed, in order: %1").arg(bounds), bounds, tr("Not observed")}) {
+                 {tr("Not observed, in order: %1").arg(bounds), tr("Not observed")}) {
                 const int width = metrics.horizontalAdvance(label) + Measures::gap();
                 if (width < room.width() && room.center().x() - width / 2.0 >= free) {
                     painter.drawText(room, Qt::AlignCenter, label);
@@ -113,20 +118,15 @@ void TimelineChart::paintAxis(QPainter &painter) const
 
 void TimelineChart::paintMark(QPainter &painter, Timeline::Mark mark, QPointF center) const
 {
+    if (mark == Timeline::Mark::Deploy)
+        return Theme::paintChange(painter, QRectF(center, center), m_palette);
     const QPointF dx(Measures::units(4), 0);
     const QPointF dy(0, dx.x());
-    const bool isFailure = mark == Timeline::Mark::Failure;
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(QPen(Theme::color(isFailure ? Role::Error : Role::Accent, m_palette),
-                        1.6 * Measures::unit()));
-    painter.setBrush(Theme::color(Role::Base, m_palette));
-    if (isFailure) {
-        painter.drawLine(center - dx - dy, center + dx + dy);
-        painter.drawLine(center - dx + dy, center + dx - dy);
-    } else {
-        painter.drawEllipse(center, dx.x(), dy.y());
-    }
+    painter.setPen(QPen(Theme::color(Role::Error, m_palette), 1.6 * Measures::unit()));
+    painter.drawLine(center - dx - dy, center + dx + dy);
+    painter.drawLine(center - dx + dy, center + dx - dy);
     painter.restore();
 }
 
@@ -173,8 +173,7 @@ void TimelineChart::paintSeries(QPainter &painter, const Timeline::Series &serie
         const QRect cell(QPoint(qRound(xOf(first)), top),
                          QPoint(qRound(xOf(end)) - 1, top + height - 1));
         if (count < 0 && state == ServiceState::Healthy)
-            painter.fillRect(cell.adjusted(0, height / 3, 0, -height / 3),
-                             QBrush(shade(0.6F), Qt::Dense6Pattern));
+            painter.fillRect(cell, hatching());
         else
             paintBar(painter, cell, state, count / peak);
     }
@@ -221,15 +220,18 @@ void TimelineChart::paintLegend(QPainter &painter, const QList<const Timeline::S
     addMark(Timeline::Mark::Deploy, tr("Deploy"));
     addState(ServiceState::Down, tr("Down"));
     addState(ServiceState::Degraded, tr("Degraded"));
-    addState(ServiceState::Unknown, tr("Not confirmed"));
-    add(std::ranges::any_of(shown, [](const auto *each) { return each->counts.contains(-1); }),
-        tr("Unknown"), [&] { painter.fillRect(inner(), QBrush(shade(0.6F), Qt::Dense6Pattern)); });
+    addState(ServiceState::Unknown, tr("Question"));
     addLine(&Timeline::Column::hasElection, tr("Election"));
     addLine(&Timeline::Column::hasOutage, tr("etcd unavailable"));
-    add(std::ranges::any_of(m_columns, &Timeline::Column::hasGap), tr("Gap"),
-        [&] { painter.fillRect(inner(), QBrush(shade(0.8F), Qt::BDiagPattern)); });
-    add(!std::ranges::all_of(m_columns, &TimeBounds::isExact, &Timeline::Column::when),
-        tr("Not observed"), [&] { painter.fillRect(inner(), shade(unobservedShade)); });
+    const bool isHatched =
+        std::ranges::any_of(m_columns, &Timeline::Column::hasGap)
+        || std::ranges::any_of(shown, [](const auto *each) { return each->counts.contains(-1); });
+    add(isHatched || !std::ranges::all_of(m_columns, &TimeBounds::isExact, &Timeline::Column::when),
+        tr("Not observed"), [&] {
+            painter.fillRect(inner(), shade(unobservedShade));
+            if (isHatched)
+                painter.fillRect(inner(), hatching());
+        });
 }
 
 } // namespace EtcdRegistry

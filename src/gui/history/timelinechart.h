@@ -3,6 +3,7 @@
 
 #include "model/history/timeline.h"
 
+#include <QBrush>
 #include <QCoreApplication>
 #include <QRect>
 
@@ -27,19 +28,20 @@ public:
     double xOf(qsizetype column) const; ///< its left edge
     qsizetype columnAt(int x) const;
 
-    /// The times above the area, and what concerns all services within it.
-    void paintGround(QPainter &painter) const;
+    /// The times, in a row that begins at `axisTop`, and what concerns all services.
+    void paintGround(QPainter &painter, int axisTop) const;
     void paintSeries(QPainter &painter, const Timeline::Series &series, int top) const;
     /// Only what these series and the ground have.
     void paintLegend(QPainter &painter, const QList<const Timeline::Series *> &shown,
                      int top) const;
 
 private:
-    void paintAxis(QPainter &painter) const;
+    void paintAxis(QPainter &painter, int top) const;
     void paintMark(QPainter &painter, Timeline::Mark mark, QPointF center) const;
     void paintBar(QPainter &painter, const QRect &cell, ServiceState state, double share) const;
     void paintClusterLine(QPainter &painter, int x, int top, int bottom, bool isOutage) const;
     QColor shade(float alpha) const;
+    QBrush hatching() const; ///< for what is not known, whatever the reason
 
     const QList<Timeline::Column> &m_columns;
     const QRect m_area;

@@ -19,13 +19,19 @@ namespace EtcdRegistry {
 
 using Theme::Role;
 
-TimelineView::TimelineView(QWidget *parent)
+TimelineView::TimelineView(Form form, QWidget *parent)
     : QAbstractScrollArea(parent)
+    , m_form(form)
 {
     setFrameShape(QFrame::NoFrame);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    setFocusPolicy(Qt::StrongFocus);
     setAccessibleName(tr("Timeline"));
+    setFocusPolicy(form == Form::Bar ? Qt::NoFocus : Qt::StrongFocus);
+    if (form == Form::Bar) {
+        setFixedHeight(2 * Measures::rowHeight());
+        viewport()->setCursor(Qt::PointingHandCursor);
+        return;
+    }
     setAccessibleDescription(tr("Up and Down select a service, Left and Right a moment, and with "
                                 "Shift a span. Enter opens it."));
 }
@@ -155,6 +161,9 @@ void TimelineView::setCurrentRow(qsizetype row)
 
 TimelineChart TimelineView::chart() const
 {
+    if (const int margin = Measures::dialogMargin(); m_form == Form::Bar)
+        return {m_timeline, QRect(margin, 0, width() - 2 * margin, Measures::rowHeight()),
+                palette()};
     const int wanted =
         Measures::units(m_labelWidth + 1) + Measures::dialogMargin() + Measures::wideGap();
     const int names = std::min(std::max(wanted, Measures::characters(32)), width() / 4);
@@ -203,7 +212,9 @@ void TimelineView::paintEvent(QPaintEvent *)
     }
     const TimelineChart chart = this->chart();
     painter.setFont(Theme::smallFont(font()));
-    chart.paintGround(painter);
+    chart.paintGround(painter, m_form == Form::Bar ? chart.area().bottom() + 1 : 0);
+    if (const Timeline::Series *series = seriesAt(0); series && m_form == Form::Bar)
+        return chart.paintSeries(painter, *series, 0);
     painter.setPen(Theme::color(Role::Dim, palette()));
     painter.drawText(0, 0, viewport()->width() - Measures::dialogMargin(), Measures::rowHeight(),
                      Qt::AlignRight | Qt::AlignVCenter, hasSelection() ? tr("Then") : tr("At end"));
@@ -278,6 +289,8 @@ void TimelineView::mousePressEvent(QMouseEvent *event)
 {
     const QPoint position = event->position().toPoint();
     const qsizetype row = rowAt(position.y());
+    if (m_form == Form::Bar && event->button() == Qt::LeftButton)
+        return Q_EMIT activated();
     if (event->button() != Qt::LeftButton || m_lines.isEmpty()
         || position.y() > chart().area().bottom() || toggle(row))
         return;
@@ -368,7 +381,7 @@ QString TimelineView::toolTipAt(QPoint position) const
     const Timeline::Series *series = seriesAt(rowAt(position.y()));
     if (m_timeline.columns.isEmpty() || position.x() < chart().area().left())
         return series ? m_labels.titles().placeAndName(series->service) : QString();
-    if (position.x() > chart().area().right())
+    if (position.x() > chart().area().right() && m_form == Form::Rows)
         return tr("Instances at the end of the timeline, or at the selected moment");
     const qsizetype index = chart().columnAt(position.x());
     const Timeline::Column &column = m_timeline.columns[index];
@@ -386,8 +399,13 @@ QString TimelineView::toolTipAt(QPoint position) const
     if (column.hasOutage)
         lines += tr("The connection or quorum was lost.");
     if (column.hasGap)
-        lines += tr("Events are missing here.");
-    lines += tr("Click for the instances of a moment, or drag for the events of a span.");
+        lines += tr("Not observed: events are missing here.");
+    else if (series && series->counts[index] < 0)
+        lines += tr("Not observed: nothing is recorded for this registry here.");
+    else if (!column.when.isExact())
+        lines += tr("Not observed: etcd has kept the order of the events, but not their times.");
+    if (m_form == Form::Rows)
+        lines += tr("Click for the instances of a moment, or drag for the events of a span.");
     return lines.join(u'\n');
 }
 

@@ -14,7 +14,11 @@ class TimelineView : public QAbstractScrollArea
 {
     Q_OBJECT
 public:
-    explicit TimelineView(QWidget *parent = nullptr);
+    /// Bar: only the bar of one service, with the times below it. A click activates it, and selects
+    /// nothing.
+    enum class Form : quint8 { Rows, Bar };
+
+    explicit TimelineView(Form form = Form::Rows, QWidget *parent = nullptr);
 
     /// Clears the selection. `affected`: empty for those that had trouble.
     void setTimeline(Timeline timeline, const RegistryTitles &titles,
@@ -70,6 +74,7 @@ private:
     void paintLine(QPainter &painter, const TimelineChart &chart, qsizetype row) const;
     void paintSelection(QPainter &painter, const TimelineChart &chart) const;
 
+    const Form m_form;
     Timeline m_timeline;
     QList<const Timeline::Series *> m_affected;
     QList<const Timeline::Series *> m_others;

@@ -7,7 +7,6 @@
 #include "gui/widgets/noticebar.h"
 #include "model/facts/statustext.h"
 #include "model/health/incidents.h"
-#include "model/rows/headline.h"
 #include "model/session/session.h"
 
 #include <QBoxLayout>
@@ -17,20 +16,6 @@
 namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
-
-/// "1 alarm, 2 questions"
-static QString othersText(const Headline &headline)
-{
-    QStringList parts;
-    const auto add = [&parts](int count, const QString &one, const QString &several) {
-        if (count > 0)
-            parts += count == 1 ? one : several.arg(QLocale().toString(count));
-    };
-    add(headline.alarms, Banner::tr("1 alarm"), Banner::tr("%1 alarms"));
-    add(headline.questions, Banner::tr("1 question"), Banner::tr("%1 questions"));
-    add(headline.notes, Banner::tr("1 note"), Banner::tr("%1 notes"));
-    return parts.join(Banner::tr(", "));
-}
 
 /// A question needs an answer instead, and a late instance has no story yet.
 static bool hasAlarmingIncident(const RowsUpdate &update, const ServiceId &service)
@@ -82,8 +67,14 @@ Banner::Banner(Session &session, QWidget *parent)
 void Banner::setScope(const Scope &scope)
 {
     m_scope = scope;
-    if (!m_more->isHidden()) // one of the others may lead now
+    if (m_counts.total() > 1) // another one may lead now
         refresh();
+}
+
+void Banner::setCounts(const ProblemCounts &counts)
+{
+    m_counts = counts;
+    refresh();
 }
 
 void Banner::setFallbacks(const QWidgetList &notices)
@@ -108,9 +99,10 @@ void Banner::refresh()
     m_bar->setState(headline.text);
     if (isNews && !headline.text.isEmpty())
         announce(*m_bar->findChild<QLabel *>());
-    m_more->setText(tr("%L1 more").arg(headline.others()));
-    m_more->setToolTip(othersText(headline));
-    m_more->setVisible(headline.others() > 0);
+    const int others = m_counts.total() - (headline.level > Headline::Level::Note ? 1 : 0);
+    m_more->setText(tr("%L1 more").arg(others));
+    m_more->setToolTip(tr("In all: %1").arg(m_counts.text()));
+    m_more->setVisible(others > 0);
     const bool isUnreachable = isNoneThere(m_session.nodes());
     const bool isRefused = !isUnreachable && needsSignIn(m_session.status().error);
     m_show->setVisible(!isUnreachable && !isRefused);

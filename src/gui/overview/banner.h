@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "model/rows/row.h"
-#include "model/rows/scope.h"
+#include "model/rows/headline.h"
 
 #include <QWidget>
 
@@ -22,6 +21,7 @@ public:
     explicit Banner(Session &session, QWidget *parent = nullptr);
 
     void setScope(const Scope &scope);
+    void setCounts(const ProblemCounts &counts); ///< of Problems, for "2 more"
     /// Takes notices that are only shown while there is nothing else to report.
     void setFallbacks(const QWidgetList &notices);
     const QList<ServiceId> &subjects() const { return m_subjects; } ///< that its text is about
@@ -45,6 +45,7 @@ private:
     QPushButton *m_signIn;
     QWidget *m_fallbacks;
     Scope m_scope;
+    ProblemCounts m_counts;
     QList<ServiceId> m_subjects;
     bool m_isAboutCluster = false;
 };

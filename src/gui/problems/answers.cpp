@@ -116,7 +116,20 @@ void Answers::accept(const Selection &selection)
     }
     const QString keys = instancesText(int(selection.withoutTtl.size()));
     EditPlan effect;
-    if (!changed.isEmpty())
+    // One service that has only lost instances gets a plainer question.
+    const ServiceCounts *lone = changed.size() == 1 && selection.withoutTtl.isEmpty()
+                                    ? verdictsOf({.services = changed}).constFirst()
+                                    : nullptr;
+    if (lone && (lone->lost == 0 || lone->restarts > 0))
+        lone = nullptr;
+    if (lone && selection.losses.isEmpty())
+        effect.warnings += lone->lost == 1
+                               ? tr("Its departure no longer counts, here or in scripts and "
+                                    "metrics. A later one will.")
+                               : tr("Its %L1 departures no longer count, here or in scripts and "
+                                    "metrics. A later one will.")
+                                     .arg(lone->lost);
+    else if (!changed.isEmpty())
         effect.warnings += tr("%1: the lost instances will no longer count, here or in scripts and "
                               "metrics. Nothing is repaired.")
                                .arg(namesOf(changed));
@@ -129,10 +142,9 @@ void Answers::accept(const Selection &selection)
                                .arg(keys);
     const QString failed = instancesText(int(selection.unreachable.size()));
     if (!selection.unreachable.isEmpty())
-        effect.warnings +=
-            tr("%1 will stay marked as unreachable, but no longer count as a problem "
-               "until you check again. Nothing is repaired.")
-                .arg(failed);
+        effect.warnings += tr("%1 will stay marked as unreachable, but no longer raise an alarm "
+                              "until you check again. Nothing is repaired.")
+                               .arg(failed);
     const bool isStored = !changed.isEmpty() || !selection.withoutTtl.isEmpty();
     const QString names = !isStored ? failed : changed.isEmpty() ? keys : namesOf(changed);
     // What the user has seen, and not what may go while the dialog is open
@@ -142,10 +154,12 @@ void Answers::accept(const Selection &selection)
     for (const ServiceId &id : std::as_const(changed))
         request.departures[id] = departuresToAccept(*m_session.update(), id, selection.losses);
 
+    const QString question = !lone ? tr("Accept the state of %1 on %2 as normal?")
+                             : lone->downSince.isValid() ? tr("Accept that %1 is gone from %2?")
+                                                         : tr("Accept that %1 is smaller on %2?");
     auto *dialog = new AnswerDialog(
         m_session,
-        {tr("Accept the state of %1 on %2 as normal?").arg(names, m_session.writeGuard().title()),
-         tr("&Accept as normal"), effect},
+        {question.arg(names, m_session.writeGuard().title()), tr("&Accept as normal"), effect},
         isStored, m_window);
     connect(dialog, &ConfirmDialog::confirmed, this, [=, this]() mutable {
         m_session.edits().reachability().dismiss(selection.unreachable);

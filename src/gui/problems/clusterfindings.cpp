@@ -2,6 +2,7 @@
 #include "gui/problems/clusterfindings.h"
 
 #include "doctor/nodechecks.h"
+#include "model/base/lostmember.h"
 #include "model/base/timetext.h"
 #include "model/session/session.h"
 
@@ -27,7 +28,9 @@ Observations observationsOf(const Session &session)
     if (const auto &error = session.status().error; error && error->code == Error::Code::NoLeader)
         seen.write = *error;
     for (Node node : session.nodes()) {
-        if (!node.asked || (node.isSpare && (!node.reachable || node.kind != Node::Kind::Etcd)))
+        const bool isSilentSpare =
+            node.isSpare && !(node.reachable ? node.kind == Node::Kind::Etcd : isLostMember(node));
+        if (!node.asked || isSilentSpare)
             continue;
         if (!node.reachable)
             node = {.endpoint = node.endpoint,

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/workers.h"
-#include "gui/problems/problemfinder.h"
+#include "gui/problems/problems.h"
 
 #include <QTimer>
 
@@ -10,8 +10,9 @@ namespace EtcdRegistry {
 
 class Session;
 
-/// Runs a ProblemFinder in a worker thread when a session has changed, at most twice a second.
-/// Lives in the session's thread. The destructor waits for a run in progress.
+/// Finds a session's problems in a worker thread when it has changed, at most twice a second. It
+/// queries the history only while something is wrong. Lives in the session's thread. The destructor
+/// waits for a run in progress.
 class ProblemMonitor : public QObject
 {
     Q_OBJECT
@@ -22,25 +23,30 @@ public:
     void setActive(bool active);
 
 Q_SIGNALS:
-    void found(const std::vector<EtcdRegistry::Problem> &problems);
+    void found(const std::shared_ptr<const EtcdRegistry::Problems> &problems);
 
 private:
     void noteUpdate(const RowsUpdatePtr &update);
+    void noteIncidents();
     void schedule();
+    QList<ListedFinding> sessionFindings() const;
+    QFuture<QList<HistorySummary>> openIncidents(const ProblemSources &sources);
     void run();
+    void finish(const std::shared_ptr<const Problems> &problems, std::chrono::milliseconds took);
 
     Session &m_session;
     bool m_isActive = true;
     bool m_isBusy = false;
     bool m_haveRowsChanged = true;
+    bool m_haveIncidentsChanged = true;
+    int m_retries = 0; ///< of the history, since the last change
     // As of the last run:
-    QList<ServiceCounts> m_services;
-    QList<ServiceCounts> m_unlisted;
-    QList<Cause> m_causes;
-    Findings m_cluster;
-    QList<InstanceId> m_contested;
+    ProblemSources m_sources;
+    QList<ListedFinding> m_sessionFindings;
     QTimer m_timer;
-    ProblemFinder m_finder; ///< used by the worker only
+    // Only the worker uses these:
+    RowFindings m_finder;
+    QList<ListedFinding> m_rowFindings;
     Workers m_worker{1};
 };
 

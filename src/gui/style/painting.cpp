@@ -92,6 +92,16 @@ void paintState(QPainter &painter, const QRectF &rect, InstanceState state, cons
     painter.restore();
 }
 
+void paintChange(QPainter &painter, const QRectF &rect, const QPalette &palette)
+{
+    painter.save();
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setPen(QPen(color(Role::Accent, palette), 1.6 * Measures::unit()));
+    painter.setBrush(color(Role::Base, palette));
+    painter.drawEllipse(rect.center(), Measures::units(4), Measures::units(4));
+    painter.restore();
+}
+
 double textWidth(const QFont &font, const QString &text)
 {
     constexpr qsizetype maxCharacters = 100'000;

@@ -20,6 +20,9 @@ namespace EtcdRegistry::Theme {
 void paintState(QPainter &painter, const QRectF &rect, InstanceState state, const QPalette &palette,
                 double scale = 1);
 
+/// Paints the ring that marks a deploy or another ordinary change.
+void paintChange(QPainter &painter, const QRectF &rect, const QPalette &palette);
+
 /// The width of one line. Recent results are cached, because shaping text is most of the cost of a
 /// layout or a repaint. Main thread only.
 double textWidth(const QFont &font, const QString &text);

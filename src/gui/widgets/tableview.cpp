@@ -76,25 +76,31 @@ void TableView::excludeColumn(int column)
     m_fitter->rearrange([this, column] { m_excluded += column; });
 }
 
-QStringList TableView::cellsOf(int row, const std::vector<int> &columns) const
+static QStringList cellsOf(const QAbstractItemModel &model, int row,
+                           const std::vector<int> &columns)
 {
     QStringList cells;
     for (const int column : columns)
-        cells += model()->index(row, column).data().toString();
+        cells += model.index(row, column).data().toString();
     return cells;
 }
 
 void TableView::exportRows()
 {
-    const auto save = [this](const QString &path) {
+    std::vector<int> columns(size_t(header()->count()));
+    for (int column = 0; column < header()->count(); ++column)
+        columns.at(size_t(header()->visualIndex(column))) = column;
+    exportTable(*qobject_cast<TableModel *>(model()), columns);
+}
+
+void TableView::exportTable(const TableModel &table, const std::vector<int> &columns)
+{
+    const auto save = [this, &table, columns](const QString &path) {
         const auto line = path.endsWith(u".tsv", Qt::CaseInsensitive) ? &tsvLine : &csvLine;
-        std::vector<int> columns(size_t(header()->count()));
-        for (int column = 0; column < header()->count(); ++column)
-            columns.at(size_t(header()->visualIndex(column))) = column;
-        const QStringList titles = qobject_cast<TableModel *>(model())->prepareExport(columns);
-        QByteArray text = line(titles).toUtf8();
-        for (int row = 0; row < model()->rowCount(); ++row)
-            text += line(cellsOf(row, columns)).toUtf8();
+        std::vector<int> titled = columns;
+        QByteArray text = line(table.prepareExport(titled)).toUtf8();
+        for (int row = 0; row < table.rowCount(); ++row)
+            text += line(cellsOf(table, row, titled)).toUtf8();
         if (const QString error = saveFile(path, text); !error.isEmpty()) {
             auto *box = new QMessageBox(QMessageBox::NoIcon, tr("Export table"), error,
                                         QMessageBox::Retry | QMessageBox::Cancel, this);
@@ -210,7 +216,7 @@ QString TableView::selectedText(const std::vector<int> &columns) const
 {
     QString text;
     for (const int row : selectedRows())
-        text += tsvLine(cellsOf(row, columns));
+        text += tsvLine(cellsOf(*model(), row, columns));
     return text.chopped(text.isEmpty() ? 0 : 1);
 }
 
@@ -230,7 +236,7 @@ QString TableView::selectedText() const
     const std::vector<int> rows = selectedRows();
     QString text = rows.size() > 1 ? tsvLine(titles) : QString();
     for (const int row : rows) {
-        QStringList cells = cellsOf(row, columns);
+        QStringList cells = cellsOf(*model(), row, columns);
         for (size_t i = 0; i < columns.size(); ++i) {
             const QModelIndex cell = model()->index(row, columns[i]);
             if (const QString place = cell.data(TableModel::PlaceRole).toString();

@@ -29,7 +29,7 @@ public:
     ColumnFitter &setTable(TableModel &table, const QString &id, const QString &name);
     void excludeColumn(int column); ///< of setTable()'s model: it is exported, but never shown
     QAction *copyAction() const { return m_copy; } ///< null without setTable()
-    void exportRows();                             ///< of setTable()'s model; asks for a file
+    virtual void exportRows();                     ///< of setTable()'s model; asks for a file
 
     void setModel(QAbstractItemModel *model) override;
     /// The first and the last visible row; both -1 if there are none.
@@ -55,6 +55,9 @@ Q_SIGNALS:
     void hovered(bool inside); ///< the pointer has come over the rows, or left them
 
 protected:
+    /// Asks for a file, and writes these columns of the table to it.
+    void exportTable(const TableModel &table, const std::vector<int> &columns);
+
     void keyPressEvent(QKeyEvent *event) override;
     bool viewportEvent(QEvent *event) override;
     void dataChanged(const QModelIndex &topLeft, const QModelIndex &bottomRight,
@@ -62,7 +65,6 @@ protected:
     void rowsAboutToBeRemoved(const QModelIndex &parent, int start, int end) override;
 
 private:
-    QStringList cellsOf(int row, const std::vector<int> &columns) const;
     void rememberPlace();
     void rememberChosen();
     void chooseAgain();

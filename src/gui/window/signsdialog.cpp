@@ -44,6 +44,17 @@ SignsDialog::SignsDialog(QWidget *parent)
         rows->addWidget(label, row, 0, Qt::AlignTop);
         rows->addWidget(sentence, row, 1);
     };
+    add(tr("Alarm"), tr("A service is down or degraded, or etcd has a failure, and there is "
+                        "evidence of that."));
+    add(tr("Incident"), tr("An alarm with its cause, open or over. Problems lists the open ones, "
+                           "and History all. A dead host is one incident."));
+    add(tr("Question"), tr("A service is gone or much smaller, with no evidence of a failure. It "
+                           "stays in Problems until you answer, or the service recovers."));
+    add(tr("Note"), tr("A small or usual change. It needs no answer, and is never counted."));
+    add(tr("Warning"), tr("Any other finding, such as a key without a TTL or a certificate that "
+                          "expires soon."));
+    add(tr("Not observed"), tr("Part of the past is missing, or has no times. The timeline's tool "
+                               "tip says why."));
     for (const InstanceState state : statesBySeverity)
         add(stateName(state), stateMeaning(state), state);
     add(stateName(InstanceState::Unreachable), stateMeaning(InstanceState::Unreachable),

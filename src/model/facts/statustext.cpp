@@ -5,6 +5,7 @@
 #include "cluster/deniedkeys.h"
 #include "cluster/nodetexts.h"
 #include "model/base/durationtext.h"
+#include "model/base/lostmember.h"
 #include "model/base/timetext.h"
 
 #include <QCoreApplication>
@@ -198,12 +199,17 @@ static QString awayText(const LiveStatus &status, const QList<Node> &nodes)
     if (isNoneThere(nodes))
         return StatusTexts::tr("No node is reachable. %1 Showing data from %2.")
             .arg(failureText(awayOf(nodes)), recentTimeText(status.heardAt));
-    const QList<Node> away = awayOf(withoutRemoved(nodes));
+    QList<Node> away = nodes;
+    away.removeIf([](const Node &node) { return !isLostMember(node) || !node.lastError; });
     if (away.isEmpty())
         return {};
     QStringList names;
-    for (const Node &node : away)
-        names.append(node.endpoint.authority());
+    for (const Node &node : std::as_const(away)) {
+        const QString address = node.endpoint.authority();
+        names += node.name.isEmpty()
+                     ? address
+                     : StatusTexts::tr("%1 at %2").arg(plainLine(node.name), address);
+    }
     const QString reason = away.first().lastError->reason();
     return names.size() == 1
                ? StatusTexts::tr("%1 is unreachable%2. Other nodes are responding.")
@@ -240,8 +246,8 @@ ClusterTrouble troubleOf(const LiveStatus &status, const QList<Node> &nodes,
 {
     using enum ClusterTrouble::Kind;
     const QString text = troubleText(status, nodes, usesBothApis);
-    if (lacksQuorum(status, nodes) || isNoneThere(nodes))
-        return {CutOff, text};
+    if (const bool lacksLeader = lacksQuorum(status, nodes); lacksLeader || isNoneThere(nodes))
+        return {.kind = CutOff, .text = text, .lacksLeader = lacksLeader};
     if (status.isSilent(now) && needsSignIn(status.error))
         return {CutOff, StatusTexts::tr("The cluster denies access. Sign in, or check your "
                                         "permissions. Showing data from %1.")

@@ -5,6 +5,7 @@
 #include "etcd/etcderror.h"
 #include "layout/layouts.h"
 #include "live/livecluster.h"
+#include "model/base/lostmember.h"
 #include "model/rows/registrytitles.h"
 
 #include <QScopeGuard>
@@ -448,8 +449,10 @@ void History::setNodes(const QList<Node> &nodes)
 {
     m_unreachable.clear();
     for (const Node &each : nodes) {
-        if (each.asked && !each.reachable && !each.isOutOfReach)
+        if (isLostMember(each))
             m_unreachable += each.endpoint.authority();
+        if (!each.name.isEmpty())
+            m_memberNames.insert(each.endpoint.authority(), each.name);
     }
 }
 
@@ -458,6 +461,7 @@ void History::complete(HistoryQuery &query) const
     query.verdict = m_verdict;
     query.verdict.isCutOff = m_isCutOff;
     query.verdict.unreachable = m_unreachable;
+    query.verdict.memberNames = m_memberNames;
     query.verdict.now = QDateTime::currentMSecsSinceEpoch();
     query.editLog = m_editLog;
 }

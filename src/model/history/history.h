@@ -121,6 +121,7 @@ private:
     bool m_awaitsShared = false;
     bool m_isCutOff = false;
     QStringList m_unreachable;
+    QHash<QString, QString> m_memberNames;
     bool m_isOpen = false;
     bool m_isOnDisk = false;
     bool m_hasWriteFailed = false;

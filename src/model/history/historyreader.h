@@ -12,6 +12,7 @@ using ServiceTest = std::function<bool(const ServiceId &)>; ///< empty: all; cal
 struct HistoryQuery
 {
     static constexpr qsizetype defaultMaxEvents = 20'000;
+    static constexpr qsizetype deepMaxEvents = 100'000; ///< the most that the window summarizes
 
     Moment from{}; ///< exclusive; null: the beginning
     Moment to{};   ///< null: the end

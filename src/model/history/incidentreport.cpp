@@ -192,9 +192,14 @@ SummaryGroups::SummaryGroups(const HistorySpan &span)
 QString SummaryGroups::countsText() const
 {
     QStringList parts;
-    if (const qsizetype count = incidents.size() + briefLosses.size() + absences.size(); count > 0)
-        parts += count == 1 ? IncidentReportText::tr("1 incident")
-                            : IncidentReportText::tr("%L1 incidents").arg(count);
+    const QList<const HistorySummary *> all = incidents + briefLosses + absences;
+    const qsizetype alarms = std::ranges::count(all, true, &HistorySummary::isTrouble);
+    if (alarms > 0)
+        parts += alarms == 1 ? IncidentReportText::tr("1 incident")
+                             : IncidentReportText::tr("%L1 incidents").arg(alarms);
+    if (const qsizetype questions = all.size() - alarms; questions > 0)
+        parts += questions == 1 ? IncidentReportText::tr("1 question")
+                                : IncidentReportText::tr("%L1 questions").arg(questions);
     if (deploys > 0)
         parts += deploysText(deploys);
     return parts.join(u" · ");

@@ -11,7 +11,7 @@ struct SummaryGroups
 {
     explicit SummaryGroups(const HistorySpan &span);
 
-    QString countsText() const;  ///< "3 incidents · 14 deploys"
+    QString countsText() const;  ///< "3 incidents · 1 question · 14 deploys"
     QString changesText() const; ///< "14 deploys and 6 other ordinary changes"
     QString briefLossesText() const;
 

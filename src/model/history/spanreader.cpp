@@ -261,7 +261,8 @@ private:
             replaceIncidents(summaries, maxEvents, notes);
         if (isFiltered)
             summaries.removeIf([this](const HistorySummary &each) { return !isWanted(each); });
-        QList<HistorySummary> noted = notedSummaries(notes, observedTimes(), m_query.verdict);
+        QList<HistorySummary> noted =
+            notedSummaries(notes, observedTimes(), m_query.verdict, m_query.titles);
         explainByNotes(summaries, noted);
         noted.removeIf([&](const HistorySummary &each) {
             const EpochMs last = std::max(each.when.latest, each.ended.latest).toMSecsSinceEpoch();

@@ -366,7 +366,7 @@ void Journal::recordLeftAgain(const Registration &registration)
 
 void Journal::recordNode(const Node &node)
 {
-    if (!node.asked)
+    if (!node.asked || (node.isSpare && node.version.isEmpty())) // see isLostMember()
         return;
     const QString who = node.endpoint.authority();
     const auto known = m_nodes.constFind(node.endpoint);

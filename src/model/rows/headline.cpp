@@ -110,6 +110,21 @@ Headline headlineAbout(const Subject &subject, const RegistryTitles &titles)
 
 } // namespace
 
+QString ProblemCounts::text() const
+{
+    QStringList parts;
+    if (alarms > 0)
+        parts +=
+            alarms == 1 ? HeadlineText::tr("1 alarm") : HeadlineText::tr("%L1 alarms").arg(alarms);
+    if (warnings > 0)
+        parts += warnings == 1 ? HeadlineText::tr("1 warning")
+                               : HeadlineText::tr("%L1 warnings").arg(warnings);
+    if (questions > 0)
+        parts += questions == 1 ? HeadlineText::tr("1 question")
+                                : HeadlineText::tr("%L1 questions").arg(questions);
+    return parts.join(u" · ");
+}
+
 QString whatHappenedTo(const ServiceCounts &service, const QString &name)
 {
     const Level level = levelOf(service);
@@ -130,7 +145,7 @@ QString whatHappenedTo(const ServiceCounts &service, const QString &name)
                                                                ? noteTexts(service).join(u" · ")
                                                                : serviceSummary(service))};
     } else {
-        sentences = {service.inTraffic == 0
+        sentences = {service.inTraffic == 0 || service.downSince.isValid()
                          ? HeadlineText::tr("%1 is gone.").arg(name)
                          : HeadlineText::tr("%1 is smaller (%2).")
                                .arg(name, (shortageTexts(service) + noteTexts(service)).value(0)),
@@ -149,7 +164,6 @@ Headline headlineOf(const RowsUpdate &update, const ServiceId &preferred,
                     const ClusterTrouble &trouble)
 {
     const QList<ServiceCounts> changes = changesOf(update);
-    QHash<ServiceId, Level> levels;
     Subject worst;
     const auto rankOf = [&preferred](const Subject &each) {
         return std::tuple(each.level, each.services.contains(preferred), each.cause != nullptr,
@@ -164,16 +178,11 @@ Headline headlineOf(const RowsUpdate &update, const ServiceId &preferred,
             && service.counts.unreachable == 0
             && service.counts.downServices + service.counts.shortServices == 0)
             continue; // a quick test, as there may be thousands of healthy ones
-        if (const Level level = levelOf(service); level >= Level::Degraded) {
-            levels.insert(service.id(), level);
+        if (const Level level = levelOf(service); level >= Level::Degraded)
             consider({level, {service.id()}, &service});
-        }
     }
     for (const ServiceCounts &change : changes) {
-        if (levels.contains(change.id()))
-            continue;
         const Level level = levelOf(change);
-        levels.insert(change.id(), level);
         if (level == Level::Question || wasUnobserved(change))
             consider({level, {change.id()}, &change});
     }
@@ -185,22 +194,10 @@ Headline headlineOf(const RowsUpdate &update, const ServiceId &preferred,
                       .cause = &cause});
     }
 
-    Headline headline;
-    if (trouble.kind == ClusterTrouble::Kind::CutOff || levelOf(trouble) > worst.level) {
-        headline = {.level = levelOf(trouble), .text = trouble.text, .isAboutCluster = true};
-    } else if (worst.level == Level::None) {
-        return headline;
-    } else {
-        headline = headlineAbout(worst, RegistryTitles(update.services));
-        headline.alarms = trouble.kind == ClusterTrouble::Kind::None ? 0 : 1;
-    }
-    for (const ServiceId &id : std::as_const(headline.services))
-        levels.remove(id);
-    for (const Level level : std::as_const(levels))
-        ++(level == Level::Note       ? headline.notes
-           : level == Level::Question ? headline.questions
-                                      : headline.alarms);
-    return headline;
+    if (trouble.kind == ClusterTrouble::Kind::CutOff || levelOf(trouble) > worst.level)
+        return {.level = levelOf(trouble), .text = trouble.text, .isAboutCluster = true};
+    return worst.level == Level::None ? Headline()
+                                      : headlineAbout(worst, RegistryTitles(update.services));
 }
 
 QString causeText(const Cause &cause, const RegistryTitles &titles)

@@ -16,7 +16,24 @@ struct ClusterTrouble
     };
 
     Kind kind = Kind::None;
-    QString text{}; ///< plain sentences
+    QString text{};           ///< plain sentences
+    bool lacksLeader = false; ///< that is why it is cut off
+
+    bool operator==(const ClusterTrouble &) const = default;
+};
+
+/// How many things are wrong. One trouble counts once, and a note never. A value; any thread.
+struct ProblemCounts
+{
+    int alarms = 0;
+    int warnings = 0;
+    int questions = 0;
+    bool hasOutage = false;
+
+    int total() const { return alarms + warnings + questions; }
+    QString text() const; ///< "3 alarms · 1 question"; empty: there is none
+
+    bool operator==(const ProblemCounts &) const = default;
 };
 
 /// The worst that is known about a cluster, for the banner. A value; any thread.
@@ -28,12 +45,6 @@ struct Headline
     QString text{};              ///< plain sentences; empty at Level::None
     QList<ServiceId> services{}; ///< that the text is about
     bool isAboutCluster = false; ///< the text is that of a ClusterTrouble
-    // The other services, by their level. A ClusterTrouble that does not lead is one more alarm.
-    int alarms = 0;
-    int questions = 0;
-    int notes = 0;
-
-    int others() const { return alarms + questions + notes; }
 };
 
 /// At the same level `preferred` leads, then a cause, then the highest urgencyOf(). Notes alone

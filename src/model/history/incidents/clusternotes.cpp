@@ -131,18 +131,25 @@ HistorySummary silenceSummary(const Silence &silence, const HistoryVerdict &verd
 {
     using Kind = HistorySummary::Kind;
     const bool isLong = !isBrief(silence.began, silence.ended);
+    const bool isOngoing = !silence.ended.isValid() && verdict.isCutOff;
     HistorySummary summary = notedSummary(
         isLong && !silence.lacksLeader ? Kind::Silence : Kind::Cluster,
-        silence.lacksLeader ? ClusterNotesText::tr("etcd had no leader")
+        silence.lacksLeader ? (isOngoing ? ClusterNotesText::tr("etcd has no leader")
+                                         : ClusterNotesText::tr("etcd had no leader"))
         : silence.isPause   ? ClusterNotesText::tr("The recording was interrupted, as by a sleep")
         : silence.isShared  ? ClusterNotesText::tr("etcd was unreachable from the recorder")
+        : isOngoing         ? ClusterNotesText::tr("etcd cannot be read from this machine")
                             : ClusterNotesText::tr("etcd was unreachable from this machine"),
         {silence.began, silence.began},
         {silence.isEndSeen ? silence.ended : silence.began, silence.ended});
     summary.isIncident = summary.isTrouble = isLong && silence.lacksLeader;
-    summary.isOngoing = !silence.ended.isValid() && verdict.isCutOff;
-    summary.effect = silence.lacksLeader ? ClusterNotesText::tr("No client could register")
-                                         : ClusterNotesText::tr("Services could not be observed");
+    summary.isOngoing = isOngoing;
+    if (silence.lacksLeader)
+        summary.effect = isOngoing ? ClusterNotesText::tr("No client can register")
+                                   : ClusterNotesText::tr("No client could register");
+    else
+        summary.effect = isOngoing ? ClusterNotesText::tr("Services cannot be observed")
+                                   : ClusterNotesText::tr("Services could not be observed");
     return summary;
 }
 
@@ -168,9 +175,10 @@ bool trimBySilences(Episode &episode, const QList<Silence> &silences)
 HistorySummary memberSummary(const Episode &episode, const HistoryVerdict &verdict)
 {
     const QString &member = episode.note.instance;
+    const QString name = plainLine(verdict.memberNames.value(member, member));
     HistorySummary summary =
         notedSummary(HistorySummary::Kind::Cluster,
-                     ClusterNotesText::tr("etcd member %1 was unreachable").arg(plainLine(member)),
+                     ClusterNotesText::tr("etcd member %1 was unreachable").arg(name),
                      episode.began, episode.ended);
     summary.isIncident = summary.isTrouble = !isBrief(episode.began.latest, episode.ended.earliest);
     summary.isOngoing =
@@ -179,24 +187,29 @@ HistorySummary memberSummary(const Episode &episode, const HistoryVerdict &verdi
     summary.cause.where = member;
     if (summary.isOngoing)
         summary.title = summary.text =
-            ClusterNotesText::tr("etcd member %1 is unreachable").arg(plainLine(member));
+            ClusterNotesText::tr("etcd member %1 is unreachable").arg(name);
+    if (verdict.memberNames.contains(member))
+        summary.background += ClusterNotesText::tr("Its address is %1.").arg(plainLine(member));
     return summary;
 }
 
-HistorySummary siblingSummary(const Episode &episode, const HistoryVerdict &verdict)
+HistorySummary siblingSummary(const Episode &episode, const HistoryVerdict &verdict,
+                              const std::optional<RegistryTitles> &titles)
 {
     const ServiceId id = episode.note.serviceId().value_or(ServiceId());
-    const QString name = plainLine(servicePath(id));
-    HistorySummary summary =
-        notedSummary(HistorySummary::Kind::Condition,
-                     (episode.note.what == What::LeaderLost
-                          ? ClusterNotesText::tr("%1 had no leader")
-                          : ClusterNotesText::tr("%1 had an instance without its heartbeat key"))
-                         .arg(name),
-                     episode.began, episode.ended);
-    summary.isIncident = summary.isTrouble = true;
-    summary.isOngoing =
+    const QString name = titles ? titles->placeAndName(id) : plainLine(servicePath(id));
+    const bool isOngoing =
         episode.isLast && !episode.ended.latest.isValid() && verdict.lackingSiblings.contains(id);
+    const QString title =
+        episode.note.what == What::LeaderLost
+            ? (isOngoing ? ClusterNotesText::tr("%1 has no leader")
+                         : ClusterNotesText::tr("%1 had no leader"))
+            : (isOngoing ? ClusterNotesText::tr("%1 has an instance without its heartbeat key")
+                         : ClusterNotesText::tr("%1 had an instance without its heartbeat key"));
+    HistorySummary summary = notedSummary(HistorySummary::Kind::Condition, title.arg(name),
+                                          episode.began, episode.ended);
+    summary.isIncident = summary.isTrouble = true;
+    summary.isOngoing = isOngoing;
     summary.effect = (summary.isOngoing ? ClusterNotesText::tr("%1 is degraded")
                                         : ClusterNotesText::tr("%1 was degraded"))
                          .arg(name);
@@ -211,7 +224,8 @@ HistorySummary siblingSummary(const Episode &episode, const HistoryVerdict &verd
 } // namespace
 
 QList<HistorySummary> notedSummaries(const QList<JournalEntry> &notes, QList<TimeSpan> observed,
-                                     const HistoryVerdict &verdict)
+                                     const HistoryVerdict &verdict,
+                                     const std::optional<RegistryTitles> &titles)
 {
     observed = joinedTimes(std::move(observed));
     QList<HistorySummary> summaries;
@@ -231,20 +245,36 @@ QList<HistorySummary> notedSummaries(const QList<JournalEntry> &notes, QList<Tim
          const Episode &each : episodes) {
         if (each.note.what != What::LeaderLost
             || !isBrief(each.began.latest, each.ended.earliest)) // else a switchover
-            summaries += siblingSummary(each, verdict);
+            summaries += siblingSummary(each, verdict, titles);
     }
     for (const JournalEntry &note : notes) {
         const TimeBounds when =
             note.what == What::Leads ? boundsOfNote(note.time, observed) : TimeBounds();
         if (note.what == What::Leads)
-            summaries += notedSummary(HistorySummary::Kind::Cluster,
-                                      ClusterNotesText::tr("etcd member %1 was elected leader")
-                                          .arg(plainLine(note.instance)),
-                                      when, when);
+            summaries += notedSummary(
+                HistorySummary::Kind::Cluster,
+                ClusterNotesText::tr("etcd member %1 was elected leader")
+                    .arg(plainLine(verdict.memberNames.value(note.instance, note.instance))),
+                when, when);
     }
     std::ranges::stable_sort(summaries, {},
                              [](const HistorySummary &each) { return each.when.latest; });
     return summaries;
+}
+
+HistorySummary lostMemberSummary(const QString &address, const QString &name)
+{
+    HistoryVerdict verdict{.unreachable = {address}};
+    if (!name.isEmpty())
+        verdict.memberNames.insert(address, name);
+    Episode episode;
+    episode.note.instance = address;
+    return memberSummary(episode, verdict);
+}
+
+HistorySummary cutOffSummary(bool lacksLeader)
+{
+    return silenceSummary({.lacksLeader = lacksLeader}, {.isCutOff = true});
 }
 
 void explainByNotes(QList<HistorySummary> &summaries, QList<HistorySummary> &noted)

@@ -10,8 +10,15 @@ namespace EtcdRegistry {
 /// Incidents for the times in which etcd or a service had no leader, a member of etcd was
 /// unreachable, or an instance had no sign of life; ordinary changes for etcd's brief ones and its
 /// elections; and Kind::Silence for the times without a connection. `observed`: in any order.
+/// `titles`: see HistoryQuery.
 QList<HistorySummary> notedSummaries(const QList<JournalEntry> &notes, QList<TimeSpan> observed,
-                                     const HistoryVerdict &verdict);
+                                     const HistoryVerdict &verdict,
+                                     const std::optional<RegistryTitles> &titles = {});
+
+/// The ongoing incident of a member that is unreachable, without its times. `name` may be empty.
+HistorySummary lostMemberSummary(const QString &address, const QString &name);
+/// The ongoing incident or gap of a cluster that cannot be read, without its times.
+HistorySummary cutOffSummary(bool lacksLeader);
 
 /// Moves the ordinary ones that led to an incident of Cause::Kind::Etcd into its background.
 void explainByNotes(QList<HistorySummary> &summaries, QList<HistorySummary> &noted);

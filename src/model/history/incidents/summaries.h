@@ -19,6 +19,7 @@ struct HistoryVerdict
     Rows rows{};                             ///< that are registered
     QSet<ServiceId> lackingSiblings{};       ///< see JournalEntry::isAboutSiblings()
     QStringList unreachable{};               ///< members of etcd
+    QHash<QString, QString> memberNames{};   ///< of etcd, by their addresses
     bool isCutOff = false;                   ///< etcd does not respond, or has no leader
     EpochMs now = QDateTime::currentMSecsSinceEpoch();
 };

@@ -1,0 +1,261 @@
+// SPDX-License-Identifier: MIT
+#include "gui/history/servicehistory.h"
+
+#include "gui/history/timelineview.h"
+#include "gui/keys/parts.h"
+#include "gui/style/fonts.h"
+#include "gui/style/measures.h"
+#include "gui/widgets/elidedlabel.h"
+#include "gui/widgets/incidenttable.h"
+#include "model/health/review.h"
+#include "model/history/history.h"
+#include "model/session/session.h"
+
+#include <QBoxLayout>
+#include <QElapsedTimer>
+#include <QPushButton>
+
+namespace EtcdRegistry {
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+/// An incident that took another service down may have cost this one a single instance.
+static HistorySummary narrowedTo(HistorySummary summary, const AffectedService &own)
+{
+    summary.isOutage &= own.wasDown;
+    if (summary.isIncident && summary.services.size() > 1 && !own.isOngoing) {
+        summary.isOngoing = false;
+        summary.ended = own.restored.isNull() ? TimeBounds() : own.restored.bounds();
+    }
+    return summary;
+}
+
+ServiceHistory::ServiceHistory(Session &session, QWidget *parent)
+    : QWidget(parent)
+    , m_session(session)
+    , m_heading(new QWidget)
+    , m_summary(new ElidedLabel)
+    , m_link(makeSmallButton(u"serviceHistoryLink"_s, tr("Show in History")))
+    , m_bar(new TimelineView(TimelineView::Form::Bar))
+    , m_list(new IncidentTable(IncidentTable::Form::Service, u"serviceHistory"_s,
+                               tr("Incidents and changes of the last 7 days")))
+{
+    auto *title = new QLabel(tr("Last 7 days"));
+    QFont bold = font();
+    bold.setWeight(QFont::DemiBold);
+    title->setFont(bold);
+    m_summary->setObjectName(u"serviceHistorySummary"_s);
+    m_summary->setTextFormat(Qt::PlainText);
+    m_summary->setFont(Theme::smallFont(font()));
+    m_summary->setForegroundRole(QPalette::PlaceholderText);
+    m_link->setProperty("link", true);
+    QBoxLayout *heading = makeControlRow();
+    heading->addWidget(title);
+    heading->addWidget(m_summary, 1);
+    heading->addWidget(m_link);
+    QMargins margins = heading->contentsMargins();
+    margins.setRight(Measures::smallGap()); // the link has padding
+    heading->setContentsMargins(margins);
+    m_heading->setLayout(heading);
+    m_heading->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
+    auto *layout = Measures::withoutGaps(new QVBoxLayout(this));
+    layout->addWidget(m_heading);
+    layout->addWidget(m_bar);
+    auto *inset = new QVBoxLayout;
+    inset->setContentsMargins(0, 0, Measures::dialogMargin() - Measures::cellPadding(), 0);
+    inset->addWidget(m_list);
+    layout->addLayout(inset, 1);
+    layout->addStretch();
+    m_list->setMinimumHeight(1);
+    m_list->viewport()->setCursor(Qt::PointingHandCursor);
+    hide();
+
+    const auto open = [this](const QString &row) {
+        if (m_service)
+            Q_EMIT historyRequested(ServiceId(*m_service), row);
+    };
+    const auto openRow = [this, open](int row) {
+        open(IncidentRow::idOf(*m_list->rows().at(row).summary));
+        m_list->clearSelection();
+    };
+    connect(m_link, &QPushButton::clicked, this, [open] { open({}); });
+    connect(m_bar, &TimelineView::activated, this, [open] { open({}); });
+    connect(m_list, &IncidentTable::opened, this, openRow);
+    connect(m_list, &IncidentTable::clicked, this,
+            [openRow](const QModelIndex &index) { openRow(index.row()); });
+
+    m_loadTimer.setSingleShot(true);
+    connect(&m_loadTimer, &QTimer::timeout, this, &ServiceHistory::load);
+    m_clock.setInterval(10s);
+    connect(&m_clock, &QTimer::timeout, this, &ServiceHistory::showRows);
+    connect(&session.model(), &RegistryModel::updated, this, &ServiceHistory::noteUpdate);
+    for (const auto changed : {&History::statusChanged, &History::verdictChanged})
+        connect(&session.history(), changed, this, &ServiceHistory::loadSoon);
+}
+
+QDateTime ServiceHistory::periodStart()
+{
+    return QDateTime::currentDateTime().addDuration(-std::chrono::days(7) + 1min);
+}
+
+QSize ServiceHistory::minimumSizeHint() const
+{
+    return m_heading->minimumSizeHint();
+}
+
+void ServiceHistory::setService(const std::optional<ServiceId> &service)
+{
+    if (std::exchange(m_service, service) == service)
+        return;
+    m_isLoaded = false;
+    m_summary->setText(tr("Loading..."));
+    m_list->setRows({});
+    m_summaries.clear();
+    m_clock.stop();
+    m_loadTimer.stop();
+    fold();
+    setVisible(service.has_value());
+    noteUpdate();
+    loadSoon();
+}
+
+/// Changed documents and the events of other services are no reason to read again.
+void ServiceHistory::noteUpdate()
+{
+    const ServiceCounts *now = m_service ? findService(m_session.services(), *m_service) : nullptr;
+    size_t state = 0;
+    if (now) {
+        state = qHashMulti(0, now->counts.total(), now->inTraffic, now->lastDeparture.revision);
+        for (const Row &row : rowsOfService(m_session.rows(), now->id()))
+            state = qHashMulti(state, row.firstSeen.time_since_epoch().count());
+        const QMap<QString, int> &versions = now->stats.versions;
+        state = qHashRange(versions.keyBegin(), versions.keyEnd(), state);
+    }
+    if (std::exchange(m_state, state) != state)
+        loadSoon();
+}
+
+/// The first reading waits until a held arrow key has come to rest. The recorder shares the
+/// history's thread, so the pause before a later one is a multiple of the last reading's time.
+void ServiceHistory::loadSoon()
+{
+    m_isStale = true;
+    const std::chrono::milliseconds pause =
+        m_isLoaded ? std::max<std::chrono::milliseconds>(10 * m_readingTime, 1s) : 100ms;
+    if (isVisible() && !m_isReading
+        && (!m_loadTimer.isActive() || m_loadTimer.remainingTimeAsDuration() > pause))
+        m_loadTimer.start(pause);
+}
+
+void ServiceHistory::load()
+{
+    History &history = m_session.history();
+    if (!m_service || !isVisible() || !history.isOpen())
+        return;
+    m_isStale = false;
+    m_isReading = true;
+    const ServiceId service = *m_service;
+    QElapsedTimer timer;
+    timer.start();
+    history.timeline({.from = {periodStart()},
+                      .isWanted = [service](const ServiceId &each) { return each == service; },
+                      .maxEvents = 1,
+                      .maxSummarized = HistoryQuery::deepMaxEvents,
+                      .foldsChanges = true,
+                      .omitsOtherGaps = true,
+                      .titles = history.titles()})
+        | then(this, [this, service, timer](const Result<Timeline> &read) {
+              m_readingTime = std::chrono::milliseconds(timer.elapsed());
+              m_isReading = false;
+              if (m_service != service)
+                  return loadSoon();
+              showTimeline(read ? *read : Timeline());
+              if (!read)
+                  m_summary->setText(read.error().message());
+              m_loadTimer.start(10min); // time passes without events too
+              if (m_isStale)
+                  loadSoon();
+          });
+}
+
+void ServiceHistory::showTimeline(Timeline timeline)
+{
+    // The rows refer to these until they are replaced.
+    const QList<HistorySummary> former = std::exchange(m_summaries, {});
+    const QList<HistorySummary> &all = timeline.span.summaries;
+    for (auto each = all.crbegin(); each != all.crend(); ++each) {
+        const auto own = std::ranges::find(each->services, m_service, &AffectedService::service);
+        if (own != each->services.end())
+            m_summaries += narrowedTo(*each, *own);
+    }
+    m_isLoaded = true;
+    m_summary->setText(summaryText(timeline.span));
+    m_bar->setTimeline(std::move(timeline), m_session.history().titles());
+    showRows();
+    fold();
+}
+
+QString ServiceHistory::summaryText(const HistorySpan &span) const
+{
+    QStringList parts;
+    const auto add = [&parts](qsizetype count, const QString &one, const QString &several) {
+        if (count > 0)
+            parts += count == 1 ? one : several.arg(QLocale().toString(count));
+    };
+    const qsizetype alarms = std::ranges::count(m_summaries, true, &HistorySummary::isTrouble);
+    const qsizetype changes = std::ranges::count(m_summaries, false, &HistorySummary::isIncident);
+    add(alarms, tr("1 incident"), tr("%1 incidents"));
+    add(m_summaries.size() - alarms - changes, tr("1 question"), tr("%1 questions"));
+    add(changes, tr("1 change"), tr("%1 changes"));
+    const History &history = m_session.history();
+    const auto isOwn = [this](RegistryId registry) {
+        return m_service && registry == m_service->registry;
+    };
+    const QString unknown =
+        !history.isSettled()                 ? tr("reading past events from etcd...")
+        : !history.problems(isOwn).isEmpty() ? tr("events may be missing")
+        : span.recordedSince.isValid()
+            ? tr("not observed before %1").arg(recentTimeText(span.recordedSince))
+        : span.isIncomplete() ? tr("part of this period was not observed")
+                              : QString();
+    if (parts.isEmpty())
+        parts += unknown.isEmpty() ? tr("No incidents or changes") : tr("Nothing recorded");
+    if (!unknown.isEmpty())
+        parts += unknown;
+    return parts.join(u" · ");
+}
+
+void ServiceHistory::showRows()
+{
+    constexpr qsizetype maxRows = 200;
+    QList<IncidentRow> rows;
+    for (qsizetype i = 0; i < std::min(m_summaries.size(), maxRows); ++i)
+        rows += IncidentRow::of(m_summaries.at(i));
+    m_list->setRows(rows);
+    if (std::ranges::any_of(std::as_const(m_summaries), &HistorySummary::isOngoing))
+        m_clock.start();
+    else
+        m_clock.stop();
+}
+
+void ServiceHistory::fold()
+{
+    const int room = height() - m_heading->sizeHint().height() - m_bar->height();
+    m_bar->setVisible(!m_summaries.isEmpty() && room >= 0);
+    m_list->setVisible(!m_summaries.isEmpty() && room >= Measures::rowHeight());
+}
+
+void ServiceHistory::showEvent(QShowEvent *event)
+{
+    QWidget::showEvent(event);
+    loadSoon();
+}
+
+void ServiceHistory::resizeEvent(QResizeEvent *event)
+{
+    QWidget::resizeEvent(event);
+    fold();
+}
+
+} // namespace EtcdRegistry

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include <QWidget>
+
+class QBoxLayout;
+class QLabel;
+class QTextEdit;
+
+namespace EtcdRegistry {
+
+/// The pane below the list of problems: a title, what to do, the evidence, and a row of buttons.
+/// All texts are plain. GUI thread only.
+class ProblemDetails : public QWidget
+{
+    Q_OBJECT
+public:
+    explicit ProblemDetails(QWidget *parent = nullptr);
+
+    void setTitle(const QString &title, const QString &times);
+    void setText(const QString &advice, QStringList evidence);
+    void addButton(QWidget *button);
+
+protected:
+    void changeEvent(QEvent *event) override;
+
+private:
+    void showText();
+
+    QLabel *m_title;
+    QLabel *m_times;
+    QTextEdit *m_text;
+    QBoxLayout *m_buttons;
+    QString m_advice;
+    QString m_evidence;
+};
+
+} // namespace EtcdRegistry
