@@ -7,6 +7,7 @@ etcd_registry_library(model
     LIBRARIES EtcdRegistry::Client Qt6::Sql
     SOURCES
         base/callin.h
+        base/changednumbers.cpp base/changednumbers.h
         base/changequeue.cpp base/changequeue.h
         base/columnformat.h
         base/clusterfile.cpp base/clusterfile.h

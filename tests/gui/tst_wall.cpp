@@ -86,6 +86,8 @@ private Q_SLOTS:
     void masksAddresses_data();
     void masksAddresses();
     void headsWithTheCause();
+    void keepsTheMeaningOfItsHeadline_data() { isReadFromAfar_data(); }
+    void keepsTheMeaningOfItsHeadline();
     void isReadFromAfar_data();
     void isReadFromAfar();
     void showsTheCrowdedCluster();
@@ -244,6 +246,33 @@ void TestWall::headsWithTheCause()
     QCOMPARE(headlineText(update, true, false).text,
              causeText(update.causes.constFirst(), RegistryTitles()));
     QVERIFY(!headlineText(update, true, true).text.contains(u"db.corp"_s));
+}
+
+void TestWall::keepsTheMeaningOfItsHeadline()
+{
+    QFETCH(QSize, size);
+    m_session->health().setDevelopment(false);
+    const auto wall = this->wall(size);
+    auto *headline = child<WallLine>(*wall, u"wallHeadline"_s);
+    const auto painted = [headline] {
+        QStringList runs;
+        for (const QList<PaintedText> all = paintedTexts(*headline); const PaintedText &run : all)
+            runs += headline->rect().contains(run.rect.toRect()) ? run.text : u"<cut>"_s;
+        return runs.join(u' ').simplified();
+    };
+    QList<Layout::Record> records;
+    for (int i = 0; i < 4; ++i) {
+        const QString name = u"live-events-transcoding-scheduler-fallback-%1"_s.arg(i);
+        records += nativeLayout()
+                       .encode({.name = name, .nameSpace = m_nameSpace, .hostname = u"db7"_s})
+                       .value();
+    }
+    QVERIFY(put({u"survivor"_s}));
+    QVERIFY(fill(m_session->connection(), Api::V3, records, 3, 1));
+    QTRY_COMPARE(m_session->counts().downServices, 4);
+    QTRY_VERIFY2(painted().startsWith(u"4 services are down. All 4 instances on db7 expired"),
+                 qPrintable(painted()));
+    QVERIFY2(!painted().contains(u'…') && !painted().contains(u"<cut>"), qPrintable(painted()));
 }
 
 void TestWall::isReadFromAfar_data()
@@ -455,12 +484,12 @@ void TestWall::comesAndGoesByItsKeys()
 
 void TestWall::captionsAreNeverHeartbeats()
 {
-    const auto change = [](const QString &key, const QString &field, const QByteArray &value) {
-        return JournalEntry{
-            .kind = JournalEntry::Kind::Changed,
-            .service = u"web"_s,
-            .key = key,
-            .difference = {.fields = {{.name = field, .before = "0", .after = value}}}};
+    const auto change = [](const QString &key, const FieldChange &field) {
+        return JournalEntry{.kind = JournalEntry::Kind::Changed,
+                            .service = u"web"_s,
+                            .key = key,
+                            .difference = {.fields = {field}},
+                            .registry = nativeLayout().id(Api::V3)};
     };
     const JournalEntry expiry{
         .kind = JournalEntry::Kind::Expired, .service = u"pay"_s, .key = u"p"_s};
@@ -477,14 +506,24 @@ void TestWall::captionsAreNeverHeartbeats()
     QList<JournalEntry> stamps{expiry};
     QList<JournalEntry> counters{expiry};
     QList<JournalEntry> edits{expiry};
+    const QList<FieldChange> ticks{
+        {u"seen"_s, "1800000000123", "1800000005123"},
+        {u"seen"_s, R"("2027-01-02T03:04:00Z")", R"("2027-01-02T03:04:05Z")"},
+        {u"status"_s, R"("alive at 03:04:00")", R"("alive at 03:04:05")"},
+        {u"requests"_s, "52001", "52417"}};
     for (int i = 0; i < 100; ++i) {
-        stamps += change(QString::number(i), u"seen"_s,
-                         i % 2 == 0 ? "1800000000123" : R"("2027-01-02T03:04:05Z")");
-        counters += change(u"k"_s, i % 2 == 0 ? u"load"_s : u"memory"_s, QByteArray::number(i));
-        edits += change(QString::number(i), u"weight"_s, "5");
+        stamps += change(QString::number(i), ticks.at(i % ticks.size()));
+        counters +=
+            change(u"k"_s, {i % 2 == 0 ? u"load"_s : u"memory"_s, "-1", QByteArray::number(i)});
+        edits += change(QString::number(i), {u"weight"_s, "0", "5"});
     }
     QCOMPARE(shownAfter(stamps), shownAfter({expiry}));
     QCOMPARE(shownAfter(counters), shownAfter(counters.first(3)));
+    // A version is a long number too, and a rollback changes it again.
+    QCOMPARE(shownAfter({change(u"k"_s, {u"version"_s, R"("2.14.1")", R"("2.15.0")"}),
+                         change(u"k"_s, {u"version"_s, R"("2.15.0")", R"("2.14.1")"})})
+                 .size(),
+             2);
     QCOMPARE(shownAfter(edits).size(), 3);
     QCOMPARE(shownAfter(edits).constFirst(), shownAfter({expiry}).constFirst());
 }

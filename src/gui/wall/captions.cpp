@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: MIT
 #include "gui/wall/captions.h"
 
+#include "base/json.h"
 #include "gui/style/measures.h"
 #include "gui/wall/wallline.h"
 #include "gui/wall/walltexts.h"
+#include "model/base/changednumbers.h"
+#include "model/history/store/changerater.h"
 
-#include <QRegularExpression>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -27,6 +29,19 @@ static void keepNotable(QList<Item> &items, qsizetype count, EntryOf entryOf)
         const auto change = std::ranges::find_if(std::as_const(items), isChange, entryOf);
         items.erase(change == items.cend() ? items.cbegin() : change);
     }
+}
+
+/// The changed fields as a document, which is all that the journal keeps of one.
+static QByteArray changedPart(const QList<FieldChange> &changes, QByteArray FieldChange::*side)
+{
+    Json::Fields fields;
+    for (const FieldChange &change : changes) {
+        if (change.name.isNull())
+            return change.*side;
+        if (!(change.*side).isNull())
+            fields.append({change.name, change.*side});
+    }
+    return Json::object(fields);
 }
 
 Captions::Captions(QWidget *parent)
@@ -52,21 +67,29 @@ void Captions::add(const QList<JournalEntry> &entries, const RegistryTitles &tit
 
 bool Captions::isHeartbeat(const JournalEntry &entry)
 {
-    if (entry.kind != JournalEntry::Kind::Changed || entry.ownChange != OwnChange::None) {
+    if (entry.kind != JournalEntry::Kind::Changed || entry.ownChange != OwnChange::None
+        || entry.isAboutSiblings()) {
         if (entry.kind == JournalEntry::Kind::Left || entry.kind == JournalEntry::Kind::Expired
             || entry.kind == JournalEntry::Kind::Gone)
             m_changedFields.remove(entry.key);
         return false;
     }
-    static const QRegularExpression time(
-        QStringLiteral(R"re(^"?(\d{10,}(\.\d+)?|\d{4}-\d\d-\d\d[T ]\d\d:.*)"?$)re"));
+    const Difference &difference = entry.difference;
+    const QList<FieldChange> &fields =
+        difference.exact.isEmpty() ? difference.fields : difference.exact;
     QSet<QString> &known = m_changedFields[entry.key];
-    const qsizetype before = known.size();
-    for (const FieldChange &field : entry.difference.fields) {
-        if (!time.match(QString::fromUtf8(field.after)).hasMatch())
-            known += field.name;
-    }
-    return known.size() == before;
+    const auto isKnown = [&known](const FieldChange &field) { return known.contains(field.name); };
+    if (std::ranges::all_of(fields, isKnown))
+        return true;
+    const QByteArray before = changedPart(fields, &FieldChange::before);
+    const QByteArray after = changedPart(fields, &FieldChange::after);
+    // A new rater, because its cache is valid only for whole documents.
+    if (ChangeRater().rate(entry.registry, entry.key.toUtf8(), before, after).weight
+        == ChangeWeight::Major)
+        return false;
+    for (const FieldChange &field : fields)
+        known += field.name;
+    return changedNumbers(before, after).has_value();
 }
 
 void Captions::note(const QString &action)

@@ -26,7 +26,8 @@ public:
     /// Where much happens, only the last ones are shown. Heartbeats never are, and a changed
     /// document displaces no other caption.
     void add(const QList<JournalEntry> &entries, const RegistryTitles &titles);
-    /// Whether only time stamps have changed, or fields that have changed before. Remembers them.
+    /// Whether it is a minor change of time stamps or counters, or of fields that have had one
+    /// before. Remembers them. The journal has no entries for which isNoise() is true.
     bool isHeartbeat(const JournalEntry &entry);
     void note(const QString &action); ///< acknowledges what the presenter has started
     void setMasked(bool isMasked);

@@ -154,12 +154,12 @@ void Wall::showCluster()
     m_cluster->setUrgent(isWarning);
     m_cluster->setForegroundRole(isWarning ? QPalette::WindowText : QPalette::PlaceholderText);
     m_cluster->say(isWarning ? told.sign : std::nullopt, totals.join(u" · "));
-    const StatusText headline =
+    const WallHeadline headline =
         told.sign == InstanceState::Broken || told.sign == InstanceState::Paused
-            ? told
+            ? WallHeadline{told.sign, told.text}
             : headlineText(*m_session.update(), isCurrentAndComplete(m_session),
                            m_mask->isChecked());
-    m_headline->say(headline.sign, headline.text);
+    m_headline->say(headline.sign, headline.text, headline.brief);
     m_headline->setUrgent(headline.sign != InstanceState::Alive);
     m_headline->setFixedHeight(m_headline->sizeHint().height());
 }
@@ -189,6 +189,7 @@ void Wall::fitFonts()
     m_headline->setFont(font);
     layout()->setContentsMargins(em * 5 / 4, em * 3 / 4, em * 5 / 4, em / 2);
     layout()->setSpacing(em / 2);
+    layout()->activate(); // the headline's height depends on its width
     showCluster();
 }
 

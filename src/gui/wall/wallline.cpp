@@ -7,6 +7,7 @@
 #include "gui/style/painting.h"
 
 #include <QPainter>
+#include <QTextLayout>
 #include <QtMath>
 
 namespace EtcdRegistry {
@@ -17,8 +18,10 @@ WallLine::WallLine(QWidget *parent)
     setTextFormat(Qt::PlainText);
 }
 
-void WallLine::say(std::optional<InstanceState> sign, const QString &text)
+void WallLine::say(std::optional<InstanceState> sign, const QString &text, const QString &brief)
 {
+    if (std::exchange(m_brief, brief) != brief)
+        update();
     if (std::exchange(m_sign, sign) != sign) {
         updateGeometry();
         update();
@@ -44,6 +47,24 @@ QMarginsF WallLine::textMargins() const
     const double scale = Measures::scaleOf(font());
     const double padding = m_isUrgent || wordWrap() ? Measures::gap() * scale : 0;
     return {padding + (m_sign ? Measures::signColumn() * scale : 0), 0, padding, 0};
+}
+
+/// One line or two. The last may be too long.
+QStringList WallLine::wrapped(const QString &text, double width) const
+{
+    if (!wordWrap() || text.isEmpty())
+        return {text};
+    QTextLayout layout(text, font());
+    QTextOption option;
+    option.setWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
+    layout.setTextOption(option);
+    layout.beginLayout();
+    QTextLine first = layout.createLine();
+    first.setLineWidth(width);
+    layout.endLayout();
+    if (first.textLength() == text.size())
+        return {text};
+    return {text.first(first.textLength()).trimmed(), text.sliced(first.textLength())};
 }
 
 QSize WallLine::sizeHint() const
@@ -85,10 +106,11 @@ void WallLine::paintEvent(QPaintEvent *)
                                  Measures::signWidth() * scale, height()),
                           *m_sign, palette(), scale);
     painter.setPen(palette().color(foregroundRole()));
-    const double lines = wordWrap() ? 1.75 : 1; // wrapping leaves part of the first line empty
-    painter.drawText(room,
-                     int(Qt::AlignVCenter | alignment()) | (wordWrap() ? Qt::TextWordWrap : 0),
-                     fontMetrics().elidedText(text(), Qt::ElideRight, int(lines * room.width())));
+    QStringList lines = wrapped(text(), room.width());
+    if (!m_brief.isEmpty() && Theme::textWidth(font(), lines.constLast()) > room.width())
+        lines = wrapped(plainLine(m_brief), room.width());
+    lines.last() = fontMetrics().elidedText(lines.constLast(), Qt::ElideRight, qCeil(room.width()));
+    painter.drawText(room, int(Qt::AlignVCenter | alignment()), lines.join(u'\n'));
 }
 
 } // namespace EtcdRegistry

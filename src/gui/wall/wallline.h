@@ -17,7 +17,9 @@ class WallLine : public QLabel
 public:
     explicit WallLine(QWidget *parent = nullptr);
 
-    void say(std::optional<InstanceState> sign, const QString &text);
+    /// `brief` is painted if the text does not fit. It may be elided too, so it must lead with what
+    /// matters.
+    void say(std::optional<InstanceState> sign, const QString &text, const QString &brief = {});
     void setUrgent(bool isUrgent); ///< whether the ground has the colour of the sign
     void setOpacity(double opacity);
 
@@ -29,7 +31,9 @@ protected:
 
 private:
     QMarginsF textMargins() const;
+    QStringList wrapped(const QString &text, double width) const;
 
+    QString m_brief;
     std::optional<InstanceState> m_sign;
     bool m_isUrgent = false;
     double m_opacity = 1;

@@ -2,6 +2,7 @@
 #include "gui/wall/walltexts.h"
 
 #include "base/plaintext.h"
+#include "base/sentence.h"
 #include "model/journal/shownsubject.h"
 #include "model/rows/headline.h"
 #include "model/rows/servicestate.h"
@@ -24,6 +25,26 @@ struct WallText
     Q_DECLARE_TR_FUNCTIONS(EtcdRegistry::Wall)
 };
 
+/// Counts the services instead of naming them, as their tiles do that.
+QString briefAlarm(const RowsUpdate &update, const Headline &headline)
+{
+    const auto state = [](const ServiceCounts &each) { return stateOf(each); };
+    const auto down = std::ranges::count(update.services, ServiceState::Down, state);
+    const auto degraded = std::ranges::count(update.services, ServiceState::Degraded, state);
+    QStringList parts;
+    if (down > 0)
+        parts += down == 1 ? WallText::tr("1 service is down.")
+                           : WallText::tr("%L1 services are down.").arg(down);
+    if (degraded > 0)
+        parts += degraded == 1 ? WallText::tr("1 service is degraded.")
+                               : WallText::tr("%L1 services are degraded.").arg(degraded);
+    const auto cause = std::ranges::find_if(update.causes, [&headline](const Cause &each) {
+        return each.kind != Cause::Kind::Restarts && each.down + each.degraded == headline.services;
+    });
+    parts += cause == update.causes.end() ? headline.text : withFullStop(cause->evidence());
+    return parts.join(WallText::tr(" ", "between sentences"));
+}
+
 } // namespace
 
 bool isCurrentAndComplete(const Session &session)
@@ -31,18 +52,22 @@ bool isCurrentAndComplete(const Session &session)
     return session.knowsPast() && !session.isPaused() && session.errors().isEmpty();
 }
 
-StatusText headlineText(RowsUpdate update, bool isComplete, bool isMasked)
+WallHeadline headlineText(RowsUpdate update, bool isComplete, bool isMasked)
 {
     using enum InstanceState;
     for (Cause &cause : update.causes) {
         if (isMasked && !cause.where.isEmpty()) // no pattern would recognise a host's name
             cause.where = u"•••"_s;
     }
-    if (const Headline headline = headlineOf(update); headline.level > Headline::Level::Note)
-        return {headline.level == Headline::Level::Down       ? Down
-                : headline.level == Headline::Level::Degraded ? Late
-                                                              : Question,
-                isMasked ? withoutAddresses(headline.text) : headline.text};
+    const auto shown = [isMasked](const QString &text) {
+        return isMasked ? withoutAddresses(text) : text;
+    };
+    const Headline headline = headlineOf(update);
+    if (headline.level == Headline::Level::Question)
+        return {Question, shown(headline.text)};
+    if (headline.level > Headline::Level::Question)
+        return {headline.level == Headline::Level::Down ? Down : Late, shown(headline.text),
+                shown(briefAlarm(update, headline))};
     ServiceState worst = ServiceState::Finished;
     for (const ServiceCounts &service : std::as_const(update.services))
         worst = std::max(worst, stateOf(service));

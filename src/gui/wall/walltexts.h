@@ -3,7 +3,6 @@
 // addresses, documents and what else a stranger must not read. Pure functions.
 #pragma once
 
-#include "model/facts/statustext.h"
 #include "model/journal/journalentry.h"
 #include "model/rows/row.h"
 
@@ -14,8 +13,15 @@ class Session;
 
 bool isCurrentAndComplete(const Session &session); ///< else no service counts as healthy
 
+struct WallHeadline
+{
+    std::optional<InstanceState> sign;
+    QString text;
+    QString brief{}; ///< of an alarm: it begins with how many services are down and degraded
+};
+
 /// The banner's sentence, if there is an alarm or a question. See isCurrentAndComplete().
-StatusText headlineText(RowsUpdate update, bool isComplete, bool isMasked);
+WallHeadline headlineText(RowsUpdate update, bool isComplete, bool isMasked);
 
 /// The overview's status in short, such as "1 late" or "3 up, was 4", and then shorter forms.
 QStringList tileTexts(const ServiceCounts &service);
