@@ -6,6 +6,7 @@
 #include "gui/tour/tour.h"
 #include "gui/tour/tourbubble.h"
 #include "gui/tour/tourpointer.h"
+#include "gui/widgets/tableview.h"
 #include "gui/window/mainwindow.h"
 #include "isolatedtest.h"
 #include "model/session/session.h"
@@ -308,9 +309,25 @@ void TestTour::isWalked()
             child<QAction>(window, u"tourAction"_s)->trigger();
             QCOMPARE(tour->at(), i);
         }
+        // Under the pointer, the instance that leaves keeps its row.
+        auto *table = child<TableView>(window, u"instances"_s);
+        const bool leaves = tour->steps().at(i).name == u"join";
+        if (leaves)
+            Q_EMIT table->hovered(true);
         doStep(window, *tour, hand);
         if (QTest::currentTestFailed())
             return;
+        if (leaves && hand == &useMouse) { // on its way to Next; otherwise the pointer stays
+            QTRY_VERIFY(window.session()->model().registrations().isEmpty());
+            window.repaint();
+            drainEvents();
+            const QRect place = bubbleOf(window)->geometry();
+            Q_EMIT table->hovered(false);
+            drainEvents();
+            window.repaint();
+            drainEvents();
+            QCOMPARE(bubbleOf(window)->geometry(), place);
+        }
         if (tour->steps().at(i).name == u"crash") // without a port, Problems would warn
             QCOMPARE(window.session()->model().registrations().value(0).service.port, 8080);
         if (tour->steps().at(i).name == u"host" && hand == &useKeyboard)

@@ -124,7 +124,7 @@ int tourRow(const SessionPage &page, const QString &filter)
     const InstanceFilter wanted = filterOf(filter);
     const InstanceModel &shown = page.browser()->instances()->model();
     for (int row = 0; row < std::min(shown.rowCount(), mostRows); ++row) {
-        if (wanted.matches(shown.row(row)))
+        if (!shown.isGone(row) && wanted.matches(shown.row(row)))
             return row;
     }
     return -1;
