@@ -161,11 +161,12 @@ void DemoCast::crashLoop()
     if (std::exchange(m_isLooping, true))
         return Q_EMIT noted(
             tr("This simulation is already running. Reset the demo to start it again."));
-    const Service service{.name = u"search"_s,
-                          .nameSpace = u"shop"_s,
-                          .document = R"({"version":"8.0.0","zone":"eu-central-1c"})",
+    // No other simulation affects this service, so the loop never hides one of its losses.
+    const Service service{.name = u"gateway"_s,
+                          .nameSpace = u"platform"_s,
+                          .document = R"({"version":"1.28.0","zone":"eu-central-1c"})",
                           .hostname = u"127.0.3.21"_s,
-                          .port = 9201,
+                          .port = 8445,
                           .ttl = 3s,
                           .heartbeat = 1s,
                           .ownLease = true};

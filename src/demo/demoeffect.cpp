@@ -22,9 +22,9 @@ QList<DemoEffect> DemoEffectList::make(int nodes, Api api)
          tr("Everything on 127.0.2.12 expires within 10 s. The line above the table names the host "
             "as the cause.")},
         {u"crash-loop"_s, Group::Services, tr("Crash loop"),
-         tr("A new instance of search keeps crashing. After about 15 s, the service is reported as "
-            "restarting."),
-         u"shop"_s, u"search"_s},
+         tr("A new instance of gateway keeps crashing. After about 15 s, the service is reported "
+            "as restarting."),
+         u"platform"_s, u"gateway"_s},
         {u"crash"_s, Group::Services, tr("Crash an instance"),
          tr("An instance of payments becomes late, then expiring, and expires after 10 s."),
          u"shop"_s, u"payments"_s},

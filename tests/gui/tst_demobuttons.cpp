@@ -70,7 +70,7 @@ private Q_SLOTS:
         row("leave", {{Tree, u"cart: 2 instances"_s}, {Journal, u"cart .* left"_s}});
         row("scale", {{Tree, u"catalog: 20 instances"_s}});
         row("roll-out", {{Journal, u"orders .*version.*2\\.15\\.0\\b"_s}});
-        row("crash-loop", {{Banner, u"search is restarting"_s}});
+        row("crash-loop", {{Banner, u"gateway is restarting"_s}});
         row("put-back", {{Journal, u"auth .* joined(.*\n)+.*auth .* left"_s}});
         row("bad-entries",
             {{Tree,

@@ -114,6 +114,30 @@ private Q_SLOTS:
         QTRY_COMPARE(demo.troubles(), QStringList());
     }
 
+    void presentsEveryCommonFaultOnTheWall()
+    {
+        DemoWindow demo;
+        QVERIFY(demo.start({.nodes = 3}));
+        QVERIFY(shows(demo, Nodes, u"Leader"_s));
+        Session &session = *demo.window().session();
+        child<QAction>(demo.window(), u"presentAction"_s)->trigger();
+        auto *wall = demo.window().findChild<Wall *>();
+        QTRY_COMPARE(QApplication::activeWindow(), wall);
+        const auto *headline = child<QLabel>(*wall, u"wallHeadline"_s);
+
+        QTest::keyClick(wall, Qt::Key_K);
+        QTRY_COMPARE(demo.panel().light(u"kill-host"_s), Light::Seen);
+        const QString degraded = u"4 services are degraded"_s;
+        QTRY_VERIFY2(headline->text().contains(degraded), qPrintable(headline->text()));
+        QTest::keyClick(wall, Qt::Key_C);
+        QTRY_COMPARE(demo.panel().light(u"crash-loop"_s), Light::Seen);
+        QVERIFY2(headline->text().contains(degraded), qPrintable(headline->text()));
+
+        session.registry().setNodesInterval(std::chrono::hours(1)); // the panel must poll
+        QTest::keyClick(wall, Qt::Key_L);
+        QTRY_COMPARE(demo.panel().light(u"kill-leader"_s), Light::Seen);
+    }
+
     void drainsTheTutorialsHostWithoutAnError()
     {
         DemoWindow demo;

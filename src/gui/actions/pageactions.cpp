@@ -265,8 +265,13 @@ void PageActions::setUpViewActions()
         wall->addAction(wall->windowTitle(), wall, &QWidget::close)
             ->setShortcuts(m_actions["present"_L1]->shortcuts());
         if (const DemoPanel *demo = m_page->demoPanel()) {
-            wall->addButton(demo->makeButton(u"kill-host"_s), Qt::Key_K);
-            wall->addButton(demo->makeButton(u"put-right"_s), Qt::Key_R);
+            for (const auto &[id, key] : {std::pair(u"kill-host"_s, Qt::Key_K),
+                                          {u"kill-leader"_s, Qt::Key_L},
+                                          {u"crash-loop"_s, Qt::Key_C},
+                                          {u"put-right"_s, Qt::Key_R}}) {
+                if (demo->action(id))
+                    wall->addButton(demo->makeButton(id), key);
+            }
         }
         wall->present();
     });

@@ -9,6 +9,7 @@
 #include "gui/widgets/signlabel.h"
 #include "model/rows/servicestate.h"
 #include "model/session/session.h"
+#include "registryaccess.h"
 
 #include <QActionGroup>
 #include <QBoxLayout>
@@ -21,6 +22,7 @@
 namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
 
 DemoPanel::DemoPanel(DemoSession &demo, Session &session, QWidget *parent)
     : QWidget(parent)
@@ -165,6 +167,14 @@ void DemoPanel::begin(const QString &effect)
     m_begun = *std::ranges::find(effects, effect, &DemoEffect::id);
     m_sightings->expect(m_begun);
     setLight(effect, Light::Waiting);
+    if (m_begun.group != DemoEffect::Group::Nodes)
+        return;
+    // The session's regular poll would show an election up to 5 s late.
+    for (auto delay = 300ms; delay < 5s; delay += 300ms)
+        QTimer::singleShot(delay, this, [this, effect] {
+            if (light(effect) == Light::Waiting)
+                RegistryAccess::pollNodes(m_session.registry());
+        });
 }
 
 void DemoPanel::setLight(const QString &effect, Light light)

@@ -17,6 +17,7 @@
 
 #include <QBoxLayout>
 #include <QCheckBox>
+#include <QGridLayout>
 #include <QGuiApplication>
 #include <QKeyEvent>
 #include <QPushButton>
@@ -34,7 +35,7 @@ Wall::Wall(Session &session, Settings &settings, const QString &title, QWidget *
     , m_cluster(new WallLine(this))
     , m_headline(new WallLine(this))
     , m_mask(new QCheckBox(tr("&Mask addresses"), this))
-    , m_buttons(new QHBoxLayout)
+    , m_buttons(new QGridLayout)
     , m_tiles(new WallTiles(session, this))
     , m_captions(new Captions(this))
 {
@@ -95,7 +96,8 @@ void Wall::setUpLayout()
 
 void Wall::addButton(QPushButton *button, Qt::Key key)
 {
-    m_buttons->addWidget(button);
+    constexpr int columns = 2; // more would leave the captions no room
+    m_buttons->addWidget(button, m_buttons->count() / columns, m_buttons->count() % columns);
     button->setFocusPolicy(Qt::TabFocus);
     button->setToolTip(QKeySequence(key).toString(QKeySequence::NativeText));
     connect(button, &QPushButton::clicked, this,

@@ -5,8 +5,8 @@
 
 #include <memory>
 
-class QBoxLayout;
 class QCheckBox;
+class QGridLayout;
 class QLabel;
 class QPushButton;
 
@@ -51,7 +51,7 @@ private:
     WallLine *m_cluster;
     WallLine *m_headline;
     QCheckBox *m_mask;
-    QBoxLayout *m_buttons;
+    QGridLayout *m_buttons;
     WallTiles *m_tiles;
     Captions *m_captions;
     std::unique_ptr<QObject> m_screenAwake;
