@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "etcdcluster.h"
+#include "fill.h"
 #include "gui/browser/nodespanel.h"
 #include "gui/widgets/tableview.h"
 #include "gui/window/statusline.h"
@@ -86,9 +87,33 @@ private Q_SLOTS:
 
         QVERIFY(etcd.kill(2));
         TRY_MATCHES(paintedRow(table, 1), uR"(^node2 \S+ spare( in use)? No leader for \d+ s)"_s);
-        TRY_MATCHES(paintedRow(table, 2), uR"(^node3 \S+ spare Unreachable for)"_s);
+        TRY_MATCHES(paintedRow(table, 2), uR"(^node3 \S+ Unreachable for)"_s);
         const QString tip = table.model()->index(1, 0).data(Qt::ToolTipRole).toString();
         QVERIFY2(!tip.contains(u"No alarms"), qPrintable(tip));
+    }
+
+    void listsTheElectionsThatHistoryShows()
+    {
+        EtcdCluster etcd({.members = 3, .v2 = false});
+        QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+        QVERIFY(etcd.leaderIndex() == 0 || etcd.moveLeader(etcd.leaderIndex(), 0));
+        TestWindow window;
+        QVERIFY(window.open(etcd.connectionString()));
+        window.trigger("showNodes");
+        QTRY_VERIFY(std::ranges::any_of(window->session()->nodes(), &Node::leader));
+        QTRY_VERIFY(textIn(window->findChild<NodesPanel *>()).contains(u"None recorded"));
+        QVERIFY(etcd.moveLeader(0, 1));
+        const QString election = u"node2 became the leader"_s;
+        QTRY_COMPARE(changesIn(window).count(election), 1);
+        QVERIFY(!textIn(window->findChild<NodesPanel *>()).contains(u"None recorded"));
+
+        // The next session's journal begins with the last 1,000 entries only.
+        QVERIFY(fill(window->session()->connection(), Api::V3, 1100, 600));
+        QTRY_VERIFY(window->session()->journal().size() > 1100);
+        window.restart();
+        QVERIFY(window.open(etcd.connectionString()));
+        window.trigger("showNodes");
+        QTRY_COMPARE(changesIn(window).count(election), 1);
     }
 
     void listsAMemberThatWasDownBefore_data()

@@ -8,6 +8,7 @@
 #include "gui/widgets/rowdelegate.h"
 #include "gui/widgets/tableview.h"
 #include "model/facts/statustext.h"
+#include "model/history/history.h"
 #include "model/session/session.h"
 
 #include <QAction>
@@ -134,12 +135,24 @@ void NodesPanel::setUpChanges()
     m_changesTable->setTable(m_changes, u"failovers"_s, tr("Recent changes"));
     m_changesTable->setHeaderHidden(true);
     m_changesTable->excludeColumn(JournalModel::Subject);
-    const auto summarize = [this] {
-        m_changesTitle->setSummary(m_changes.rowCount() == 0 ? tr("None seen by this app")
-                                                             : QString());
-    };
-    connect(&m_changes, &QAbstractItemModel::rowsInserted, this, summarize);
-    summarize();
+    connect(&m_changes, &QAbstractItemModel::rowsInserted, this,
+            [this] { m_changesTitle->setSummary({}); });
+    connect(&m_session.history(), &History::statusChanged, this, &NodesPanel::readChanges);
+    connect(&m_session.history(), &History::sharedNews, this, &NodesPanel::readChanges);
+}
+
+void NodesPanel::readChanges()
+{
+    if (!isVisible())
+        return;
+    const auto noService = [](const ServiceId &) { return false; };
+    m_session.history().span({.isWanted = noService, .withSummaries = false})
+        | then(this, [this](const Result<HistorySpan> &span) {
+              if (span)
+                  m_changes.addRecorded(span->notes);
+              m_changesTitle->setSummary(m_changes.rowCount() == 0 ? tr("None recorded")
+                                                                   : QString());
+          });
 }
 
 void NodesPanel::showEvent(QShowEvent *event)
@@ -147,6 +160,7 @@ void NodesPanel::showEvent(QShowEvent *event)
     QWidget::showEvent(event);
     m_survey.setActive(true);
     showNodes();
+    readChanges();
 }
 
 void NodesPanel::showNodes()

@@ -28,6 +28,7 @@ private:
     void setUpNodes();
     void setUpChanges();
     void showNodes();
+    void readChanges();
 
     Session &m_session;
     MemberSurvey &m_survey;

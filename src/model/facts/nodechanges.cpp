@@ -17,14 +17,13 @@ static QList<ColumnModel<NodeChange>::ColumnSpec> nodeChangeColumns()
 }
 
 NodeChangeModel::NodeChangeModel(const JournalModel &journal)
-    : ColumnModel(nodeChangeColumns(),
-                  [](const NodeChange &change) { return QString::number(change.number); })
+    : ColumnModel(nodeChangeColumns(), [](const NodeChange &change) {
+        return QString(QString::number(change.entry.time.toMSecsSinceEpoch()) + change.text());
+    })
 {
-    connect(&journal, &JournalModel::appended, this,
-            [this](const QList<JournalEntry> &entries) { add(entries, false); });
-    connect(&journal, &JournalModel::prepended, this,
-            [this](const QList<JournalEntry> &entries) { add(entries, true); });
-    add({journal.entries().begin(), journal.entries().end()}, false);
+    connect(&journal, &JournalModel::appended, this, &NodeChangeModel::add);
+    connect(&journal, &JournalModel::prepended, this, &NodeChangeModel::addRecorded);
+    add({journal.entries().begin(), journal.entries().end()});
 }
 
 void NodeChangeModel::setNodes(const QList<Node> &nodes)
@@ -46,9 +45,25 @@ QString NodeChangeModel::spokenRow(int row) const
     return plainLine(at(row).when().text() + QLatin1StringView(", ") + at(row).sentence);
 }
 
-void NodeChangeModel::add(const QList<JournalEntry> &entries, bool areOlder)
+void NodeChangeModel::addRecorded(QList<JournalEntry> notes)
 {
-    constexpr size_t maxEntries = 200;
+    using enum JournalEntry::What;
+    notes.removeIf([this](const JournalEntry &note) {
+        if (note.isShared && note.kind == JournalEntry::Kind::Watch && note.what != NoLeader
+            && note.what != Led && note.what != Replaced)
+            return true;                   // it is about the recorder's connection
+        constexpr qint64 sameEvent = 5000; // ms: another window may have stored it first
+        return std::ranges::any_of(std::as_const(m_entries), [&note](const JournalEntry &each) {
+            return each.what == note.what && each.instance == note.instance
+                   && std::abs(each.time.msecsTo(note.time)) < sameEvent;
+        });
+    });
+    add(notes);
+}
+
+void NodeChangeModel::add(const QList<JournalEntry> &entries)
+{
+    constexpr qsizetype maxEntries = 200;
     QList<JournalEntry> added;
     std::ranges::copy_if(entries, std::back_inserter(added), [this](const JournalEntry &entry) {
         return entry.what == JournalEntry::What::Connected || !sentenceOf(entry, {}).isEmpty();
@@ -57,10 +72,14 @@ void NodeChangeModel::add(const QList<JournalEntry> &entries, bool areOlder)
         return;
     for (JournalEntry &entry : added)
         entry.error.reset(); // too long for a row; the journal has it
-    m_entries.insert(areOlder ? m_entries.begin() : m_entries.end(), added.cbegin(), added.cend());
-    m_first -= areOlder ? added.size() : 0;
-    for (; m_entries.size() > maxEntries; ++m_first)
-        m_entries.pop_front();
+    m_entries += added;
+    std::ranges::stable_sort(m_entries, {}, &JournalEntry::time);
+    // Connections have no rows, so a series of them must not displace a change.
+    const auto bothConnect = [](const JournalEntry &a, const JournalEntry &b) {
+        return a.what == JournalEntry::What::Connected && b.what == a.what;
+    };
+    const auto kept = std::unique(m_entries.rbegin(), m_entries.rend(), bothConnect);
+    m_entries = m_entries.last(std::min<qsizetype>(kept - m_entries.rbegin(), maxEntries));
     updateRows();
 }
 
@@ -68,13 +87,11 @@ void NodeChangeModel::updateRows()
 {
     QList<NodeChange> rows;
     QString followed;
-    qint64 number = m_first;
-    for (const JournalEntry &entry : m_entries) {
+    for (const JournalEntry &entry : std::as_const(m_entries)) {
         if (const QString sentence = sentenceOf(entry, followed); !sentence.isEmpty())
-            rows.prepend({entry, number, sentence});
-        if (entry.kind == JournalEntry::Kind::Watch && !entry.instance.isEmpty())
+            rows.prepend({entry, sentence});
+        if (entry.kind == JournalEntry::Kind::Watch && !entry.instance.isEmpty() && !entry.isShared)
             followed = entry.instance;
-        ++number;
     }
     setRows(rows);
 }

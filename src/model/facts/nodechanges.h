@@ -11,7 +11,6 @@ namespace EtcdRegistry {
 struct NodeChange
 {
     JournalEntry entry;
-    qint64 number = 0;
     QString sentence{}; ///< with the names of the nodes
 
     // For EventColumns
@@ -31,18 +30,20 @@ public:
     explicit NodeChangeModel(const JournalModel &journal); ///< which it follows
 
     void setNodes(const QList<Node> &nodes); ///< for their names
+    /// Adds the history's notes, which reach further back than the journal and include those of a
+    /// shared recorder. Known ones are skipped.
+    void addRecorded(QList<JournalEntry> notes);
 
 protected:
     QString spokenRow(int row) const override;
 
 private:
-    void add(const QList<JournalEntry> &entries, bool areOlder);
+    void add(const QList<JournalEntry> &entries);
     void updateRows();
     QString sentenceOf(const JournalEntry &entry, const QString &formerAddress) const;
 
-    std::deque<JournalEntry> m_entries; ///< the oldest first
-    qint64 m_first = 0;                 ///< the number of the oldest entry
-    QHash<QString, QString> m_names;    ///< by address
+    QList<JournalEntry> m_entries;   ///< the oldest first
+    QHash<QString, QString> m_names; ///< by address
 };
 
 } // namespace EtcdRegistry

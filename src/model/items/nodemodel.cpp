@@ -42,6 +42,12 @@ bool isLeaderless(const Node &node)
     return node.hasLeader == false || std::ranges::any_of(node.troubles, tellsNoLeader);
 }
 
+/// A node that is known to be down cannot stand in for another.
+bool isUsableSpare(const Node &node)
+{
+    return node.isSpare && (!node.asked || (node.reachable && node.kind == Node::Kind::Etcd));
+}
+
 QString databaseBytes(qint64 count)
 {
     return QLocale().formattedDataSize(count, count < (1 << 30) ? 0 : 1);
@@ -169,7 +175,9 @@ QList<NodeModel::ColumnSpec> NodeModel::columns(NodeModel *model)
     };
     const auto roleAndUse = [role](const Node &node) {
         const QString text = role(node);
-        return !node.isSpare ? text : text.isEmpty() ? tr("Spare") : tr("%1, spare").arg(text);
+        return !isUsableSpare(node) ? text
+               : text.isEmpty()     ? tr("Spare")
+                                    : tr("%1, spare").arg(text);
     };
     const auto lag = [](const Node &node) {
         return node.raftLag ? QLocale().toString(*node.raftLag) : tr("Unknown");
@@ -319,7 +327,7 @@ QString NodeModel::badgeOf(const Node &node) const
 {
     if (isInUse(node))
         return node.isSpare ? tr("spare in use") : tr("in use");
-    return node.isSpare ? tr("spare") : QString();
+    return isUsableSpare(node) ? tr("spare") : QString();
 }
 
 QVariant NodeModel::data(const QModelIndex &index, int role) const
