@@ -5,6 +5,7 @@
 #include "layout/nativelayout.h"
 #include "model/session/session.h"
 #include "testmain.h"
+#include "waiting.h"
 
 #include <QSignalSpy>
 #include <QTest>
@@ -73,6 +74,37 @@ private Q_SLOTS:
         QCOMPARE(model.scopeOf(hovered.tree.currentIndex()), scopeOf(u"orders"_s));
         // The tree gets the first signal before this test does, and asks for the waiting row.
         QCOMPARE(insertionsAtSignals, QList<qsizetype>({0, 1}));
+    }
+
+    /// The registry's label has "(v2)" only while the copy exists.
+    void v2ServicesStayWhenTheirCopyInV3Goes()
+    {
+        EtcdCluster etcd;
+        QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+        const ConnectionString connection = connectionTo(etcd.connectionString());
+        const Layout::Record record =
+            nativeLayout().encode({.name = u"cart"_s, .nameSpace = u"shop"_s}).value();
+        QVERIFY(fill(connection, Api::V2, {record}, 600));
+        QVERIFY(fill(connection, Api::V3, foreignRecords(Api::V3) << record, 600));
+        Session session(connection);
+        RegistryModel &model = session.model();
+        ServiceTree tree(model);
+        tree.populate();
+        session.start();
+        const Scope running{u"shop"_s, u"cart"_s, nativeLayout().id(Api::V2)};
+        const Scope copy = scopeOf(u"cart"_s);
+        QTRY_VERIFY(session.isComplete() && model.find(running).isValid()
+                    && model.find(copy).isValid());
+        const QPersistentModelIndex row = model.find(running);
+        QCOMPARE(row.parent().parent().data().toString(), u"etcd-registry (v2)"_s);
+
+        model.setHovered(true); // a row that has gone stays for as long as the pointer does
+        QVERIFY(etcd.remove(Api::V3, record.key));
+        QTRY_COMPARE(model.find(copy).data(ServiceModel::NewsRole).value<ServiceModel::News>(),
+                     ServiceModel::News::Gone);
+        QCOMPARE(row.data(Qt::AccessibleTextRole).toString(), u"cart: 1 instance"_s);
+        QCOMPARE(row.parent().parent().data().toString(), u"etcd-registry"_s);
+        QCOMPARE(model.waiting(), 0);
     }
 };
 
