@@ -217,8 +217,27 @@ private Q_SLOTS:
         Q_EMIT tree.customContextMenuRequested(tree.visualRect(registry).center());
         const QList<QAction *> entries = tree.findChild<QMenu *>()->actions();
         QVERIFY(entries.contains(m_window->action(u"hideRegistry"_s)));
-        for (const QString &id : {u"joinLike"_s, u"openUrl"_s, u"inspect"_s, u"edit"_s})
+        for (const QString &id :
+             {u"joinLike"_s, u"openUrl"_s, u"inspect"_s, u"edit"_s, u"showHistory"_s})
             QVERIFY2(!entries.contains(m_window->action(id)), qPrintable(id));
+
+        const auto entriesAt = [&tree](const QModelIndex &row) {
+            delete tree.findChild<QMenu *>();
+            tree.scrollTo(row);
+            Q_EMIT tree.customContextMenuRequested(tree.visualRect(row).center());
+            return tree.findChild<QMenu *>()->actions();
+        };
+        const QModelIndex service =
+            m_window->session().model().find(Scope::of(m_window->idOf(u"shop/orders"_s)));
+        QVERIFY(entriesAt(service).contains(m_window->action(u"showHistory"_s)));
+        for (const QModelIndex &group : {registry, service.parent()}) {
+            QCOMPARE(entriesAt(group).constFirst(), m_window->action(u"join"_s));
+            QCOMPARE(entriesAt(group).constLast(), m_window->action(u"leave"_s));
+        }
+
+        const QList<QAction *> views = child<QMenu>(window(), u"goMenu"_s)->actions().first(8);
+        for (int i = 0; i < views.size(); ++i)
+            QCOMPARE(views.at(i)->shortcut().toString(), u"Ctrl+%1"_s.arg(i + 1));
 
         delete tree.findChild<QMenu *>();
         Q_EMIT tree.customContextMenuRequested(tree.visualRect(tree.model()->index(0, 0)).center());

@@ -61,12 +61,17 @@ QList<QAction *> contextMenu(const Actions &actions, const SessionPage &page)
             + only(selection.isInTree && selection.place.isRegistry(), "hideRegistry"_L1),
         only(!isGroup, "showKey"_L1) + only(true, "probe"_L1)
             + QList{actions.menu("copy"_L1)->menuAction()}
-            + only(!isGroup && actions["openUrl"_L1]->isEnabled(), "openUrl"_L1)};
+            + only(!isGroup && actions["openUrl"_L1]->isEnabled(), "openUrl"_L1)
+            // After Copy, which has the same letter and so keeps it.
+            + only(!isGroup && selection.services.size() == 1, "showHistory"_L1)};
+    if (isGroup) // what takes many instances out of traffic must not be right under the pointer
+        groups.append(groups.takeFirst());
 
     qsizetype excess = -maxEntries;
     for (const QList<QAction *> &group : std::as_const(groups))
         excess += group.size();
-    for (const QLatin1StringView id : {"notifyService"_L1, "openUrl"_L1, "showKey"_L1}) {
+    for (const QLatin1StringView id :
+         {"notifyService"_L1, "openUrl"_L1, "showKey"_L1, "joinLike"_L1}) {
         for (QList<QAction *> &group : groups)
             excess -= excess > 0 ? group.removeAll(actions[id]) : 0;
     }
