@@ -27,6 +27,7 @@
 #include <QClipboard>
 #include <QDialogButtonBox>
 #include <QPointer>
+#include <QScopeGuard>
 #include <QScrollArea>
 #include <QSignalSpy>
 #include <QTcpServer>
@@ -90,10 +91,11 @@ private Q_SLOTS:
     {
         QFETCH(const int, desktop);
         QWidget parent;
-        const auto isLeft = [desktop](QDialog *made, const QString &cancel,
-                                      const QString &confirm) {
+        const QString sheet = qApp->styleSheet();
+        const auto restore = qScopeGuard([&sheet] { qApp->setStyleSheet(sheet); });
+        qApp->setStyleSheet(sheet + u"QDialogButtonBox { button-layout: %1 }"_s.arg(desktop));
+        const auto isLeft = [](QDialog *made, const QString &cancel, const QString &confirm) {
             const std::unique_ptr<QDialog> dialog(made);
-            dialog->setStyleSheet(u"QDialogButtonBox { button-layout: %1 }"_s.arg(desktop));
             dialog->show();
             drainEvents();
             const auto x = [&](const QString &text) {

@@ -97,12 +97,12 @@ void TestScenarioDialog::beginsWithACrashAndAFlap()
     QCOMPARE(the<QLabel>("fieldPath")->text(), u"registrations.1.behaviour.crashAfter"_s);
     QVERIFY(editor()->find(uR"("flap")"_s));
     QCOMPARE(the<QLabel>("fieldPath")->text(), u"registrations.2.behaviour.flap"_s);
-    Scenario run;
-    connect(m_dialog.get(), &ScenarioDialog::runRequested, m_dialog.get(),
-            [&run](const Scenario &scenario) { run = scenario; });
+    const QSignalSpy asked(m_dialog.get(), &ScenarioDialog::runRequested);
     the("runButton")->click();
+    QCOMPARE(asked.size(), 1);
+    const auto run = asked.constFirst().constFirst().value<Scenario>();
     QCOMPARE(run.groups.size(), 3);
-    for (const Scenario::Group &group : std::as_const(run.groups))
+    for (const Scenario::Group &group : run.groups)
         QVERIFY(group.service.name.startsWith("example-"_L1));
     editor()->setPlainText(u" "_s);
     QTRY_VERIFY(!the("runButton")->isEnabled());

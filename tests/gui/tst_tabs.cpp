@@ -45,6 +45,8 @@ public:
 
 public Q_SLOTS:
     // NOLINTNEXTLINE(readability-identifier-naming): the name is the protocol's
+    QStringList GetCapabilities() { return {u"body-markup"_s}; }
+    // NOLINTNEXTLINE(readability-identifier-naming): the name is the protocol's
     uint Notify(const QString &, uint replaces, const QString &, const QString &title,
                 const QString &body, const QStringList &, const QVariantMap &, int)
     {
