@@ -221,6 +221,15 @@ private Q_SLOTS:
              {u"joinLike"_s, u"openUrl"_s, u"inspect"_s, u"edit"_s, u"showHistory"_s})
             QVERIFY2(!entries.contains(m_window->action(id)), qPrintable(id));
 
+        delete tree.findChild<QMenu *>();
+        Q_EMIT tree.customContextMenuRequested(tree.visualRect(tree.model()->index(0, 0)).center());
+        QCOMPARE(tree.findChild<QMenu *>()->actions(), QList{m_window->action(u"join"_s)});
+    }
+
+    void menusAreInOrder()
+    {
+        m_window->action(u"showServices"_s)->trigger();
+        ServiceTree &tree = m_window->tree();
         const auto entriesAt = [&tree](const QModelIndex &row) {
             delete tree.findChild<QMenu *>();
             tree.scrollTo(row);
@@ -230,7 +239,7 @@ private Q_SLOTS:
         const QModelIndex service =
             m_window->session().model().find(Scope::of(m_window->idOf(u"shop/orders"_s)));
         QVERIFY(entriesAt(service).contains(m_window->action(u"showHistory"_s)));
-        for (const QModelIndex &group : {registry, service.parent()}) {
+        for (const QModelIndex &group : {tree.model()->index(1, 0), service.parent()}) {
             QCOMPARE(entriesAt(group).constFirst(), m_window->action(u"join"_s));
             QCOMPARE(entriesAt(group).constLast(), m_window->action(u"leave"_s));
         }
@@ -238,10 +247,7 @@ private Q_SLOTS:
         const QList<QAction *> views = child<QMenu>(window(), u"goMenu"_s)->actions().first(8);
         for (int i = 0; i < views.size(); ++i)
             QCOMPARE(views.at(i)->shortcut().toString(), u"Ctrl+%1"_s.arg(i + 1));
-
         delete tree.findChild<QMenu *>();
-        Q_EMIT tree.customContextMenuRequested(tree.visualRect(tree.model()->index(0, 0)).center());
-        QCOMPARE(tree.findChild<QMenu *>()->actions(), QList{m_window->action(u"join"_s)});
     }
 
     void columnsNeedNoMouse()

@@ -6,6 +6,7 @@
 #include "model/session/session.h"
 #include "testmain.h"
 #include "waiting.h"
+#include "widgets.h"
 
 #include <QSignalSpy>
 #include <QTest>
@@ -100,6 +101,10 @@ private Q_SLOTS:
 
         model.setHovered(true); // a row that has gone stays for as long as the pointer does
         QVERIFY(etcd.remove(Api::V3, record.key));
+        QTRY_VERIFY(std::ranges::none_of(session.update()->registered, [&](const Row &each) {
+            return copy.contains(*each.instance);
+        }));
+        session.health().forget(copy.serviceId()); // unlike a brief import, it would count as down
         QTRY_COMPARE(model.find(copy).data(ServiceModel::NewsRole).value<ServiceModel::News>(),
                      ServiceModel::News::Gone);
         QCOMPARE(row.data(Qt::AccessibleTextRole).toString(), u"cart: 1 instance"_s);

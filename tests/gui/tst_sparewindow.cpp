@@ -79,7 +79,7 @@ private Q_SLOTS:
         QVERIFY(etcd.restart(0));
         QTRY_VERIFY(textIn(bar).contains(u"Endpoint localhost:") && troubleIn(window).isEmpty());
         QVERIFY(etcd.areAllHealthy() && etcd.kill(2));
-        QTRY_VERIFY(sparesIn(window).contains(nodes[2].toString() + " Unreachable"_L1));
+        QTRY_COMPARE(sparesIn(window), QStringList{nodes[1].toString() + " Healthy"_L1});
         QTRY_VERIFY(troubleIn(window).contains(nodes[2].authority() + " is unreachable"_L1));
 
         QVERIFY(etcd.kill(0));
