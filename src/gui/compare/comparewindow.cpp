@@ -49,6 +49,7 @@ CompareWindow::CompareWindow(QWidget *parent)
     m_outcome->setObjectName(u"outcome"_s);
     m_snapshot->setObjectName(u"snapshotButton"_s);
     m_snapshot->setAutoDefault(false);
+    m_empty->setFocusProxy(nullptr); // Tab would get stuck on the button while that is hidden
     connect(m_snapshot, &QPushButton::clicked, this, &CompareWindow::takeSnapshot);
     m_pages->addWidget(m_empty);
     m_pages->addWidget(m_tables);

@@ -305,8 +305,9 @@ QString LeaseModel::remainingText(qint64 id) const
 QString LeaseModel::spokenRow(int row) const
 {
     const qint64 id = at(row);
-    return tr("%1, remaining: %2")
-        .arg(QString(titleOf(id) + u' ' + addressOf(id)).trimmed(), remainingText(id));
+    return tr("%1, remaining: %2, ID %3")
+        .arg(QString(titleOf(id) + u' ' + addressOf(id)).trimmed(), remainingText(id),
+             leaseIdText(id));
 }
 
 QList<LeaseModel::ColumnSpec> LeaseModel::columns(LeaseModel *model)
