@@ -299,6 +299,14 @@
         <source>maintenance</source>
         <translation>维护</translation>
     </message>
+    <message>
+        <source>backup</source>
+        <translation>备份</translation>
+    </message>
+    <message>
+        <source>diff</source>
+        <translation>差异</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::AddressChange</name>
@@ -356,6 +364,67 @@
     </message>
 </context>
 <context>
+    <name>EtcdRegistry::AnswerCache</name>
+    <message>
+        <source>%1 and %2 more</source>
+        <translation>%1 及另外 %2 个</translation>
+    </message>
+    <message>
+        <source>A damaged shared answer is ignored: %1. Give the answer again, or delete the key.</source>
+        <translation>已忽略损坏的共享答复：%1。请重新答复，或删除该键。</translation>
+    </message>
+    <message>
+        <source>A shared answer of a newer release is ignored: %1. Upgrade this program.</source>
+        <translation>已忽略较新版本写入的共享答复：%1。请升级本程序。</translation>
+    </message>
+    <message>
+        <source>Shared answers beyond 16 MiB or 100 patterns are ignored: %1. Delete those that are no longer needed.</source>
+        <translation>已忽略超出 16 MiB 或 100 个模式的共享答复：%1。请删除不再需要的答复。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::AnswerDialog</name>
+    <message>
+        <source>Writing to etcd...</source>
+        <translation>正在写入 etcd...</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::AnswerWriter</name>
+    <message>
+        <source>The name %1 contains a secret, so it is not shared.</source>
+        <translation>名称 %1 含有敏感信息，因此不会共享。</translation>
+    </message>
+    <message>
+        <source>A newer release wrote the shared answer for %1. Upgrade this program.</source>
+        <translation>%1 的共享答复由较新版本写入。请升级本程序。</translation>
+    </message>
+    <message>
+        <source>The answer for %1 exceeds a limit: 64 KiB, 1,024 characters in its key, or four * in a pattern.</source>
+        <translation>%1 的答复超出了限制：64 KiB、键长 1,024 个字符，或模式中四个 *。</translation>
+    </message>
+    <message>
+        <source>Its key contains a secret.</source>
+        <translation>它的键含有敏感信息。</translation>
+    </message>
+    <message>
+        <source>%1 To allow it, run: %2</source>
+        <translation>%1要授予权限，请运行：%2</translation>
+    </message>
+    <message>
+        <source>%1 Sharing needs etcd&apos;s v3 API.</source>
+        <translation>%1共享需要 etcd 的 v3 API。</translation>
+    </message>
+    <message>
+        <source>%1 It may have been written nevertheless.</source>
+        <translation>%1不过它可能已经写入。</translation>
+    </message>
+    <message>
+        <source>Somebody else keeps changing %1. Try again.</source>
+        <translation>其他人在不断更改 %1。请重试。</translation>
+    </message>
+</context>
+<context>
     <name>EtcdRegistry::Answers</name>
     <message>
         <source>%L1 services</source>
@@ -410,12 +479,72 @@
         <translation>默认</translation>
     </message>
     <message>
-        <source>%1 will stay marked as unreachable, but no longer count as a problem until you check again. Nothing is repaired.</source>
-        <translation>%1 仍会标记为不可达，但在你再次检查之前不再算作问题。这不会修复任何故障。</translation>
-    </message>
-    <message>
         <source>Accepted as normal: %1.</source>
         <translation>已视为正常：%1。</translation>
+    </message>
+    <message>
+        <source>No shared answer applies.</source>
+        <translation>没有适用的共享答复。</translation>
+    </message>
+    <message>
+        <source>The answer was not shared. %1</source>
+        <translation>答复未能共享。%1</translation>
+    </message>
+    <message>
+        <source>Its departure no longer counts, here or in scripts and metrics. A later one will.</source>
+        <translation>它的这次离开将不再计入，在此处以及脚本和指标中均如此。之后的离开仍会计入。</translation>
+    </message>
+    <message>
+        <source>Its %L1 departures no longer count, here or in scripts and metrics. A later one will.</source>
+        <translation>它的 %L1 次离开将不再计入，在此处以及脚本和指标中均如此。之后的离开仍会计入。</translation>
+    </message>
+    <message>
+        <source>%1 will stay marked as unreachable, but no longer raise an alarm until you check again. Nothing is repaired.</source>
+        <translation>%1 仍会标记为不可达，但在你再次检查之前不再触发告警。这不会修复任何故障。</translation>
+    </message>
+    <message>
+        <source>Accept that %1 is gone from %2?</source>
+        <translation>接受 %1 已从 %2 消失？</translation>
+    </message>
+    <message>
+        <source>Accept that %1 is smaller on %2?</source>
+        <translation>接受 %2 上 %1 的实例已减少？</translation>
+    </message>
+    <message>
+        <source>Accepted as normal for everyone: %1. Edit &gt; Undo takes this back.</source>
+        <translation>已为所有人视为正常：%1。可通过“编辑 &gt; 撤销”恢复。</translation>
+    </message>
+    <message>
+        <source>%1: %2.</source>
+        <translation>%1：%2。</translation>
+    </message>
+    <message>
+        <source>%1 stays optional. To remove its pattern, run: etcd-registry %2</source>
+        <translation>%1 仍为可选。要移除其模式，请运行：etcd-registry %2</translation>
+    </message>
+    <message>
+        <source>Take back the shared answers for %1 on %2?</source>
+        <translation>撤回 %2 上 %1 的共享答复？</translation>
+    </message>
+    <message>
+        <source>&amp;Take back</source>
+        <translation>撤回(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Only a pattern applies.</source>
+        <translation>只有一个模式适用。</translation>
+    </message>
+    <message>
+        <source>For everyone on this cluster.</source>
+        <translation>对此集群上的所有人生效。</translation>
+    </message>
+    <message>
+        <source>Took back the shared answers for %1.</source>
+        <translation>已撤回 %1 的共享答复。</translation>
+    </message>
+    <message>
+        <source>Monitoring of %1 for everyone: %2. Edit &gt; Undo takes this back.</source>
+        <translation>%1 对所有人的监控方式：%2。可通过“编辑 &gt; 撤销”恢复。</translation>
     </message>
 </context>
 <context>
@@ -428,10 +557,6 @@
 <context>
     <name>EtcdRegistry::Banner</name>
     <message>
-        <source>, </source>
-        <translation>，</translation>
-    </message>
-    <message>
         <source>Show</source>
         <translation>显示</translation>
     </message>
@@ -440,36 +565,16 @@
         <translation>另有 %L1 个</translation>
     </message>
     <message>
-        <source>1 alarm</source>
-        <translation>1 个告警</translation>
-    </message>
-    <message>
-        <source>%1 alarms</source>
-        <translation>%1 个告警</translation>
-    </message>
-    <message>
-        <source>1 question</source>
-        <translation>1 个待确认项</translation>
-    </message>
-    <message>
-        <source>%1 questions</source>
-        <translation>%1 个待确认项</translation>
-    </message>
-    <message>
-        <source>1 note</source>
-        <translation>1 条备注</translation>
-    </message>
-    <message>
-        <source>%1 notes</source>
-        <translation>%1 条备注</translation>
-    </message>
-    <message>
         <source>Retry no&amp;w</source>
         <translation>立即重试(&amp;W)</translation>
     </message>
     <message>
         <source>Sign in...</source>
         <translation>登录...</translation>
+    </message>
+    <message>
+        <source>In all: %1</source>
+        <translation>总计：%1</translation>
     </message>
 </context>
 <context>
@@ -517,14 +622,6 @@
     <message>
         <source>My registrati&amp;ons (%1)</source>
         <translation>我的注册（%1）(&amp;O)</translation>
-    </message>
-    <message>
-        <source>1 problem</source>
-        <translation>1 个问题</translation>
-    </message>
-    <message>
-        <source>%L1 problems</source>
-        <translation>%L1 个问题</translation>
     </message>
 </context>
 <context>
@@ -1163,10 +1260,6 @@
         <translation>如果是新服务，请写出完整名称，例如 %1。</translation>
     </message>
     <message>
-        <source>Nothing was changed: the pattern %2 makes %1 optional. Give the service a minimum with --min N, or remove the pattern with: expect %3 --clear</source>
-        <translation>未作更改：通配模式 %2 使 %1 成为可选服务。请用 --min N 为该服务设置最少实例数，或用以下命令移除该模式：expect %3 --clear</translation>
-    </message>
-    <message>
         <source>%1 has no minimum, so the pattern %2 makes it optional.</source>
         <translation>%1 没有最少实例数，因此通配模式 %2 使其成为可选服务。</translation>
     </message>
@@ -1187,8 +1280,52 @@
         <translation>已忽略 %1 的丢失，并移除了其最少实例数（%2）。dismiss --undo 可将其恢复。</translation>
     </message>
     <message>
-        <source>Dismissals and optional marks reach the team within seconds from the recorder&apos;s data folder on %1. Elsewhere they stay local.</source>
-        <translation>在 %1 上使用记录程序的数据文件夹时，忽略操作和可选标记会在几秒内传给团队；在其他地方则只在本机生效。</translation>
+        <source>Nothing was shared. %1</source>
+        <translation>未共享任何内容。%1</translation>
+    </message>
+    <message>
+        <source>%1 has no loss to dismiss. %2</source>
+        <translation>%1 没有可忽略的丢失。%2</translation>
+    </message>
+    <message>
+        <source>Nothing was changed: the pattern %2 makes %1 optional. Give the service a minimum with --min N, or remove the pattern with: %3</source>
+        <translation>未做任何更改：模式 %2 使 %1 成为可选。请用 --min N 为该服务设置最小值，或用以下命令移除该模式：%3</translation>
+    </message>
+    <message>
+        <source>%1 has no local minimum or optional mark.</source>
+        <translation>%1 没有本地最小值或可选标记。</translation>
+    </message>
+    <message>
+        <source>This replaces your local minimum of %1.</source>
+        <translation>这会取代你的本地最小值 %1。</translation>
+    </message>
+    <message>
+        <source>This replaces: %1.</source>
+        <translation>这会取代：%1。</translation>
+    </message>
+    <message>
+        <source>The answer was not shared. %1</source>
+        <translation>答复未能共享。%1</translation>
+    </message>
+    <message>
+        <source>This still applies to everyone: %1. To take it back, run: etcd-registry %2 --share</source>
+        <translation>以下答复仍对所有人生效：%1。要撤回，请运行：etcd-registry %2 --share</translation>
+    </message>
+    <message>
+        <source>Its local minimum still applies here. To remove it, run: etcd-registry %1</source>
+        <translation>它的本地最小值在本机仍然有效。要移除，请运行：etcd-registry %1</translation>
+    </message>
+    <message>
+        <source>This holds for everyone on the cluster.</source>
+        <translation>这对集群上的所有人生效。</translation>
+    </message>
+    <message>
+        <source>This holds only on this machine. For everyone on the cluster, add --share.</source>
+        <translation>这只在本机生效。要对集群上的所有人生效，请加上 --share。</translation>
+    </message>
+    <message>
+        <source>%1 has no local dismissal.</source>
+        <translation>%1 没有本地的忽略记录。</translation>
     </message>
 </context>
 <context>
@@ -1196,29 +1333,6 @@
     <message>
         <source>The history does not record which v2 keys were permanent. They are exported as is usual in their layout.</source>
         <translation>历史记录不包含哪些 v2 键是永久键。这些键按其布局的惯例导出。</translation>
-    </message>
-</context>
-<context>
-    <name>EtcdRegistry::Cli::ExportCommand</name>
-    <message>
-        <source>Skipped 1 invalid value.</source>
-        <translation>已跳过 1 个无效值。</translation>
-    </message>
-    <message>
-        <source>Skipped %n invalid values.</source>
-        <translation>已跳过 %n 个无效值。</translation>
-    </message>
-    <message>
-        <source>Skipped 1 key that is not valid UTF-8.</source>
-        <translation>已跳过 1 个不是有效 UTF-8 的键。</translation>
-    </message>
-    <message>
-        <source>Skipped %n keys that are not valid UTF-8.</source>
-        <translation>已跳过 %n 个不是有效 UTF-8 的键。</translation>
-    </message>
-    <message>
-        <source>TTLs could not be read. Using the connection&apos;s TTL, %1 s, instead.</source>
-        <translation>无法读取 TTL，改用连接的 TTL（%1 秒）。</translation>
     </message>
 </context>
 <context>
@@ -1411,6 +1525,10 @@
     <message>
         <source>This would deregister instances of %1. Nothing was deleted.</source>
         <translation>此操作将注销 %1 的实例。未删除任何内容。</translation>
+    </message>
+    <message>
+        <source>Colleagues will see an alarm for %1. To accept it for everyone, run: etcd-registry dismiss %2 --share</source>
+        <translation>同事会看到 %1 的告警。要为所有人接受，请运行：etcd-registry dismiss %2 --share</translation>
     </message>
 </context>
 <context>
@@ -1670,6 +1788,22 @@
     <message>
         <source>Failed or expired, but not expected to keep running: %1.</source>
         <translation>已失败或过期，但本就不要求持续运行：%1。</translation>
+    </message>
+    <message>
+        <source>%1: %2, for everyone.</source>
+        <translation>%1：%2，对所有人生效。</translation>
+    </message>
+    <message>
+        <source>Pattern %1</source>
+        <translation>模式 %1</translation>
+    </message>
+    <message>
+        <source>A test registration of %1 has ended.</source>
+        <translation>%1 的一个测试注册已结束。</translation>
+    </message>
+    <message>
+        <source>%1 more absent services have such a note. See them with status -v.</source>
+        <translation>另有 %1 个不在线的服务带有此类备注。可用 status -v 查看。</translation>
     </message>
 </context>
 <context>
@@ -2027,7 +2161,7 @@
     </message>
     <message>
         <source>etcd was unreachable from this machine</source>
-        <translation>本机无法访问 etcd</translation>
+        <translation>etcd 从本机不可达</translation>
     </message>
     <message>
         <source>No client could register</source>
@@ -2080,6 +2214,34 @@
     <message>
         <source>etcd member %1 was elected leader</source>
         <translation>etcd 成员 %1 当选为 Leader</translation>
+    </message>
+    <message>
+        <source>etcd has no leader</source>
+        <translation>etcd 没有 Leader</translation>
+    </message>
+    <message>
+        <source>etcd cannot be read from this machine</source>
+        <translation>本机无法读取 etcd</translation>
+    </message>
+    <message>
+        <source>No client can register</source>
+        <translation>所有客户端都无法注册</translation>
+    </message>
+    <message>
+        <source>Services cannot be observed</source>
+        <translation>无法观察服务</translation>
+    </message>
+    <message>
+        <source>Its address is %1.</source>
+        <translation>其地址为 %1。</translation>
+    </message>
+    <message>
+        <source>%1 has no leader</source>
+        <translation>%1 没有 Leader</translation>
+    </message>
+    <message>
+        <source>%1 has an instance without its heartbeat key</source>
+        <translation>%1 有实例缺少心跳键</translation>
     </message>
 </context>
 <context>
@@ -2583,6 +2745,18 @@
         <source>--output markdown is only for history --incidents.</source>
         <translation>--output markdown 仅适用于 history --incidents。</translation>
     </message>
+    <message>
+        <source>--comment can have at most %1 characters.</source>
+        <translation>--comment 最多可含 %1 个字符。</translation>
+    </message>
+    <message>
+        <source>--share can&apos;t be used with --print.</source>
+        <translation>--share 不能与 --print 同时使用。</translation>
+    </message>
+    <message>
+        <source>--test can&apos;t be used with --no-ttl or --take-over.</source>
+        <translation>--test 不能与 --no-ttl 或 --take-over 同时使用。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::CommandTable</name>
@@ -3033,14 +3207,6 @@ JSON 字段：layout、namespace、name、differences、a、b、fields 和 insta
         <translation>重放 etcd 仍保留的所有事件。这可能阻塞其写入数秒。history 会先输出估算结果，并在终端上请求确认。watch 会重放中断期间错过的事件。</translation>
     </message>
     <message>
-        <source>Ends the alarm for the instances that it has lost so far, here and in the window. Later losses count again. An absent service also loses its minimum. Nothing is written to etcd. In NAME, * stands for any text. The exit status is 1 if there is nothing to dismiss.</source>
-        <translation>在命令行和窗口中结束对目前已丢失实例的告警。之后的丢失会重新计入。不存在的服务还会被移除最少实例数。不会写入 etcd。没有可忽略的内容时退出状态为 1。NAME 中的 * 代表任意文本。</translation>
-    </message>
-    <message>
-        <source>The choice is stored on this machine, and applies to status, doctor and the window. Nothing is written to etcd. With --optional and --clear, * in NAME stands for any text, and also covers future services.</source>
-        <translation>该设置保存在本机，适用于 status、doctor 和窗口。不会写入 etcd。使用 --optional 和 --clear 时，NAME 中的 * 代表任意文本，也适用于以后出现的服务。</translation>
-    </message>
-    <message>
         <source>Store what is registered, so that the next run notices what has gone. The exit status is 3 if that fails.</source>
         <translation>保存已注册的内容，以便下次运行时发现消失的服务。保存失败时退出状态为 3。</translation>
     </message>
@@ -3278,6 +3444,26 @@ JSON 字段：type（incident、change，无法观察 etcd 时为 gap）、began
         <source>Print the incidents and changes instead of the events.</source>
         <translation>输出故障和变更，而不是事件。</translation>
     </message>
+    <message>
+        <source>Ends the alarm for the instances that it has lost so far, here and in the window. Later losses count again. An absent service also loses its local minimum. Without --share, nothing is written to etcd. In NAME, * stands for any text. The exit status is 1 if there is nothing to dismiss.</source>
+        <translation>结束该服务迄今丢失的实例所引起的告警，在此处和窗口中均生效。之后的丢失会重新计入。不在线的服务还会失去其本地最小值。不加 --share 时不会向 etcd 写入任何内容。NAME 中的 * 代表任意文本。如果没有可忽略的内容，退出状态为 1。</translation>
+    </message>
+    <message>
+        <source>The choice applies to status, doctor and the window. Without --share, it is stored on this machine, and nothing is written to etcd. With --optional and --clear, * in NAME stands for any text, and also covers future services.</source>
+        <translation>该选择适用于 status、doctor 和窗口。不加 --share 时保存在本机，不会向 etcd 写入任何内容。使用 --optional 和 --clear 时，NAME 中的 * 代表任意文本，也涵盖将来的服务。</translation>
+    </message>
+    <message>
+        <source>Do this for everyone on the cluster, by a key in etcd that names you. The exit status is 3 without v3 or the permission.</source>
+        <translation>通过 etcd 中一个写有你名字的键，对集群上的所有人生效。没有 v3 或权限时，退出状态为 3。</translation>
+    </message>
+    <message>
+        <source>Register a test. On every machine its end is no outage, and it makes up for no lost instance. It never takes an existing key. In v2, other machines know that only with a shared history.</source>
+        <translation>注册一个测试实例。在任何机器上，它的结束都不算故障，它也不能弥补丢失的实例。它绝不会占用已有的键。在 v2 中，其他机器只有通过共享历史才能得知这一点。</translation>
+    </message>
+    <message>
+        <source>With --share, say why, in at most 200 characters.</source>
+        <translation>与 --share 一起使用，说明原因，最多 200 个字符。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Commands</name>
@@ -3473,10 +3659,6 @@ JSON 字段：type（incident、change，无法观察 etcd 时为 gap）、began
         <translation>选择要比较的内容</translation>
     </message>
     <message>
-        <source>Each side is an open cluster, now or earlier, or an export file. Open another cluster in a tab to compare the two.</source>
-        <translation>每一侧可以是已打开的集群（当前或过去）或导出文件。在标签页中打开另一个集群即可比较两者。</translation>
-    </message>
-    <message>
         <source>Comparing...</source>
         <translation>正在比较...</translation>
     </message>
@@ -3511,6 +3693,14 @@ JSON 字段：type（incident、change，无法观察 etcd 时为 gap）、began
     <message>
         <source>Compared at %1.</source>
         <translation>比较时间：%1。</translation>
+    </message>
+    <message>
+        <source>Save a sna&amp;pshot...</source>
+        <translation>保存快照(&amp;P)...</translation>
+    </message>
+    <message>
+        <source>Each side is an open cluster, now or earlier, or a snapshot file. Save a snapshot now, and compare with it later to see what has changed.</source>
+        <translation>每一侧可以是已打开的集群（现在或更早的时刻），也可以是快照文件。现在保存快照，以后与它比较，即可看到发生了哪些变化。</translation>
     </message>
 </context>
 <context>
@@ -3704,12 +3894,12 @@ JSON 字段：type（incident、change，无法观察 etcd 时为 gap）、began
         <translation>%L2 个服务中有 %L1 个存在差异。</translation>
     </message>
     <message>
-        <source>%1 is an exported table, which has no documents to compare. Choose a JSON Lines export from the command line, or the cluster at an earlier time.</source>
-        <translation>%1 是导出的表格，其中没有可比较的文档。请选择从命令行导出的 JSON Lines 文件，或集群过去某一时刻的状态。</translation>
-    </message>
-    <message>
         <source>Addresses are included, because the sides share most of them. IDs are ignored.</source>
         <translation>两侧的大部分地址相同，因此比较地址。已忽略 ID。</translation>
+    </message>
+    <message>
+        <source>%1 is an exported table, which has no documents to compare. Choose a JSON Lines snapshot, or the cluster at an earlier time.</source>
+        <translation>%1 是导出的表格，其中没有可比较的文档。请选择 JSON Lines 快照，或该集群更早的时刻。</translation>
     </message>
 </context>
 <context>
@@ -3825,10 +4015,6 @@ JSON 字段：type（incident、change，无法观察 etcd 时为 gap）、began
         <translation>%1（%2）</translation>
     </message>
     <message>
-        <source>v2 if available, otherwise v3</source>
-        <translation>可用时使用 v2，否则使用 v3</translation>
-    </message>
-    <message>
         <source>none</source>
         <translation>无</translation>
     </message>
@@ -3879,6 +4065,10 @@ JSON 字段：type（incident、change，无法观察 etcd 时为 gap）、began
     <message>
         <source>Kubernetes</source>
         <translation>Kubernetes 集群</translation>
+    </message>
+    <message>
+        <source>v2 and v3, as far as the cluster serves them</source>
+        <translation>v2 和 v3，以集群提供的为准</translation>
     </message>
 </context>
 <context>
@@ -4612,10 +4802,6 @@ JSON 字段：type（incident、change，无法观察 etcd 时为 gap）、began
         <translation>崩溃循环</translation>
     </message>
     <message>
-        <source>A new instance of search keeps crashing. After about 15 s, the service is reported as restarting.</source>
-        <translation>search 的一个新实例不断崩溃。约 15 秒后，该服务显示为反复重启。</translation>
-    </message>
-    <message>
         <source>Crash an instance</source>
         <translation>使一个实例崩溃</translation>
     </message>
@@ -4638,6 +4824,10 @@ JSON 字段：type（incident、change，无法观察 etcd 时为 gap）、began
     <message>
         <source>In shop, promotions has no TTL, and search has a broken document.</source>
         <translation>在 shop 中，promotions 没有 TTL，search 有损坏的文档。</translation>
+    </message>
+    <message>
+        <source>A new instance of gateway keeps crashing. After about 15 s, the service is reported as restarting.</source>
+        <translation>gateway 的一个新实例不断崩溃。约 15 秒后，该服务会被报告为反复重启。</translation>
     </message>
 </context>
 <context>
@@ -4900,6 +5090,10 @@ JSON 字段：type（incident、change，无法观察 etcd 时为 gap）、began
         <source>%1 of %2</source>
         <comment>instances of a service</comment>
         <translation>%2 的 %1</translation>
+    </message>
+    <message>
+        <source>test</source>
+        <translation>测试</translation>
     </message>
 </context>
 <context>
@@ -5782,6 +5976,10 @@ JSON 字段：type（incident、change，无法观察 etcd 时为 gap）、began
         <source>Its weight from before the drain is not known on this machine, so it gets the default.</source>
         <translation>本机不知道它在摘流前的权重，因此将使用默认值。</translation>
     </message>
+    <message>
+        <source>A running instance may not re-register until its process restarts. See Details for each framework.</source>
+        <translation>运行中的实例可能要到进程重启后才会重新注册。各框架的情况见“详情”。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::EditRules</name>
@@ -6235,6 +6433,49 @@ JSON 字段：type（incident、change，无法观察 etcd 时为 gap）、began
     </message>
 </context>
 <context>
+    <name>EtcdRegistry::Export</name>
+    <message>
+        <source>JSON Lines, for Compare and import (*.jsonl)</source>
+        <translation>JSON Lines，用于比较和导入 (*.jsonl)</translation>
+    </message>
+    <message>
+        <source>Save a snapshot</source>
+        <translation>保存快照</translation>
+    </message>
+    <message>
+        <source>Skipped 1 invalid value.</source>
+        <translation>已跳过 1 个无效值。</translation>
+    </message>
+    <message>
+        <source>Skipped %n invalid values.</source>
+        <translation>已跳过 %n 个无效值。</translation>
+    </message>
+    <message>
+        <source>Skipped 1 key that is not valid UTF-8.</source>
+        <translation>已跳过 1 个不是有效 UTF-8 的键。</translation>
+    </message>
+    <message>
+        <source>Skipped %n keys that are not valid UTF-8.</source>
+        <translation>已跳过 %n 个不是有效 UTF-8 的键。</translation>
+    </message>
+    <message>
+        <source>TTLs could not be read. Using the connection&apos;s TTL, %1 s, instead.</source>
+        <translation>无法读取 TTL，改用连接的 TTL（%1 秒）。</translation>
+    </message>
+    <message>
+        <source>There are no instances to save.</source>
+        <translation>没有可保存的实例。</translation>
+    </message>
+    <message>
+        <source>Saved %1 to %2.</source>
+        <translation>已将 %1保存到 %2。</translation>
+    </message>
+    <message>
+        <source>Saved %1 to %2, but the snapshot is incomplete.</source>
+        <translation>已将 %1保存到 %2，但快照不完整。</translation>
+    </message>
+</context>
+<context>
     <name>EtcdRegistry::FilterField</name>
     <message>
         <source>Searches names, hosts, URLs and documents. All terms must match.
@@ -6486,10 +6727,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>时有时无</translation>
     </message>
     <message>
-        <source>Your test registrations do not count as a recovery.</source>
-        <translation>你的测试注册不算作恢复。</translation>
-    </message>
-    <message>
         <source>%1 is degraded (%2).</source>
         <translation>%1 已降级（%2）。</translation>
     </message>
@@ -6500,6 +6737,38 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>An invalid record makes its DNS queries fail.</source>
         <translation>一条无效记录导致其 DNS 查询失败。</translation>
+    </message>
+    <message>
+        <source>%1 ended</source>
+        <translation>%1已结束</translation>
+    </message>
+    <message>
+        <source>1 alarm</source>
+        <translation>1 个告警</translation>
+    </message>
+    <message>
+        <source>%L1 alarms</source>
+        <translation>%L1 个告警</translation>
+    </message>
+    <message>
+        <source>1 warning</source>
+        <translation>1 个警告</translation>
+    </message>
+    <message>
+        <source>%L1 warnings</source>
+        <translation>%L1 个警告</translation>
+    </message>
+    <message>
+        <source>1 question</source>
+        <translation>1 个待确认项</translation>
+    </message>
+    <message>
+        <source>%L1 questions</source>
+        <translation>%L1 个待确认项</translation>
+    </message>
+    <message>
+        <source>%1.</source>
+        <translation>%1。</translation>
     </message>
 </context>
 <context>
@@ -6595,6 +6864,14 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Deregistered at %1. It had %2.</source>
         <translation>已于 %1 注销。原有 %2。</translation>
+    </message>
+    <message>
+        <source>Check its processes and hosts, or change the team&apos;s minimum with expect --share.</source>
+        <translation>请检查它的进程和主机，或用 expect --share 更改团队的最小值。</translation>
+    </message>
+    <message>
+        <source>Check its processes and hosts, or change the team&apos;s minimum with &quot;Must run&quot;.</source>
+        <translation>请检查它的进程和主机，或用“必须运行”更改团队的最小值。</translation>
     </message>
 </context>
 <context>
@@ -6953,6 +7230,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Sharing the history in etcd, below %1.</source>
         <translation>正在 etcd 中共享历史，位于 %1 之下。</translation>
     </message>
+    <message>
+        <source>%1 is not shared, because the recorder on %2 does not share all of it. Check that recorder&apos;s log, or stop it.</source>
+        <translation>%1 未被共享，因为 %2 上的记录程序没有共享其全部内容。请查看该记录程序的日志，或将其停止。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::HistoryStore</name>
@@ -6974,30 +7255,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Export...</source>
         <translation>导出...</translation>
-    </message>
-    <message>
-        <source>Period</source>
-        <translation>时段</translation>
-    </message>
-    <message>
-        <source>Last 15 minutes</source>
-        <translation>最近 15 分钟</translation>
-    </message>
-    <message>
-        <source>Last hour</source>
-        <translation>最近一小时</translation>
-    </message>
-    <message>
-        <source>Last 24 hours</source>
-        <translation>最近 24 小时</translation>
-    </message>
-    <message>
-        <source>Last 7 days</source>
-        <translation>最近 7 天</translation>
-    </message>
-    <message>
-        <source>Everything</source>
-        <translation>全部</translation>
     </message>
     <message>
         <source>Export history</source>
@@ -7117,26 +7374,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
 <context>
     <name>EtcdRegistry::IncidentList</name>
     <message>
-        <source>unknown</source>
-        <translation>未知</translation>
-    </message>
-    <message>
-        <source>Began</source>
-        <translation>开始</translation>
-    </message>
-    <message>
-        <source>Lasted</source>
-        <translation>持续</translation>
-    </message>
-    <message>
-        <source>What happened</source>
-        <translation>发生了什么</translation>
-    </message>
-    <message>
-        <source>Effect</source>
-        <translation>影响</translation>
-    </message>
-    <message>
         <source>Incidents</source>
         <translation>故障</translation>
     </message>
@@ -7155,6 +7392,65 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>%L1 times, etcd could not be observed</source>
         <translation>%L1 次无法观察 etcd</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::IncidentTable</name>
+    <message>
+        <source>Question</source>
+        <translation>待确认项</translation>
+    </message>
+    <message>
+        <source>Open incident</source>
+        <translation>未结束的故障</translation>
+    </message>
+    <message>
+        <source>Incident</source>
+        <translation>故障</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>%1 ago</source>
+        <translation>%1前</translation>
+    </message>
+    <message>
+        <source>Began</source>
+        <translation>开始</translation>
+    </message>
+    <message>
+        <source>Lasted</source>
+        <translation>持续</translation>
+    </message>
+    <message>
+        <source>What happened</source>
+        <translation>发生了什么</translation>
+    </message>
+    <message>
+        <source>Effect</source>
+        <translation>影响</translation>
+    </message>
+    <message>
+        <source>What is wrong</source>
+        <translation>问题所在</translation>
+    </message>
+    <message>
+        <source>Since</source>
+        <translation>开始于</translation>
+    </message>
+    <message>
+        <source>Registry</source>
+        <translation>注册中心</translation>
+    </message>
+    <message>
+        <source>expanded</source>
+        <translation>已展开</translation>
+    </message>
+    <message>
+        <source>collapsed</source>
+        <translation>已折叠</translation>
     </message>
 </context>
 <context>
@@ -7308,6 +7604,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Resume</source>
         <translation>恢复</translation>
+    </message>
+    <message>
+        <source>test</source>
+        <translation>测试</translation>
     </message>
 </context>
 <context>
@@ -7484,6 +7784,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Failed, and was deregistered.</source>
         <translation>已失败并被注销。</translation>
     </message>
+    <message>
+        <source>another program, as a test</source>
+        <translation>另一个程序（测试）</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::InstanceFilter</name>
@@ -7582,16 +7886,8 @@ field:/regex/   对某个字段使用正则表达式</translation>
 <context>
     <name>EtcdRegistry::InstanceModel</name>
     <message>
-        <source>gone</source>
-        <translation>已消失</translation>
-    </message>
-    <message>
         <source>%1 Registered by this app.</source>
         <translation>%1 由本应用注册。</translation>
-    </message>
-    <message>
-        <source>%1, %2, gone</source>
-        <translation>%1，%2，已消失</translation>
     </message>
     <message>
         <source>&gt; %1</source>
@@ -7676,6 +7972,18 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>State</source>
         <translation>状态</translation>
+    </message>
+    <message>
+        <source>removed</source>
+        <translation>已移除</translation>
+    </message>
+    <message>
+        <source>%1, %2, removed</source>
+        <translation>%1，%2，已移除</translation>
+    </message>
+    <message>
+        <source>lost</source>
+        <translation>已丢失</translation>
     </message>
 </context>
 <context>
@@ -7806,10 +8114,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Heartbeats arrive on time.</source>
         <translation>心跳按时到达。</translation>
-    </message>
-    <message>
-        <source>Registered by this app, with its heartbeat paused. It will expire.</source>
-        <translation>由本应用注册，心跳已暂停。它将会过期。</translation>
     </message>
     <message>
         <source>The instance never expires, even if its owner has crashed.</source>
@@ -8000,10 +8304,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>已消失</translation>
     </message>
     <message>
-        <source>A service is gone or smaller, with no evidence of a failure. Problems asks whether this was intended.</source>
-        <translation>服务已消失或实例减少，但没有故障证据。“问题”视图会询问这是否符合预期。</translation>
-    </message>
-    <message>
         <source>accepted as permanent. It stays registered until it is deleted.</source>
         <translation>已接受为永久实例。它会一直保持注册，直到被删除。</translation>
     </message>
@@ -8026,6 +8326,22 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>%L1 unreachable</source>
         <translation>%L1 个不可达</translation>
+    </message>
+    <message>
+        <source>A test registration without heartbeats. It will expire.</source>
+        <translation>没有心跳的测试注册。它将会过期。</translation>
+    </message>
+    <message>
+        <source>A service with no instance left, and no evidence of a failure. It is a question.</source>
+        <translation>服务已没有实例，且没有故障的证据。这是一个待确认项。</translation>
+    </message>
+    <message>
+        <source>this test registration gets no heartbeats, and will expire.</source>
+        <translation>此测试注册没有心跳，将会过期。</translation>
+    </message>
+    <message>
+        <source>test registration</source>
+        <translation>测试注册</translation>
     </message>
 </context>
 <context>
@@ -9484,6 +9800,18 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>Loading...</source>
         <translation>正在加载...</translation>
     </message>
+    <message>
+        <source>This is %1, but %2 has matches.</source>
+        <translation>当前是 %1，但 %2 中有匹配项。</translation>
+    </message>
+    <message>
+        <source>Show matches in %1</source>
+        <translation>显示 %1 中的匹配项</translation>
+    </message>
+    <message>
+        <source>%1 has matches too</source>
+        <translation>%1 中也有匹配项</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::KeyspaceV2</name>
@@ -9976,6 +10304,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>If no segment is the service, you can choose a field of the value.</source>
         <translation>如果没有任何一段是服务，可以选择值中的一个字段。</translation>
     </message>
+    <message>
+        <source>Describe your keys to show them as services</source>
+        <translation>描述你的键，以便将它们显示为服务</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::LayoutDraft</name>
@@ -10093,10 +10425,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>已消失</translation>
     </message>
     <message>
-        <source>Lease %1, remaining: %2, %3</source>
-        <translation>租约 %1，剩余：%2，%3</translation>
-    </message>
-    <message>
         <source>Lease</source>
         <translation>租约</translation>
     </message>
@@ -10131,6 +10459,18 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Address</source>
         <translation>地址</translation>
+    </message>
+    <message>
+        <source>(no keys)</source>
+        <translation>（没有键）</translation>
+    </message>
+    <message>
+        <source>Lease %1</source>
+        <translation>租约 %1</translation>
+    </message>
+    <message>
+        <source>%1, remaining: %2</source>
+        <translation>%1，剩余：%2</translation>
     </message>
 </context>
 <context>
@@ -10203,6 +10543,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>TTL %1 / %2, read at %3.</source>
         <translation>TTL %1 / %2，读取于 %3。</translation>
     </message>
+    <message>
+        <source>Lease</source>
+        <translation>租约</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::LeaveDialog</name>
@@ -10253,6 +10597,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>%L1 instances stay registered.</source>
         <translation>%L1 个实例仍保持注册。</translation>
+    </message>
+    <message>
+        <source>Deta&amp;ils</source>
+        <translation>详情(&amp;I)</translation>
     </message>
 </context>
 <context>
@@ -11014,10 +11362,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>比较(&amp;M)...</translation>
     </message>
     <message>
-        <source>Compare two clusters, namespaces, export files or moments by service</source>
-        <translation>按服务比较两个集群、命名空间、导出文件或时刻</translation>
-    </message>
-    <message>
         <source>Cop&amp;y</source>
         <translation>复制(&amp;Y)</translation>
     </message>
@@ -11160,6 +11504,18 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Open a scenario file</source>
         <translation>打开场景文件</translation>
+    </message>
+    <message>
+        <source>Save a sna&amp;pshot...</source>
+        <translation>保存快照(&amp;P)...</translation>
+    </message>
+    <message>
+        <source>Save all instances with their unmasked documents, to compare with later or to import</source>
+        <translation>保存所有实例及其未遮盖的文档，供以后比较或导入</translation>
+    </message>
+    <message>
+        <source>Compare two clusters, namespaces, snapshots or moments by service</source>
+        <translation>按服务比较两个集群、命名空间、快照或时刻</translation>
     </message>
 </context>
 <context>
@@ -11384,8 +11740,24 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>之后通配模式 %2 会使 %1 成为可选服务：即使所有实例崩溃，也不会触发告警。</translation>
     </message>
     <message>
-        <source>The pattern %2 makes %1 optional. Set a minimum, or remove the pattern with: etcd-registry expect %3 --clear</source>
-        <translation>通配模式 %2 使 %1 成为可选服务。请设置最少实例数，或用以下命令移除该模式：etcd-registry expect %3 --clear</translation>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>and %L1 more</source>
+        <translation>及另外 %L1 个</translation>
+    </message>
+    <message>
+        <source>Writing to etcd...</source>
+        <translation>正在写入 etcd...</translation>
+    </message>
+    <message>
+        <source>The shared setting of %1 takes precedence, unless you change it for everyone.</source>
+        <translation>%1 的共享设置优先，除非你为所有人更改它。</translation>
+    </message>
+    <message>
+        <source>The pattern %2 makes %1 optional. Set a minimum, or remove the pattern with: etcd-registry %3</source>
+        <translation>模式 %2 使 %1 成为可选。请设置最小值，或用以下命令移除该模式：etcd-registry %3</translation>
     </message>
 </context>
 <context>
@@ -11552,7 +11924,7 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
     <message>
         <source>%1 was found unreachable</source>
-        <translation>发现 %1 无法访问</translation>
+        <translation>发现 %1 不可达</translation>
     </message>
 </context>
 <context>
@@ -11651,7 +12023,7 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
     <message>
         <source>Member %1 advertises a loopback address, which is unreachable from other hosts.</source>
-        <translation>成员 %1 公布的是回环地址，其他主机无法访问。</translation>
+        <translation>成员 %1 公布的是回环地址，从其他主机不可达。</translation>
     </message>
     <message>
         <source>Set --advertise-client-urls to an address that clients can reach.</source>
@@ -11990,7 +12362,7 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
     <message>
         <source>This connection goes through a forwarded port or a load balancer, so the member&apos;s advertised address is not reachable from here.</source>
-        <translation>此连接经过端口转发或负载均衡器，因此从这里无法访问该成员通告的地址。</translation>
+        <translation>此连接经过端口转发或负载均衡器，因此该成员通告的地址从本机不可达。</translation>
     </message>
     <message>
         <source>No alarms</source>
@@ -12015,7 +12387,7 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
     <message>
         <source>State unknown: not reachable from here</source>
-        <translation>状态未知：从这里不可达</translation>
+        <translation>状态未知：从本机不可达</translation>
     </message>
     <message>
         <source>at least %1</source>
@@ -12085,10 +12457,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>复制端点(&amp;E)</translation>
     </message>
     <message>
-        <source>None seen by this app</source>
-        <translation>本应用未观察到</translation>
-    </message>
-    <message>
         <source>Checking...</source>
         <translation>正在检查...</translation>
     </message>
@@ -12103,6 +12471,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Recent changes</source>
         <translation>最近的变化</translation>
+    </message>
+    <message>
+        <source>None recorded</source>
+        <translation>没有记录</translation>
     </message>
 </context>
 <context>
@@ -12272,6 +12644,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>&amp;Leave and quit</source>
         <translation>注销并退出(&amp;L)</translation>
     </message>
+    <message>
+        <source>Compare...</source>
+        <translation>比较...</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Palette</name>
@@ -12361,6 +12737,54 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Journal on the &amp;right</source>
         <translation>事件日志位于右侧(&amp;R)</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::PeriodPicker</name>
+    <message>
+        <source>Period</source>
+        <translation>时段</translation>
+    </message>
+    <message>
+        <source>Last 15 minutes</source>
+        <translation>最近 15 分钟</translation>
+    </message>
+    <message>
+        <source>Last hour</source>
+        <translation>最近一小时</translation>
+    </message>
+    <message>
+        <source>Last 24 hours</source>
+        <translation>最近 24 小时</translation>
+    </message>
+    <message>
+        <source>Last 7 days</source>
+        <translation>最近 7 天</translation>
+    </message>
+    <message>
+        <source>Everything</source>
+        <translation>全部</translation>
+    </message>
+    <message>
+        <source>Between two times</source>
+        <translation>两个时间之间</translation>
+    </message>
+    <message>
+        <source>Start of the period</source>
+        <translation>时段开始</translation>
+    </message>
+    <message>
+        <source>End of the period</source>
+        <translation>时段结束</translation>
+    </message>
+    <message>
+        <source>to</source>
+        <comment>between two times</comment>
+        <translation>至</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 至 %2</translation>
     </message>
 </context>
 <context>
@@ -12601,89 +13025,164 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
 </context>
 <context>
-    <name>EtcdRegistry::ProblemFinder</name>
+    <name>EtcdRegistry::ProblemDetails</name>
     <message>
-        <source>Cluster</source>
-        <translation>集群</translation>
+        <source>What to do, and the evidence</source>
+        <translation>处理建议和证据</translation>
     </message>
     <message>
-        <source>Not checked</source>
-        <translation>未检查</translation>
-    </message>
-    <message>
-        <source>Was this intended?</source>
-        <translation>这符合预期吗？</translation>
-    </message>
-    <message>
-        <source>Notes</source>
-        <translation>备注</translation>
-    </message>
-    <message>
-        <source>Small or usual changes. They need no answer.</source>
-        <translation>较小或常见的变化，无需处理。</translation>
-    </message>
-    <message>
-        <source>If it was intended, use &quot;Accept as normal&quot;. If not, start the service again, or use &quot;Must run&quot; to raise an alarm.</source>
-        <translation>如果这符合预期，请使用“视为正常”。否则请重新启动该服务，或使用“必须运行”来触发告警。</translation>
-    </message>
-    <message>
-        <source>Missing since the cluster was rebuilt</source>
-        <translation>集群重建后缺失</translation>
-    </message>
-    <message>
-        <source>Restart the services that do not register again, or use &quot;Accept as normal&quot;.</source>
-        <translation>请重启未重新注册的服务，或使用“视为正常”。</translation>
-    </message>
-    <message>
-        <source>%1 failed the reachability check.</source>
-        <translation>%1 未通过可达性检查。</translation>
-    </message>
-    <message>
-        <source>Check reachability from inside the services&apos; network, or through a tunnel.</source>
-        <translation>请从服务所在的网络内部或通过隧道检查可达性。</translation>
-    </message>
-    <message>
-        <source>Restart or stop the process. While it sends heartbeats, it may register again after Leave. The check repeats every minute.</source>
-        <translation>请重启或停止该进程。只要它仍在发送心跳，注销后就可能重新注册。检查每分钟重复一次。</translation>
+        <source> </source>
+        <comment>between sentences</comment>
+        <translation> </translation>
     </message>
 </context>
 <context>
-    <name>EtcdRegistry::ProblemModel</name>
-    <message>
-        <source>Error</source>
-        <translation>错误</translation>
-    </message>
-    <message>
-        <source>Warning</source>
-        <translation>警告</translation>
-    </message>
-    <message>
-        <source>collapsed</source>
-        <translation>已折叠</translation>
-    </message>
-    <message>
-        <source>expanded</source>
-        <translation>已展开</translation>
-    </message>
-    <message>
-        <source>%1 (first %2 of %3)</source>
-        <translation>%1（前 %2 个，共 %3 个）</translation>
-    </message>
-    <message>
-        <source>%1 (%2)</source>
-        <translation>%1（%2）</translation>
-    </message>
+    <name>EtcdRegistry::ProblemList</name>
     <message>
         <source>Affected</source>
         <translation>影响对象</translation>
+    </message>
+    <message>
+        <source>Registry</source>
+        <translation>注册中心</translation>
     </message>
     <message>
         <source>Problem</source>
         <translation>问题</translation>
     </message>
     <message>
-        <source>Registry</source>
-        <translation>注册中心</translation>
+        <source>Alarm</source>
+        <translation>告警</translation>
+    </message>
+    <message>
+        <source>Warning</source>
+        <translation>警告</translation>
+    </message>
+    <message>
+        <source>Question</source>
+        <translation>待确认项</translation>
+    </message>
+    <message>
+        <source>Not checked</source>
+        <translation>未检查</translation>
+    </message>
+    <message>
+        <source>Note</source>
+        <translation>备注</translation>
+    </message>
+    <message>
+        <source>%L1 more are not listed. The exported table has all.</source>
+        <translation>另有 %L1 项未列出。导出的表格包含全部内容。</translation>
+    </message>
+    <message>
+        <source>Problems</source>
+        <translation>问题</translation>
+    </message>
+    <message>
+        <source>%L1 more findings</source>
+        <translation>另有 %L1 项发现</translation>
+    </message>
+    <message>
+        <source>%L1 more degraded services</source>
+        <translation>另有 %L1 个降级的服务</translation>
+    </message>
+    <message>
+        <source>%L1 more services</source>
+        <translation>另有 %L1 个服务</translation>
+    </message>
+    <message>
+        <source>Was this intended?</source>
+        <translation>这符合预期吗？</translation>
+    </message>
+    <message>
+        <source>1 note</source>
+        <translation>1 条备注</translation>
+    </message>
+    <message>
+        <source>%L1 notes</source>
+        <translation>%L1 条备注</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::ProblemMonitor</name>
+    <message>
+        <source>Shared history</source>
+        <translation>共享历史</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::Problems</name>
+    <message>
+        <source>If it was intended, use &quot;Accept as normal&quot;. If not, start the service again, or use &quot;Must run&quot; to raise an alarm.</source>
+        <translation>如果这符合预期，请使用“视为正常”。否则请重新启动该服务，或使用“必须运行”来触发告警。</translation>
+    </message>
+    <message>
+        <source>One more failure would stop the cluster</source>
+        <translation>再有一个成员故障，集群就会停止</translation>
+    </message>
+    <message>
+        <source>Restart the services that do not register again, or use &quot;Accept as normal&quot;.</source>
+        <translation>请重启未重新注册的服务，或使用“视为正常”。</translation>
+    </message>
+    <message>
+        <source>Missing since the cluster was rebuilt</source>
+        <translation>集群重建后缺失</translation>
+    </message>
+    <message>
+        <source>%1 is down</source>
+        <translation>%1 不可用</translation>
+    </message>
+    <message>
+        <source>%1 is degraded</source>
+        <translation>%1 降级</translation>
+    </message>
+    <message>
+        <source>A small or usual change. It needs no answer.</source>
+        <translation>较小或常见的变化，无需答复。</translation>
+    </message>
+    <message>
+        <source>If this answer is wrong, use &quot;Take back&quot;.</source>
+        <translation>如果此答复有误，请使用“撤回”。</translation>
+    </message>
+    <message>
+        <source>%1 is gone</source>
+        <translation>%1 已消失</translation>
+    </message>
+    <message>
+        <source>%1 is restarting</source>
+        <translation>%1 正在反复重启</translation>
+    </message>
+    <message>
+        <source>%1 is smaller</source>
+        <translation>%1 规模缩小</translation>
+    </message>
+    <message>
+        <source>It had %1</source>
+        <translation>原有 %1</translation>
+    </message>
+    <message>
+        <source>%1. Nobody saw why</source>
+        <translation>%1。没有人看到原因</translation>
+    </message>
+    <message>
+        <source>Key: %1</source>
+        <translation>键：%1</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>%L1 findings</source>
+        <translation>%L1 项发现</translation>
+    </message>
+    <message>
+        <source>Select one of its findings to see what to do.</source>
+        <translation>选择其中一项发现，查看处理建议。</translation>
+    </message>
+    <message>
+        <source>%1 failed a reachability check</source>
+        <translation>%1 未通过可达性检查</translation>
     </message>
 </context>
 <context>
@@ -12693,28 +13192,8 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>问题</translation>
     </message>
     <message>
-        <source>Problem details</source>
-        <translation>问题详情</translation>
-    </message>
-    <message>
         <source>Checking...</source>
         <translation>正在检查...</translation>
-    </message>
-    <message>
-        <source>1 error</source>
-        <translation>1 个错误</translation>
-    </message>
-    <message>
-        <source>%L1 errors</source>
-        <translation>%L1 个错误</translation>
-    </message>
-    <message>
-        <source>1 warning</source>
-        <translation>1 个警告</translation>
-    </message>
-    <message>
-        <source>%L1 warnings</source>
-        <translation>%L1 个警告</translation>
     </message>
     <message>
         <source>Some checks are incomplete</source>
@@ -12727,26 +13206,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Nodes, services, heartbeats, documents and addresses are checked continuously.</source>
         <translation>节点、服务、心跳、文档和地址会被持续检查。</translation>
-    </message>
-    <message>
-        <source>Details</source>
-        <translation>详情</translation>
-    </message>
-    <message>
-        <source>Select a problem to see what to do about it.</source>
-        <translation>选择一个问题以查看处理方法。</translation>
-    </message>
-    <message>
-        <source>Problem</source>
-        <translation>问题</translation>
-    </message>
-    <message>
-        <source>What to do</source>
-        <translation>处理方法</translation>
-    </message>
-    <message>
-        <source>Location</source>
-        <translation>位置</translation>
     </message>
     <message>
         <source>Show service</source>
@@ -12769,14 +13228,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>必须运行(&amp;S)...</translation>
     </message>
     <message>
-        <source>1 question</source>
-        <translation>1 个待确认项</translation>
-    </message>
-    <message>
-        <source>%L1 questions</source>
-        <translation>%L1 个待确认项</translation>
-    </message>
-    <message>
         <source>Forget this change. Later ones count again, and a minimum stays.</source>
         <translation>不再计入这次变化。之后的变化仍会计入，最少实例数保持不变。</translation>
     </message>
@@ -12797,8 +13248,28 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>时有时无(&amp;D)...</translation>
     </message>
     <message>
-        <source>Evidence</source>
-        <translation>依据</translation>
+        <source>Show in History</source>
+        <translation>在历史中显示</translation>
+    </message>
+    <message>
+        <source>Ta&amp;ke back...</source>
+        <translation>撤回(&amp;K)...</translation>
+    </message>
+    <message>
+        <source>Open host</source>
+        <translation>打开主机</translation>
+    </message>
+    <message>
+        <source>%L1 rows</source>
+        <translation>%L1 行</translation>
+    </message>
+    <message>
+        <source>Select a row to see what to do about it.</source>
+        <translation>选择一行，查看处理建议。</translation>
+    </message>
+    <message>
+        <source>Remove the answers that were given for everyone.</source>
+        <translation>移除对所有人生效的答复。</translation>
     </message>
 </context>
 <context>
@@ -13141,12 +13612,16 @@ field:/regex/   对某个字段使用正则表达式</translation>
 <context>
     <name>EtcdRegistry::Publisher</name>
     <message>
-        <source>%1 is not shared, because it does not fit into 16 MiB. Record fewer registries or a namespace.</source>
-        <translation>%1 未被共享，因为它超出了 16 MiB。请记录更少的注册中心，或只记录一个命名空间。</translation>
-    </message>
-    <message>
         <source>%1 is not shared, because a newer release wrote its shared history. Upgrade this program, or delete %2.</source>
         <translation>%1 未被共享，因为其共享历史由较新的版本写入。请升级本程序，或删除 %2。</translation>
+    </message>
+    <message>
+        <source>%1 is not shared, because it does not fit into 16 MiB. Record fewer registries, or the one namespace that matters most.</source>
+        <translation>%1 未被共享，因为它超出了 16 MiB。请减少记录的注册中心，或只记录最重要的那个命名空间。</translation>
+    </message>
+    <message>
+        <source>%1 is not shared, because its key contains a secret. Other machines may miss its losses. Remove the secret from the key.</source>
+        <translation>%1 未被共享，因为它的键含有敏感信息。其他机器可能会漏掉它的丢失。请从键中移除敏感信息。</translation>
     </message>
 </context>
 <context>
@@ -13515,7 +13990,7 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
     <message>
         <source>The host is a loopback address, which is unreachable from other hosts.</source>
-        <translation>主机是回环地址，其他主机无法访问。</translation>
+        <translation>主机是回环地址，从其他主机不可达。</translation>
     </message>
     <message>
         <source>Register with an address that other hosts can reach.</source>
@@ -13621,11 +14096,11 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
     <message>
         <source>The host is a link-local address, which is unreachable from other networks.</source>
-        <translation>主机是链路本地地址，从其他网络无法访问。</translation>
+        <translation>主机是链路本地地址，从其他网络不可达。</translation>
     </message>
     <message>
         <source>Unlike other instances, the host is in Docker&apos;s default bridge network, 172.17.0.0/16, which other hosts usually cannot reach.</source>
-        <translation>与其他实例不同，该主机位于 Docker 的默认桥接网络 172.17.0.0/16 中，其他主机通常无法访问。</translation>
+        <translation>与其他实例不同，该主机位于 Docker 的默认桥接网络 172.17.0.0/16 中，通常从其他主机不可达。</translation>
     </message>
     <message>
         <source>The address has no host, or has port 0, so clients cannot connect to it.</source>
@@ -14116,6 +14591,14 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>%1, but observed only since %2</source>
         <translation>%1，但仅从 %2 起有观察记录</translation>
     </message>
+    <message>
+        <source>1 question</source>
+        <translation>1 个待确认项</translation>
+    </message>
+    <message>
+        <source>%L1 questions</source>
+        <translation>%L1 个待确认项</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Resolver</name>
@@ -14223,6 +14706,25 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Histories that lose their oldest events: %L1, about %2 in all.</source>
         <translation>将丢失最早事件的历史记录：%L1 份，共约 %2。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::RowFindings</name>
+    <message>
+        <source>Cluster</source>
+        <translation>集群</translation>
+    </message>
+    <message>
+        <source>%1 failed the reachability check.</source>
+        <translation>%1 未通过可达性检查。</translation>
+    </message>
+    <message>
+        <source>Restart or stop the process. While it sends heartbeats, it may register again after Leave. The check repeats every minute.</source>
+        <translation>请重启或停止该进程。只要它仍在发送心跳，注销后就可能重新注册。检查每分钟重复一次。</translation>
+    </message>
+    <message>
+        <source>Check reachability from inside the services&apos; network, or through a tunnel.</source>
+        <translation>请从服务所在的网络内部或通过隧道检查可达性。</translation>
     </message>
 </context>
 <context>
@@ -14416,10 +14918,6 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>场景文本</translation>
     </message>
     <message>
-        <source>All times are in seconds. Comments are allowed.</source>
-        <translation>所有时间均以秒为单位。允许使用注释。</translation>
-    </message>
-    <message>
         <source>&amp;Go to error</source>
         <translation>转到错误(&amp;G)</translation>
     </message>
@@ -14492,16 +14990,28 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>取消(&amp;C)</translation>
     </message>
     <message>
-        <source>Add an entry for each service, such as:</source>
-        <translation>为每个服务添加一项，例如：</translation>
-    </message>
-    <message>
         <source>Add a registration first.</source>
         <translation>请先添加一个注册。</translation>
     </message>
     <message>
-        <source>A scenario registers test instances, which can crash, flap or change on a schedule. Add a registration, or open a file.</source>
-        <translation>场景会注册测试实例，它们可按计划崩溃、抖动或变更。请添加一个注册，或打开文件。</translation>
+        <source>Register test instances that crash, flap or change</source>
+        <translation>注册会崩溃、抖动或变化的测试实例</translation>
+    </message>
+    <message>
+        <source>Two instances that stay healthy</source>
+        <translation>两个保持健康的实例</translation>
+    </message>
+    <message>
+        <source>Stops its heartbeat after 20 s, so that its key expires</source>
+        <translation>20 秒后停止心跳，使其键过期</translation>
+    </message>
+    <message>
+        <source>Absent for 5 of every 15 s</source>
+        <translation>每 15 秒中有 5 秒不在线</translation>
+    </message>
+    <message>
+        <source>All times are in seconds. Comments are allowed. Nothing is registered until you run the scenario.</source>
+        <translation>所有时间均以秒为单位。允许使用注释。运行场景之前不会注册任何实例。</translation>
     </message>
 </context>
 <context>
@@ -14651,6 +15161,17 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>, </source>
         <translation>，</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::ScopeSurvey</name>
+    <message>
+        <source>The recorder on %1 has shared %2, but this one covers only %3. One recorder shares for a cluster, so record all that is needed in one. To replace that history instead, stop its recorder and run: %4</source>
+        <translation>%1 上的记录程序已共享 %2，但本程序只涵盖 %3。一个集群只由一个记录程序共享，因此请在一个程序中记录所需的全部内容。如要改为替换那份历史，请停止其记录程序并运行：%4</translation>
+    </message>
+    <message>
+        <source>the keys of %1 that its user may read</source>
+        <translation>%1 中其用户可读的键</translation>
     </message>
 </context>
 <context>
@@ -14854,8 +15375,8 @@ field:/regex/   对某个字段使用正则表达式</translation>
 <context>
     <name>EtcdRegistry::ServiceDelegate</name>
     <message>
-        <source>gone</source>
-        <translation>已消失</translation>
+        <source>removed</source>
+        <translation>已移除</translation>
     </message>
 </context>
 <context>
@@ -14874,14 +15395,77 @@ field:/regex/   对某个字段使用正则表达式</translation>
     </message>
 </context>
 <context>
+    <name>EtcdRegistry::ServiceHistory</name>
+    <message>
+        <source>Show in History</source>
+        <translation>在历史中显示</translation>
+    </message>
+    <message>
+        <source>Incidents and changes of the last 7 days</source>
+        <translation>最近 7 天的故障和变更</translation>
+    </message>
+    <message>
+        <source>Last 7 days</source>
+        <translation>最近 7 天</translation>
+    </message>
+    <message>
+        <source>Loading...</source>
+        <translation>正在加载...</translation>
+    </message>
+    <message>
+        <source>1 incident</source>
+        <translation>1 起故障</translation>
+    </message>
+    <message>
+        <source>%1 incidents</source>
+        <translation>%1 起故障</translation>
+    </message>
+    <message>
+        <source>1 question</source>
+        <translation>1 个待确认项</translation>
+    </message>
+    <message>
+        <source>%1 questions</source>
+        <translation>%1 个待确认项</translation>
+    </message>
+    <message>
+        <source>1 change</source>
+        <translation>1 个变更</translation>
+    </message>
+    <message>
+        <source>%1 changes</source>
+        <translation>%1 项变更</translation>
+    </message>
+    <message>
+        <source>reading past events from etcd...</source>
+        <translation>正在从 etcd 读取过去的事件...</translation>
+    </message>
+    <message>
+        <source>events may be missing</source>
+        <translation>可能缺少事件</translation>
+    </message>
+    <message>
+        <source>not observed before %1</source>
+        <translation>%1 之前未观察</translation>
+    </message>
+    <message>
+        <source>part of this period was not observed</source>
+        <translation>此时段有一部分未观察</translation>
+    </message>
+    <message>
+        <source>No incidents or changes</source>
+        <translation>没有故障或变更</translation>
+    </message>
+    <message>
+        <source>Nothing recorded</source>
+        <translation>没有记录</translation>
+    </message>
+</context>
+<context>
     <name>EtcdRegistry::ServiceModel</name>
     <message>
         <source>All services</source>
         <translation>所有服务</translation>
-    </message>
-    <message>
-        <source>%1: gone</source>
-        <translation>%1：已消失</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -14890,6 +15474,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>inferred</source>
         <translation>推断</translation>
+    </message>
+    <message>
+        <source>%1: removed</source>
+        <translation>%1：已移除</translation>
     </message>
 </context>
 <context>
@@ -15111,20 +15699,8 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>如果它的键现在属于其他服务，请为那些服务设置最少实例数，并移除此处的设置。</translation>
     </message>
     <message>
-        <source>Marked optional on %1</source>
-        <translation>已在 %1 上标记为可选</translation>
-    </message>
-    <message>
-        <source>Dismissed on %1</source>
-        <translation>已在 %1 上忽略</translation>
-    </message>
-    <message>
         <source>Dismissed: it was intended.</source>
         <translation>已忽略：这是有意为之。</translation>
-    </message>
-    <message>
-        <source>%1, which records for the team.</source>
-        <translation>%1，该机器为团队记录历史。</translation>
     </message>
     <message>
         <source>Nobody was watching. To know next time, keep etcd-registry watch --record --share running on a server.</source>
@@ -15185,6 +15761,38 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Moved: it expired on %1 after an extra process had started. A deploy and a crash after a scale-up look alike.</source>
         <translation>迁移：它在额外的进程启动后于 %1 过期。部署与扩容后的崩溃看起来相同。</translation>
+    </message>
+    <message>
+        <source>%L1 up besides tests, was %L2</source>
+        <translation>除测试外 %L1 个在线，原有 %L2 个</translation>
+    </message>
+    <message>
+        <source>Test registrations do not count as a recovery.</source>
+        <translation>测试注册不算作恢复。</translation>
+    </message>
+    <message>
+        <source>A test registration ended</source>
+        <translation>一个测试注册已结束</translation>
+    </message>
+    <message>
+        <source>Down except for tests, was %1</source>
+        <translation>除测试外不可用，原有 %1 个</translation>
+    </message>
+    <message>
+        <source>%1 up besides tests, minimum %2</source>
+        <translation>除测试外 %1 个在线，最小值 %2</translation>
+    </message>
+    <message>
+        <source>Simulated: it belonged to a scenario.</source>
+        <translation>模拟：它属于某个场景。</translation>
+    </message>
+    <message>
+        <source>%1, for everyone.</source>
+        <translation>%1，对所有人生效。</translation>
+    </message>
+    <message>
+        <source>Test: a test registration from another machine ended.</source>
+        <translation>测试：另一台机器的测试注册已结束。</translation>
     </message>
 </context>
 <context>
@@ -15249,6 +15857,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Its owner has just rewritten the document, and may overwrite your change with its next heartbeat.</source>
         <translation>其所有者刚刚重写了文档，可能会在下一次心跳时覆盖你的更改。</translation>
+    </message>
+    <message>
+        <source>Colleagues will see an alarm. To end it, select the service&apos;s note in Problems, and use &quot;Accept as normal&quot; for everyone.</source>
+        <translation>同事会看到告警。要结束告警，请在“问题”中选择该服务的备注，并为所有人“视为正常”。</translation>
     </message>
 </context>
 <context>
@@ -15346,6 +15958,29 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>The key passphrase is required to use the client certificate.</source>
         <translation>使用客户端证书需要私钥口令。</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::SessionTeam</name>
+    <message>
+        <source>The connection has history=local, which ignores shared answers.</source>
+        <translation>此连接设置了 history=local，会忽略共享答复。</translation>
+    </message>
+    <message>
+        <source>Shared answers are not read without a history.</source>
+        <translation>没有历史时不会读取共享答复。</translation>
+    </message>
+    <message>
+        <source>The answer for %1 is part of the history that release 1.5.0 shared from %2. Upgrade and start that recorder, and then take it back.</source>
+        <translation>%1 的答复属于 1.5.0 版从 %2 共享的历史。请升级并启动该记录程序，然后再撤回。</translation>
+    </message>
+    <message>
+        <source>Only %1 of %2 answers were shared. %3</source>
+        <translation>%2 个答复中只共享了 %1 个。%3</translation>
+    </message>
+    <message>
+        <source>Somebody has changed the answer for %1 since, so it stays as it is.</source>
+        <translation>此后有人更改了 %1 的答复，因此它保持不变。</translation>
     </message>
 </context>
 <context>
@@ -15573,6 +16208,56 @@ This can&apos;t be undone.</source>
     </message>
 </context>
 <context>
+    <name>EtcdRegistry::ShareChoice</name>
+    <message>
+        <source>For &amp;everyone on this cluster</source>
+        <translation>对此集群上的所有人生效(&amp;E)</translation>
+    </message>
+    <message>
+        <source>Comment</source>
+        <translation>说明</translation>
+    </message>
+    <message>
+        <source>Comment (optional)</source>
+        <translation>说明（可选）</translation>
+    </message>
+    <message>
+        <source>Stored in etcd, as %1</source>
+        <translation>以 %1 的名义保存在 etcd 中</translation>
+    </message>
+    <message>
+        <source>Stored only on this machine</source>
+        <translation>只保存在本机</translation>
+    </message>
+    <message>
+        <source>Stored only on this machine. %1</source>
+        <translation>只保存在本机。%1</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::SharedAnswer</name>
+    <message>
+        <source>Accepted by %1 (%2)</source>
+        <translation>已由 %1 接受（%2）</translation>
+    </message>
+    <message>
+        <source>Marked optional by %1 (%2)</source>
+        <translation>已由 %1 标记为可选（%2）</translation>
+    </message>
+    <message>
+        <source>Minimum of %1 set by %2 (%3)</source>
+        <translation>最小值 %1 由 %2 设置（%3）</translation>
+    </message>
+    <message>
+        <source>Accepted as permanent by %1 (%2)</source>
+        <translation>已由 %1 接受为永久条目（%2）</translation>
+    </message>
+    <message>
+        <source>%1: &quot;%2&quot;</source>
+        <translation>%1：“%2”</translation>
+    </message>
+</context>
+<context>
     <name>EtcdRegistry::SharedConnection</name>
     <message>
         <source>the server is not etcd</source>
@@ -15584,14 +16269,6 @@ This can&apos;t be undone.</source>
     <message>
         <source>Part of the shared history is not used, because a newer release wrote %1. Upgrade this program.</source>
         <translation>部分共享历史未被使用，因为 %1 由较新的版本写入。请升级本程序。</translation>
-    </message>
-    <message>
-        <source>Recorded by %1 since %2</source>
-        <translation>由 %1 自 %2 起记录</translation>
-    </message>
-    <message>
-        <source>Recorded by %1 from %2 until %3</source>
-        <translation>由 %1 记录，从 %2 到 %3</translation>
     </message>
     <message>
         <source>Part of the shared history is not used, because %1 is from another cluster. %2</source>
@@ -15615,6 +16292,57 @@ This can&apos;t be undone.</source>
     <message>
         <source>The shared history could not be read. %1</source>
         <translation>无法读取共享历史。%1</translation>
+    </message>
+    <message>
+        <source>This user may not read the team&apos;s answers, so alarms that were accepted stay. To allow it, run: %1</source>
+        <translation>此用户无权读取团队的答复，因此已被接受的告警仍会显示。要授予权限，请运行：%1</translation>
+    </message>
+    <message>
+        <source>Shared answers beyond 10,000 keys are ignored. Delete those below %1 that are no longer needed.</source>
+        <translation>已忽略超出 10,000 个键的共享答复。请删除 %1 下不再需要的答复。</translation>
+    </message>
+    <message>
+        <source>The shared answers could not be read. %1</source>
+        <translation>无法读取共享答复。%1</translation>
+    </message>
+</context>
+<context>
+    <name>EtcdRegistry::SharedStatus</name>
+    <message>
+        <source>The shared history of %1 is too large to read. Upgrade this program, or delete the prefix %2.</source>
+        <translation>%1 的共享历史过大，无法读取。请升级本程序，或删除前缀 %2。</translation>
+    </message>
+    <message>
+        <source>%1 below %2</source>
+        <translation>%2 下的 %1</translation>
+    </message>
+    <message>
+        <source>a part of %1</source>
+        <translation>%1 的一部分</translation>
+    </message>
+    <message>
+        <source>Recorded by %1 since %2</source>
+        <translation>由 %1 自 %2 起记录</translation>
+    </message>
+    <message>
+        <source>Recorded by %1 from %2 until %3</source>
+        <translation>由 %1 记录，从 %2 到 %3</translation>
+    </message>
+    <message>
+        <source>%1, only for %2</source>
+        <translation>%1，仅限 %2</translation>
+    </message>
+    <message>
+        <source>The team&apos;s recorder on %1 has stopped. Its history ends at %2.</source>
+        <translation>%1 上的团队记录程序已停止。其历史截止于 %2。</translation>
+    </message>
+    <message>
+        <source>After eight days it no longer affects a verdict. Start the recorder again, or delete its history with: %1</source>
+        <translation>八天后它不再影响判定。请重新启动记录程序，或用以下命令删除其历史：%1</translation>
+    </message>
+    <message>
+        <source>Start it again, or later losses may be missed.</source>
+        <translation>请重新启动它，否则可能漏掉之后的丢失。</translation>
     </message>
 </context>
 <context>
@@ -15765,6 +16493,62 @@ This can&apos;t be undone.</source>
         <source>A service that has left and is not expected to run.</source>
         <translation>已注销且不要求运行的服务。</translation>
     </message>
+    <message>
+        <source>Alarm</source>
+        <translation>告警</translation>
+    </message>
+    <message>
+        <source>A service is down or degraded, or etcd has a failure, and there is evidence of that.</source>
+        <translation>服务不可用或降级，或 etcd 出现故障，并且有相应的证据。</translation>
+    </message>
+    <message>
+        <source>Incident</source>
+        <translation>故障</translation>
+    </message>
+    <message>
+        <source>An alarm with its cause, open or over. Problems lists the open ones, and History all. A dead host is one incident.</source>
+        <translation>告警及其原因，可能尚未结束，也可能已经结束。“问题”列出尚未结束的故障，“历史”列出全部。一台主机宕机算作一起故障。</translation>
+    </message>
+    <message>
+        <source>Question</source>
+        <translation>待确认项</translation>
+    </message>
+    <message>
+        <source>A service is gone or much smaller, with no evidence of a failure. It stays in Problems until you answer, or the service recovers.</source>
+        <translation>服务消失或实例大幅减少，但没有故障的证据。在你答复或服务恢复之前，它会一直留在“问题”中。</translation>
+    </message>
+    <message>
+        <source>Note</source>
+        <translation>备注</translation>
+    </message>
+    <message>
+        <source>A small or usual change. It needs no answer, and is never counted.</source>
+        <translation>较小或常见的变化。无需答复，也从不计数。</translation>
+    </message>
+    <message>
+        <source>Warning</source>
+        <translation>警告</translation>
+    </message>
+    <message>
+        <source>Any other finding, such as a key without a TTL or a certificate that expires soon.</source>
+        <translation>其他任何发现，例如没有 TTL 的键或即将过期的证书。</translation>
+    </message>
+    <message>
+        <source>Not observed</source>
+        <translation>未观察</translation>
+    </message>
+    <message>
+        <source>Part of the past is missing, or has no times. The timeline&apos;s tool tip says why.</source>
+        <translation>过去的记录有一部分缺失或没有时间。原因见时间线的工具提示。</translation>
+    </message>
+    <message>
+        <source>test</source>
+        <translation>测试</translation>
+    </message>
+    <message>
+        <source>A test registration of another program. Its end raises no alarm, and it makes up for no lost instance.</source>
+        <translation>另一个程序的测试注册。它的结束不会触发告警，它也不能弥补丢失的实例。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::SourcePicker</name>
@@ -15793,10 +16577,6 @@ This can&apos;t be undone.</source>
         <translation>%1（过去）</translation>
     </message>
     <message>
-        <source>Export file</source>
-        <translation>导出文件</translation>
-    </message>
-    <message>
         <source>e.g. 90m, 18:02 or rev:1234</source>
         <translation>如 90m、18:02 或 rev:1234</translation>
     </message>
@@ -15813,20 +16593,24 @@ This can&apos;t be undone.</source>
         <translation>命名空间 %1</translation>
     </message>
     <message>
-        <source>Select an export file</source>
-        <translation>选择导出文件</translation>
-    </message>
-    <message>
-        <source>Exports (*.jsonl *.json)</source>
-        <translation>导出文件 (*.jsonl *.json)</translation>
-    </message>
-    <message>
         <source>All files (*)</source>
         <translation>所有文件 (*)</translation>
     </message>
     <message>
         <source>%1 is not a regular file.</source>
         <translation>%1 不是普通文件。</translation>
+    </message>
+    <message>
+        <source>Snapshot file</source>
+        <translation>快照文件</translation>
+    </message>
+    <message>
+        <source>Select a snapshot</source>
+        <translation>选择快照</translation>
+    </message>
+    <message>
+        <source>Snapshots (*.jsonl *.json)</source>
+        <translation>快照 (*.jsonl *.json)</translation>
     </message>
 </context>
 <context>
@@ -15922,6 +16706,10 @@ This can&apos;t be undone.</source>
     <message>
         <source>TLS with your own CA</source>
         <translation>使用自有 CA 的 TLS</translation>
+    </message>
+    <message>
+        <source>TLS settings...</source>
+        <translation>TLS 设置...</translation>
     </message>
 </context>
 <context>
@@ -16107,6 +16895,10 @@ This can&apos;t be undone.</source>
     <message>
         <source>The cluster denies access. Sign in, or check your permissions. Showing data from %1.</source>
         <translation>集群拒绝访问。请登录，或检查你的权限。显示的是 %1 的数据。</translation>
+    </message>
+    <message>
+        <source>%1 at %2</source>
+        <translation>%1（位于 %2）</translation>
     </message>
 </context>
 <context>
@@ -16734,6 +17526,21 @@ To choose permanently, add api=v3 or api=v2 to the connection.</source>
     </message>
 </context>
 <context>
+    <name>EtcdRegistry::TestMarker</name>
+    <message>
+        <source>If a history is shared here, colleagues will see an outage when this test ends. That could not be read. %1</source>
+        <translation>如果此处共享了历史，同事会在此测试结束时看到故障。但无法读取是否如此。%1</translation>
+    </message>
+    <message>
+        <source>In v2, a test can be marked only where a history is shared. Colleagues who are watching will see an outage when this one ends.</source>
+        <translation>在 v2 中，只有共享了历史才能标记测试。正在观察的同事会在此测试结束时看到故障。</translation>
+    </message>
+    <message>
+        <source>Colleagues will see an outage when this test ends, because it could not be marked as a test. %1</source>
+        <translation>同事会在此测试结束时看到故障，因为无法将它标记为测试。%1</translation>
+    </message>
+</context>
+<context>
     <name>EtcdRegistry::TimeBounds</name>
     <message>
         <source>between %1 and %2</source>
@@ -16787,10 +17594,6 @@ To choose permanently, add api=v3 or api=v2 to the connection.</source>
         <translation>连接断开或失去了法定人数。</translation>
     </message>
     <message>
-        <source>Events are missing here.</source>
-        <translation>此处缺少事件。</translation>
-    </message>
-    <message>
         <source>Deploy</source>
         <translation>部署</translation>
     </message>
@@ -16809,10 +17612,6 @@ To choose permanently, add api=v3 or api=v2 to the connection.</source>
     <message>
         <source>etcd unavailable</source>
         <translation>etcd 不可用</translation>
-    </message>
-    <message>
-        <source>Gap</source>
-        <translation>缺口</translation>
     </message>
     <message>
         <source>Up and Down select a service, Left and Right a moment, and with Shift a span. Enter opens it.</source>
@@ -16835,10 +17634,6 @@ To choose permanently, add api=v3 or api=v2 to the connection.</source>
         <translation>单击查看某一时刻的实例，拖动查看某一时段的事件。</translation>
     </message>
     <message>
-        <source>Unknown</source>
-        <translation>未知</translation>
-    </message>
-    <message>
         <source>Then</source>
         <translation>当时</translation>
     </message>
@@ -16855,12 +17650,24 @@ To choose permanently, add api=v3 or api=v2 to the connection.</source>
         <translation>时间线末尾或所选时刻的实例数</translation>
     </message>
     <message>
-        <source>Not confirmed</source>
-        <translation>未确认</translation>
-    </message>
-    <message>
         <source>Lost</source>
         <translation>丢失</translation>
+    </message>
+    <message>
+        <source>Question</source>
+        <translation>待确认项</translation>
+    </message>
+    <message>
+        <source>Not observed: events are missing here.</source>
+        <translation>未观察：此处缺少事件。</translation>
+    </message>
+    <message>
+        <source>Not observed: nothing is recorded for this registry here.</source>
+        <translation>未观察：此处没有该注册中心的记录。</translation>
+    </message>
+    <message>
+        <source>Not observed: etcd has kept the order of the events, but not their times.</source>
+        <translation>未观察：etcd 保留了事件的顺序，但没有保留时间。</translation>
     </message>
 </context>
 <context>
@@ -17214,6 +18021,14 @@ To choose permanently, add api=v3 or api=v2 to the connection.</source>
         <source>Undid the last change to monitoring.</source>
         <translation>已撤销对监控方式的上次更改。</translation>
     </message>
+    <message>
+        <source>Undid the last change to monitoring, for everyone.</source>
+        <translation>已为所有人撤销对监控方式的上一次更改。</translation>
+    </message>
+    <message>
+        <source>Take back the answer for %1 on %2, for everyone?</source>
+        <translation>为所有人撤回 %2 上 %1 的答复？</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::UserFile</name>
@@ -17359,6 +18174,27 @@ To choose permanently, add api=v3 or api=v2 to the connection.</source>
     <message>
         <source>%1 deregistered</source>
         <translation>%1 个已注销</translation>
+    </message>
+    <message>
+        <source>1 service is down.</source>
+        <translation>1 个服务不可用。</translation>
+    </message>
+    <message>
+        <source>%L1 services are down.</source>
+        <translation>%L1 个服务不可用。</translation>
+    </message>
+    <message>
+        <source>1 service is degraded.</source>
+        <translation>1 个服务降级。</translation>
+    </message>
+    <message>
+        <source>%L1 services are degraded.</source>
+        <translation>%L1 个服务降级。</translation>
+    </message>
+    <message>
+        <source> </source>
+        <comment>between sentences</comment>
+        <translation> </translation>
     </message>
 </context>
 <context>

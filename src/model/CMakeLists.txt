@@ -15,7 +15,6 @@ etcd_registry_library(model
         base/durationtext.cpp base/durationtext.h
         base/fuzzymatch.cpp base/fuzzymatch.h
         base/healthclock.h
-        base/lostmember.h
         base/linediff.cpp base/linediff.h
         base/linematch.cpp base/linematch.h
         base/markdown.cpp base/markdown.h
@@ -34,6 +33,7 @@ etcd_registry_library(model
         compare/comparisontext.cpp compare/comparisontext.h
         compare/filesource.cpp
         compare/instancecomparison.cpp compare/instancecomparison.h
+        compare/savesnapshot.cpp compare/savesnapshot.h
         compare/servicecomparer.cpp compare/servicecomparer.h
         compare/sessionsource.cpp
         compare/side.cpp compare/side.h
@@ -181,6 +181,7 @@ etcd_registry_library(model
         rows/instancecolumn.cpp rows/instancecolumn.h
         rows/instancefilter.cpp rows/instancefilter.h
         rows/instancestate.cpp rows/instancestate.h
+        rows/lostmember.h
         rows/namecontext.cpp rows/namecontext.h
         rows/namefit.cpp rows/namefit.h
         rows/past.cpp rows/past.h
@@ -240,7 +241,6 @@ etcd_registry_library(model
         transfer/exportlines.cpp transfer/exportlines.h
         transfer/importrecords.cpp transfer/importrecords.h
         transfer/recordplace.cpp transfer/recordplace.h
-        transfer/savesnapshot.cpp transfer/savesnapshot.h
 )
 
 include(EtcdRegistryTranslations)

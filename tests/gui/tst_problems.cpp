@@ -228,7 +228,7 @@ void TestProblems::keepsSelectionAndPosition()
     QCOMPARE(exported.match(exported.index(0, 0), Qt::DisplayRole, u"s"_s, -1).size(), 600);
     QCOMPARE(exported.headerData(0, Qt::Horizontal), u"Affected"_s);
     table->setCurrentIndex(rowWith(*table, u"s300"_s));
-    const QRect place = table->visualRect(table->currentIndex());
+    const int place = table->visualRect(table->currentIndex()).top();
     QVERIFY(table->verticalScrollBar()->value() > 0);
 
     const QSignalSpy counted(&view, &ProblemsView::countsChanged);
@@ -238,7 +238,7 @@ void TestProblems::keepsSelectionAndPosition()
     QCOMPARE(view.counts().text(), u"1 alarm · 1 warning"_s);
     QCOMPARE(counted.size(), 1);
     QCOMPARE(table->selectedText({1}), u"s300"_s);
-    QCOMPARE(table->visualRect(table->currentIndex()), place);
+    QCOMPARE(table->visualRect(table->currentIndex()).top(), place);
 
     QTest::keyClick(table, Qt::Key_Left);
     QTest::keyClick(table, Qt::Key_Left);

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: MIT
 // clazy:excludeall=lambda-in-connect
 #include "historyrecords.h"
+#include "model/base/translation.h"
 #include "model/history/incidentreport.h"
 #include "model/history/timeline.h"
 #include "testmain.h"
 
+#include <QScopeGuard>
 #include <QTimeZone>
 
 using namespace EtcdRegistry;
@@ -516,6 +518,31 @@ private Q_SLOTS:
                  u"1 incident"_s); // our own silence is a gap
         QCOMPARE(rows, (QStringList{u"etcd had no leader|"_s, u"etcd had no leader|2 min"_s,
                                     u"etcd was unreachable from this machine|at most 10 min"_s}));
+    }
+
+    void chineseHasNoStraySpaces()
+    {
+        useLanguage(u"zh_CN"_s);
+        const auto english = qScopeGuard([] { useLanguage(u"en"_s); });
+        Story story({record(u"pay"_s, u"a"_s), record(u"pay"_s, u"b"_s)});
+        story.happen(left, record(u"pay"_s, u"a"_s), 1min);
+        story.happen(left, record(u"pay"_s, u"b"_s), 1s);
+        story.happen(joined, record(u"pay"_s, u"a"_s), 5min);
+        const QString text = story.summaries().join(u'\n');
+        QVERIFY2(text.contains(u"pay 的 2 个实例已注销"), qPrintable(text));
+    }
+
+    void shortGapIsNoWiderThanItsTime()
+    {
+        Story story({record(u"pay"_s, u"a"_s)});
+        story.happen(joined, record(u"pay"_s, u"b"_s), 10min);
+        story.happen(left, record(u"pay"_s, u"b"_s), 38s, false);
+        story.happen(joined, record(u"pay"_s, u"b"_s), 10min);
+        const QList<Timeline::Column> columns = story.timeline({}).columns;
+        const auto observed = std::ranges::count(
+            columns, true, [](const Timeline::Column &each) { return each.when.isExact(); });
+        QCOMPARE_GT(columns.size(), observed);
+        QCOMPARE_LE((columns.size() - observed) * 20 * 60 / observed, 38); // in seconds
     }
 
     void reportKeepsRegistryTextPlain()

@@ -21,11 +21,11 @@
 #include "gui/widgets/exportdialog.h"
 #include "gui/widgets/noticebar.h"
 #include "gui/widgets/tableview.h"
+#include "model/compare/savesnapshot.h"
 #include "model/join/copyas.h"
 #include "model/session/alerts.h"
 #include "model/session/session.h"
 #include "model/session/settings.h"
-#include "model/transfer/savesnapshot.h"
 
 #include <QAction>
 #include <QClipboard>

@@ -12,6 +12,7 @@
 #include "layout/editrules.h"
 #include "layout/layouts.h"
 #include "layout/semantics.h"
+#include "model/compare/savesnapshot.h"
 #include "model/edit/edittexts.h"
 #include "model/health/review.h"
 #include "model/join/copyas.h"
@@ -23,7 +24,6 @@
 #include "model/session/session.h"
 #include "model/session/sessionedits.h"
 #include "model/session/settings.h"
-#include "model/transfer/savesnapshot.h"
 #include "process/freeport.h"
 #include "registryaccess.h"
 

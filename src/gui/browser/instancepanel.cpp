@@ -457,8 +457,8 @@ void InstancePanel::fitPast()
     const Scope &scope = m_model.scope();
     constexpr int emptyStateRows = 5;
     const qint64 rows = m_stack->currentWidget() == m_table ? m_model.rowCount() : emptyStateRows;
-    const qint64 needed = Measures::headerHeight() + rows * Measures::rowHeight()
-                          + Measures::dialogMargin(); // or a horizontal scroll bar
+    // One more row is a gap, or a horizontal scroll bar.
+    const qint64 needed = Measures::headerHeight() + (rows + 1) * Measures::rowHeight();
     m_content->setMaximumHeight(
         scope.service.isNull() ? QWIDGETSIZE_MAX : int(std::min<qint64>(needed, QWIDGETSIZE_MAX)));
     m_past->setService(scope.service.isNull() ? std::nullopt : std::optional(scope.serviceId()));

@@ -11,8 +11,8 @@
 #include "model/base/savefile.h"
 #include "model/base/timetext.h"
 #include "model/compare/comparisontext.h"
+#include "model/compare/savesnapshot.h"
 #include "model/session/session.h"
-#include "model/transfer/savesnapshot.h"
 
 #include <QCheckBox>
 #include <QClipboard>

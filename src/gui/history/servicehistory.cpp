@@ -101,7 +101,7 @@ QDateTime ServiceHistory::periodStart()
 
 QSize ServiceHistory::minimumSizeHint() const
 {
-    return m_heading->minimumSizeHint();
+    return {0, m_heading->minimumSizeHint().height()};
 }
 
 void ServiceHistory::setService(const std::optional<ServiceId> &service)

@@ -2,8 +2,8 @@
 #include "gui/problems/clusterfindings.h"
 
 #include "doctor/nodechecks.h"
-#include "model/base/lostmember.h"
 #include "model/base/timetext.h"
+#include "model/rows/lostmember.h"
 #include "model/session/session.h"
 
 #include <QCoreApplication>

@@ -37,13 +37,12 @@ ProblemDetails::ProblemDetails(QWidget *parent)
     m_text->setFrameShape(QFrame::NoFrame);
     m_text->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     m_text->document()->setDocumentMargin(0);
-    setMinimumHeight(Measures::units(160)); // the list keeps its height when the buttons change
+    setMinimumSize(1, Measures::units(160)); // the list keeps its size when the buttons change
     m_text->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
 
     auto *heading = new QHBoxLayout;
     heading->addWidget(m_title);
     heading->addWidget(m_times, 1);
-    m_buttons->setAlignment(Qt::AlignLeft);
     auto *column = new QVBoxLayout(this);
     const int margin = Measures::dialogMargin();
     column->setContentsMargins(margin, Measures::wideGap(), margin, Measures::wideGap());
@@ -54,9 +53,15 @@ ProblemDetails::ProblemDetails(QWidget *parent)
         each->setSpacing(Measures::gap());
 }
 
-void ProblemDetails::addButton(QWidget *button)
+void ProblemDetails::setButtons(const QWidgetList &first, const QWidgetList &second)
 {
-    m_buttons->addWidget(button);
+    for (const QWidgetList &group : {first, second}) {
+        auto *row = new QHBoxLayout;
+        row->setAlignment(Qt::AlignLeft);
+        m_buttons->addLayout(row, m_buttons->count());
+        for (QWidget *button : group)
+            row->addWidget(button);
+    }
 }
 
 void ProblemDetails::setTitle(const QString &title, const QString &times)
@@ -99,11 +104,18 @@ void ProblemDetails::showText()
     m_text->moveCursor(QTextCursor::Start);
 }
 
-void ProblemDetails::changeEvent(QEvent *event)
+bool ProblemDetails::event(QEvent *event)
 {
-    QWidget::changeEvent(event);
     if (event->type() == QEvent::PaletteChange)
         showText();
+    if (event->type() == QEvent::Resize || event->type() == QEvent::LayoutRequest) {
+        int needed = 2 * Measures::dialogMargin();
+        for (int i = 0; i < m_buttons->count(); ++i)
+            needed += m_buttons->itemAt(i)->sizeHint().width() + Measures::gap();
+        m_buttons->setDirection(needed > width() ? QBoxLayout::TopToBottom
+                                                 : QBoxLayout::LeftToRight);
+    }
+    return QWidget::event(event);
 }
 
 } // namespace EtcdRegistry

@@ -19,10 +19,11 @@ public:
 
     void setTitle(const QString &title, const QString &times);
     void setText(const QString &advice, QStringList evidence);
-    void addButton(QWidget *button);
+    /// Each group stays in one row. The second goes below the first where the pane is too narrow.
+    void setButtons(const QWidgetList &first, const QWidgetList &second);
 
 protected:
-    void changeEvent(QEvent *event) override;
+    bool event(QEvent *event) override;
 
 private:
     void showText();

@@ -3,9 +3,9 @@
 
 #include "base/continuation.h"
 #include "gui/problems/clusterfindings.h"
-#include "model/base/lostmember.h"
 #include "model/facts/statustext.h"
 #include "model/history/history.h"
+#include "model/rows/lostmember.h"
 #include "model/session/session.h"
 
 #include <QElapsedTimer>
@@ -124,9 +124,7 @@ void ProblemMonitor::run()
     ProblemSources sources{.rows = m_session.update(),
                            .findings = sessionFindings(),
                            .nodes = m_session.nodes(),
-                           .hasAllMembers =
-                               m_session.connection().refresh
-                               || std::ranges::any_of(m_session.nodes(), &Node::isSpare),
+                           .hasAllMembers = !m_session.connection().namedHostsOnly,
                            .trouble = troubleOf(m_session.status(), m_session.nodes(),
                                                 Session::Clock::now(), m_session.usesBothApis()),
                            .rebuilds = m_session.rebuilds()};

@@ -5,11 +5,11 @@
 #include "doctor/healthfindings.h"
 #include "gui/widgets/incidenttable.h"
 #include "holding/registrationtexts.h"
-#include "model/base/lostmember.h"
 #include "model/base/naturalorder.h"
 #include "model/facts/statustext.h"
 #include "model/health/review.h"
 #include "model/history/incidents/clusternotes.h"
+#include "model/rows/lostmember.h"
 #include "model/rows/servicestate.h"
 
 #include <deque>
@@ -140,8 +140,9 @@ private:
         const QList<Node> nodes = withoutRemoved(m_sources.nodes);
         const auto votes = [](const Node &each) { return each.reachable && !each.learner; };
         const qsizetype quorum = std::ranges::count(nodes, false, &Node::learner) / 2 + 1;
-        const bool isLastFailure =
-            m_sources.hasAllMembers && !m_cutOff && std::ranges::count_if(nodes, votes) == quorum;
+        const bool isLastFailure = std::ranges::none_of(nodes, &Node::isOutOfReach)
+                                   && m_sources.hasAllMembers && !m_cutOff
+                                   && std::ranges::count_if(nodes, votes) == quorum;
         for (const Node &node : nodes) {
             if (!isLostMember(node))
                 continue;
@@ -172,14 +173,16 @@ private:
         QStringList effects = shortageTexts(service).mid(0, 1) + stateCountTexts(service);
         if (kind == Kind::Note || effects.isEmpty())
             effects += noteTexts(service);
+        const QString evidence = evidenceText(service);
         return {.kind = kind,
                 .id = idOf(service.id()),
                 .sign = kind == Kind::Note ? std::nullopt : std::optional(summarySignOf(service)),
                 .title = plainLine(service.service),
                 .place = m_titles.place(service.id()),
                 .effect = effects.join(u" · "),
-                .evidence = {whatHappenedTo(service, plainLine(service.service)),
-                             evidenceText(service)},
+                .evidence = {evidence.isEmpty()
+                                 ? whatHappenedTo(service, plainLine(service.service))
+                                 : evidence},
                 .services = {service.id()}};
     }
 
@@ -363,6 +366,7 @@ private:
     Problem findingRow(const ListedFinding &listed) const
     {
         const Finding &finding = listed.finding;
+        const QList<InstanceId> ids = listed.instanceIds();
         const bool isError = finding.severity == Finding::Severity::Error;
         Problem row{.kind = listed.isNote                                    ? Kind::Note
                             : finding.severity == Finding::Severity::Unknown ? Kind::Unchecked
@@ -378,16 +382,16 @@ private:
                     .effect = withoutToday(finding.what),
                     .advice = finding.advice,
                     .evidence = {withoutToday(finding.what)},
-                    .instances = listed.instanceIds(),
+                    .instances = {ids.cbegin(), ids.cend()},
                     .isAboutNodes = finding.check <= Check::Watch};
         if (!finding.service.isEmpty())
             row.place = m_titles.place(listed.serviceId());
         if (!finding.instances.isEmpty() && !finding.where.isEmpty())
             row.evidence += tr("Key: %1").arg(finding.where);
         if (listed.isProbed)
-            row.unreachable = row.instances;
+            row.unreachable = ids;
         else if (isAboutMissingTtl(finding))
-            row.withoutTtl = row.instances;
+            row.withoutTtl = ids;
         if (row.kind >= Kind::Unchecked)
             row.sign = listed.isNote ? std::nullopt : std::optional(InstanceState::Unchecked);
         return row;
@@ -425,12 +429,15 @@ private:
     void addFindings()
     {
         std::map<Check, std::vector<Problem>> checks;
-        for (const ListedFinding &listed : m_sources.findings) {
+        QList<ListedFinding> worstFirst = m_sources.findings; // a row takes the first advice
+        std::ranges::stable_sort(worstFirst, std::greater(),
+                                 [](const ListedFinding &each) { return each.finding.severity; });
+        for (const ListedFinding &listed : std::as_const(worstFirst)) {
             Problem row = findingRow(listed);
             if (Problem *owner = ownerOf(listed)) {
                 if (owner->parts.empty()) // else its parts say it
                     owner->evidence += row.evidence;
-                if (owner->services.size() <= 1 && !row.instances.isEmpty())
+                if (owner->services.size() <= 1)
                     owner->instances += row.instances;
                 if (owner->advice.isEmpty())
                     owner->advice = row.advice;

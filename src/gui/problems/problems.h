@@ -29,7 +29,7 @@ struct Problem
 
     QList<ServiceId> services{};     ///< that an answer applies to
     QList<Lifetime> losses{};        ///< the departures that it applies to; empty: all of theirs
-    QList<InstanceId> instances{};   ///< that a finding is about
+    QSet<InstanceId> instances{};    ///< that a finding is about
     QList<InstanceId> withoutTtl{};  ///< see Selection
     QList<InstanceId> unreachable{}; ///< see Selection
     QString host{};                  ///< that is the cause

@@ -53,16 +53,15 @@ QWidget *ProblemsView::createList()
             [this] { m_target->isHidden() ? openHistory() : openTarget(); });
     connect(m_history, &QPushButton::clicked, this, &ProblemsView::openHistory);
     connect(m_target, &QPushButton::clicked, this, &ProblemsView::openTarget);
-    m_details->addButton(m_history);
-    m_details->addButton(m_target);
     for (const QString &label : {tr("&Accept as normal..."), tr("Comes an&d goes..."),
                                  tr("Mu&st run..."), tr("Ta&ke back...")}) {
         const auto kind = Answers::Kind(m_answerButtons.size());
         auto *button = m_answerButtons.emplaceBack(new QPushButton(label));
         connect(button, &QPushButton::clicked, this,
                 [this, kind] { m_answers->give(kind, selection()); });
-        m_details->addButton(button);
     }
+    m_details->setButtons({m_history, m_target},
+                          {m_answerButtons.cbegin(), m_answerButtons.cend()});
 
     auto *halves = new QSplitter(Qt::Vertical);
     halves->setHandleWidth(1);
@@ -143,7 +142,7 @@ void ProblemsView::openTarget()
     if (!problem.host.isEmpty())
         Q_EMIT hostRequested(problem.host);
     else if (!problem.instances.isEmpty())
-        Q_EMIT instancesRequested(problem.instances);
+        Q_EMIT instancesRequested(problem.instances.values());
     else if (problem.services.size() == 1)
         Q_EMIT serviceRequested(problem.services.constFirst());
     else if (problem.isAboutNodes)

@@ -39,15 +39,15 @@ QToolTip { background: $base; color: $text; border: 1px solid $line; padding: 4u
 QLineEdit, QSpinBox, QDoubleSpinBox, QPlainTextEdit[field="true"] { background: $base; border: 1px solid $line;
     border-radius: 6u; padding: 4u 8u; selection-background-color: $selection; }
 QPlainTextEdit[field="true"] { padding: 2u 4u; }
-QComboBox { background: $base; border: 1px solid $line; border-radius: 6u; padding: 4u 8u; selection-background-color: $selection; }
+QComboBox, QDateTimeEdit { background: $base; border: 1px solid $line; border-radius: 6u; padding: 4u 8u; selection-background-color: $selection; }
 QComboBox[editable="false"] QAbstractItemView { background: $base; border: 1px solid $dim; border-top: 0; border-bottom: 0; }
-QComboBox[focusMark="true"]:focus, QComboBox:editable:focus { border-color: $accent; }
-QComboBox::drop-down { border: 0; width: 20u; }
-QComboBox::down-arrow { width: 1px; height: 1px; border: 4u solid $base; border-top-color: $dim; border-bottom: 0; }
+QComboBox[focusMark="true"]:focus, QComboBox:editable:focus, QDateTimeEdit:focus { border-color: $accent; }
+QComboBox::drop-down, QDateTimeEdit::drop-down { border: 0; width: 20u; }
+QComboBox::down-arrow, QDateTimeEdit::down-arrow { width: 1px; height: 1px; border: 4u solid $base; border-top-color: $dim; border-bottom: 0; }
 QSpinBox::up-button, QSpinBox::down-button { border: 0; width: 18u; }
 QSpinBox::up-arrow { width: 1px; height: 1px; border: 3u solid $base; border-bottom-color: $dim; border-top: 0; }
 QSpinBox::down-arrow { width: 1px; height: 1px; border: 3u solid $base; border-top-color: $dim; border-bottom: 0; }
-QComboBox QLineEdit { border: 0; padding: 0; }
+QComboBox QLineEdit, QDateTimeEdit QLineEdit { border: 0; padding: 0; }
 QLineEdit:focus, QSpinBox:focus, QDoubleSpinBox:focus, QPlainTextEdit[field="true"]:focus { border-color: $accent; }
 *[invalid="true"], *[invalid="true"]:focus, QPlainTextEdit[invalid="true"][field="true"]:focus { border-color: $error; }
 QDialogButtonBox { dialogbuttonbox-buttons-have-icons: 0; }

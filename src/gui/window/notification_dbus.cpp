@@ -87,8 +87,8 @@ void showNotification(const Notification &notification, uint replaced, QObject *
         const QVariantMap hints{
             {u"desktop-entry"_s, program},
             {u"urgency"_s, QVariant::fromValue(notification.isCritical ? critical : normal)}};
-        // The title is always plain text.
-        const bool readsMarkup = capabilities && capabilities->contains("body-markup"_L1);
+        // The title is always plain text. A server that did not respond may still read markup.
+        const bool readsMarkup = !capabilities || capabilities->contains("body-markup"_L1);
         callNotifications<uint>(
             u"Notify"_s,
             {QGuiApplication::applicationDisplayName(), replaced, program, notification.title,

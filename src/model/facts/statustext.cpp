@@ -5,8 +5,8 @@
 #include "cluster/deniedkeys.h"
 #include "cluster/nodetexts.h"
 #include "model/base/durationtext.h"
-#include "model/base/lostmember.h"
 #include "model/base/timetext.h"
+#include "model/rows/lostmember.h"
 
 #include <QCoreApplication>
 #include <QLocale>

@@ -111,6 +111,9 @@ QList<Cause> formIncidents(const Explanation &explanation, const QList<ServiceCo
                            || own.members.size() == service.missing.size()
                            || std::ranges::any_of(std::as_const(own.members), raisesAlarm);
         addAffected(own, service);
+        // An alarm for other losses does not make these a question.
+        if (!own.isConfirmed && service.counts.questions == 0)
+            continue;
         if (!own.members.isEmpty() || (isDown && service.missing.isEmpty()))
             incidents += own;
     }

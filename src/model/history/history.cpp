@@ -5,7 +5,7 @@
 #include "etcd/etcderror.h"
 #include "layout/layouts.h"
 #include "live/livecluster.h"
-#include "model/base/lostmember.h"
+#include "model/rows/lostmember.h"
 #include "model/rows/registrytitles.h"
 
 #include <QScopeGuard>

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: MIT
 // How HistoryReader answers a HistoryQuery.
+#include "base/sentence.h"
 #include "model/base/translation.h"
 #include "model/history/historyreader.h"
 #include "model/history/incidents/clusternotes.h"
 #include "model/history/store/journaltable.h"
 #include "model/journal/etcdoutages.h"
+
+#include <QRegularExpression>
 
 namespace EtcdRegistry {
 
@@ -27,6 +30,14 @@ static std::optional<TimeBounds> keepLatest(StoredEvents &stored, const EventLim
     }
     events.removeIf([](const HistoryEvent &each) { return !each.instance; });
     return cutAt;
+}
+
+/// A Chinese template has a space beside a placeholder for a name. It must go if a phrase is there.
+static void dropSpacesWithinChinese(HistorySummary &summary)
+{
+    static const QRegularExpression stray(QStringLiteral(R"((?<=\p{Han}) (?=\p{Han}))"));
+    for (QString *text : {&summary.title, &summary.effect, &summary.text})
+        text->remove(stray);
 }
 
 class HistoryReader::SpanReader
@@ -271,6 +282,8 @@ private:
         });
         span.summaries = withNotesInPlace(
             summaries, noted, [](const HistorySummary &each) { return each.when.latest; });
+        if (withFullStop({}) == u"。") // the texts of this thread are Chinese
+            std::ranges::for_each(span.summaries, dropSpacesWithinChinese);
     }
 
     const HistoryReader &m_reader;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/transfer/savesnapshot.h"
+#include "model/compare/savesnapshot.h"
 
 #include "base/continuation.h"
 #include "base/plaintext.h"
