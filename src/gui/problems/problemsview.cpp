@@ -67,9 +67,9 @@ QWidget *ProblemsView::createList()
     halves->setHandleWidth(1);
     halves->setChildrenCollapsible(false);
     halves->addWidget(m_list);
+    halves->setFocusProxy(m_list); // later, Qt would put the splitter after it in the Tab order
     halves->addWidget(m_details);
     halves->setStretchFactor(0, 1);
-    halves->setFocusProxy(m_list);
     return halves;
 }
 
