@@ -149,7 +149,7 @@ private Q_SLOTS:
         const ServiceId orders = window.idOf(u"shop/eu/orders"_s);
         window.browser().setScope(Scope::of(orders));
         const QLabel &summary = *child<QLabel>(past, u"serviceHistorySummary"_s);
-        QTRY_VERIFY2(summary.text().contains("not observed before"_L1), qPrintable(summary.text()));
+        QTRY_VERIFY2(summary.text().contains("Not observed before"_L1), qPrintable(summary.text()));
 
         QTRY_VERIFY(std::ranges::all_of(window.session().rows(), [](const Row &row) {
             return row.state == InstanceState::Alive && row.instance->expires;
@@ -159,9 +159,9 @@ private Q_SLOTS:
         QTRY_COMPARE(list.rows().value(0).sign, InstanceState::Down);
         QVERIFY(cluster.restart([](const auto &each) { return each.path == "shop/eu/orders"_L1; }));
         QTRY_COMPARE(list.rows().value(0).kind, u"Incident"_s);
-        const QString title = list.rows().constFirst().title;
-        QVERIFY2(title.contains("2 instances of"_L1) && title.contains("expired"_L1),
-                 qPrintable(title));
+        QVERIFY(titlesIn(list, u"Incident"_s).startsWith("2 instances expired on "_L1));
+        const QString title =
+            QString(list.rows().constFirst().title).insert(11, " of shop / eu / orders"_L1);
         QVERIFY(summary.text().startsWith("1 incident"_L1));
 
         QTest::mouseClick(list.viewport(), Qt::LeftButton, {},
@@ -202,7 +202,7 @@ private Q_SLOTS:
         const TableView &instances = *window.panel().table();
         const auto &list = *past.findChild<IncidentTable *>();
         QTRY_VERIFY(list.isVisible());
-        QCOMPARE(list.rows().constFirst().title, u"fleet went from 0 to 1 instance"_s);
+        QCOMPARE(list.rows().constFirst().title, u"Went from 0 to 1 instance"_s);
         QCOMPARE_GT(past.height(), instances.height());
         QCOMPARE(instances.verticalScrollBar()->maximum(), 0);
 

@@ -5,6 +5,7 @@
 #include "gui/keys/parts.h"
 #include "gui/style/fonts.h"
 #include "gui/style/measures.h"
+#include "gui/style/painting.h"
 #include "gui/widgets/elidedlabel.h"
 #include "gui/widgets/incidenttable.h"
 #include "model/health/review.h"
@@ -36,6 +37,7 @@ ServiceHistory::ServiceHistory(Session &session, QWidget *parent)
     , m_session(session)
     , m_heading(new QWidget)
     , m_summary(new ElidedLabel)
+    , m_unknown(new ElidedLabel)
     , m_link(makeSmallButton(u"serviceHistoryLink"_s, tr("Show in History")))
     , m_bar(new TimelineView(TimelineView::Form::Bar))
     , m_list(new IncidentTable(IncidentTable::Form::Service, u"serviceHistory"_s,
@@ -46,9 +48,11 @@ ServiceHistory::ServiceHistory(Session &session, QWidget *parent)
     bold.setWeight(QFont::DemiBold);
     title->setFont(bold);
     m_summary->setObjectName(u"serviceHistorySummary"_s);
-    m_summary->setTextFormat(Qt::PlainText);
-    m_summary->setFont(Theme::smallFont(font()));
-    m_summary->setForegroundRole(QPalette::PlaceholderText);
+    for (QLabel *label : {m_summary, m_unknown}) {
+        label->setTextFormat(Qt::PlainText);
+        label->setFont(Theme::smallFont(font()));
+        label->setForegroundRole(QPalette::PlaceholderText);
+    }
     m_link->setProperty("link", true);
     QBoxLayout *heading = makeControlRow();
     heading->addWidget(title);
@@ -61,6 +65,10 @@ ServiceHistory::ServiceHistory(Session &session, QWidget *parent)
     m_heading->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     auto *layout = Measures::withoutGaps(new QVBoxLayout(this));
     layout->addWidget(m_heading);
+    auto *note = new QVBoxLayout;
+    note->setContentsMargins(Measures::dialogMargin(), 0, Measures::dialogMargin(), 0);
+    note->addWidget(m_unknown);
+    layout->addLayout(note);
     layout->addWidget(m_bar);
     auto *inset = new QVBoxLayout;
     inset->setContentsMargins(0, 0, Measures::dialogMargin() - Measures::cellPadding(), 0);
@@ -109,7 +117,8 @@ void ServiceHistory::setService(const std::optional<ServiceId> &service)
     if (std::exchange(m_service, service) == service)
         return;
     m_isLoaded = false;
-    m_summary->setText(tr("Loading..."));
+    m_counts = tr("Loading...");
+    m_unknown->clear();
     m_list->setRows({});
     m_summaries.clear();
     m_clock.stop();
@@ -164,15 +173,15 @@ void ServiceHistory::load()
                       .maxSummarized = HistoryQuery::deepMaxEvents,
                       .foldsChanges = true,
                       .omitsOtherGaps = true,
-                      .titles = history.titles()})
+                      .titles = history.titles(),
+                      .subject = service})
         | then(this, [this, service, timer](const Result<Timeline> &read) {
               m_readingTime = std::chrono::milliseconds(timer.elapsed());
               m_isReading = false;
               if (m_service != service)
                   return loadSoon();
+              m_unknown->setText(read ? unknownText(read->span) : read.error().message());
               showTimeline(read ? *read : Timeline());
-              if (!read)
-                  m_summary->setText(read.error().message());
               m_loadTimer.start(10min); // time passes without events too
               if (m_isStale)
                   loadSoon();
@@ -190,13 +199,13 @@ void ServiceHistory::showTimeline(Timeline timeline)
             m_summaries += narrowedTo(*each, *own);
     }
     m_isLoaded = true;
-    m_summary->setText(summaryText(timeline.span));
+    m_counts = countsText();
     m_bar->setTimeline(std::move(timeline), m_session.history().titles());
     showRows();
     fold();
 }
 
-QString ServiceHistory::summaryText(const HistorySpan &span) const
+QString ServiceHistory::countsText() const
 {
     QStringList parts;
     const auto add = [&parts](qsizetype count, const QString &one, const QString &several) {
@@ -208,22 +217,24 @@ QString ServiceHistory::summaryText(const HistorySpan &span) const
     add(alarms, tr("1 incident"), tr("%1 incidents"));
     add(m_summaries.size() - alarms - changes, tr("1 question"), tr("%1 questions"));
     add(changes, tr("1 change"), tr("%1 changes"));
+    return !parts.isEmpty()              ? parts.join(u" · ")
+           : m_unknown->text().isEmpty() ? tr("No incidents or changes")
+                                         : tr("Nothing recorded");
+}
+
+/// Empty: the whole period is known.
+QString ServiceHistory::unknownText(const HistorySpan &span) const
+{
     const History &history = m_session.history();
     const auto isOwn = [this](RegistryId registry) {
         return m_service && registry == m_service->registry;
     };
-    const QString unknown =
-        !history.isSettled()                 ? tr("reading past events from etcd...")
-        : !history.problems(isOwn).isEmpty() ? tr("events may be missing")
-        : span.recordedSince.isValid()
-            ? tr("not observed before %1").arg(recentTimeText(span.recordedSince))
-        : span.isIncomplete() ? tr("part of this period was not observed")
-                              : QString();
-    if (parts.isEmpty())
-        parts += unknown.isEmpty() ? tr("No incidents or changes") : tr("Nothing recorded");
-    if (!unknown.isEmpty())
-        parts += unknown;
-    return parts.join(u" · ");
+    return !history.isSettled()                 ? tr("Reading past events from etcd...")
+           : !history.problems(isOwn).isEmpty() ? tr("Events may be missing")
+           : span.recordedSince.isValid()
+               ? tr("Not observed before %1").arg(recentTimeText(span.recordedSince))
+           : span.isIncomplete() ? tr("Partly not observed")
+                                 : QString();
 }
 
 void ServiceHistory::showRows()
@@ -241,7 +252,16 @@ void ServiceHistory::showRows()
 
 void ServiceHistory::fold()
 {
-    const int room = height() - m_heading->sizeHint().height() - m_bar->height();
+    // What is unknown gets a line of its own if it does not fit beside the title.
+    QStringList parts{m_counts, m_unknown->text()};
+    parts.removeAll(QString());
+    int room = height() - m_heading->sizeHint().height() - m_unknown->sizeHint().height();
+    const bool isApart =
+        parts.size() > 1 && room >= 0
+        && Theme::textWidth(m_summary->font(), parts.join(u" · ")) > m_summary->width();
+    m_summary->setText(isApart ? m_counts : parts.join(u" · "));
+    m_unknown->setVisible(isApart);
+    room += (isApart ? 0 : m_unknown->sizeHint().height()) - m_bar->height();
     m_bar->setVisible(!m_summaries.isEmpty() && room >= 0);
     m_list->setVisible(!m_summaries.isEmpty() && room >= Measures::rowHeight());
 }

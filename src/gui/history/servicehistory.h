@@ -44,17 +44,20 @@ private:
     void loadSoon();
     void load();
     void showTimeline(Timeline timeline);
-    QString summaryText(const HistorySpan &span) const;
+    QString countsText() const;
+    QString unknownText(const HistorySpan &span) const;
     void showRows();
     void fold();
 
     Session &m_session;
     QWidget *m_heading;
     QLabel *m_summary;
+    QLabel *m_unknown;
     QPushButton *m_link;
     TimelineView *m_bar;
     IncidentTable *m_list;
     std::optional<ServiceId> m_service;
+    QString m_counts;
     QList<HistorySummary> m_summaries; ///< the rows refer to them
     size_t m_state = 0;                ///< a hash of what the verdict knew at the last update
     bool m_isLoaded = false;

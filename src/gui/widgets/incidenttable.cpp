@@ -26,7 +26,9 @@ QString IncidentRow::idOf(const HistorySummary &summary)
         .arg(before.era)
         .arg(before.revision)
         .arg(hasRevision ? 0 : summary.when.latest.toMSecsSinceEpoch())
-        .arg(hasRevision && !summary.services.isEmpty() ? QString() : summary.title);
+        .arg(summary.services.isEmpty() ? summary.title
+             : hasRevision              ? QString()
+                                        : summary.services.constFirst().service.name);
 }
 
 IncidentRow IncidentRow::of(const HistorySummary &summary)
@@ -107,8 +109,8 @@ private:
                          .format = {.width = 70, .minWidth = 56},
                          .toolTip = &IncidentRow::details};
         ColumnSpec effect{.title = IncidentTable::tr("Effect"),
-                                .text = &IncidentRow::effect,
-                                .format = {.width = 48, .minWidth = 30}};
+                          .text = &IncidentRow::effect,
+                          .format = {.width = 48, .minWidth = 30}};
         if (form == Form::History)
             return {sign, began, lasted, title, effect};
         if (form == Form::Service) {

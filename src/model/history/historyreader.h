@@ -31,6 +31,8 @@ struct HistoryQuery
     std::shared_ptr<EditLog> editLog{}; ///< likewise
     /// Spells the services in summaries for the window; no value: for files and commands.
     std::optional<RegistryTitles> titles{};
+    std::optional<ServiceId>
+        subject{}; ///< a service whose name the summaries omit, on its own page
 
     Moment firstNeeded() const; ///< `from`, or earlier if an incident may have begun before it
 };

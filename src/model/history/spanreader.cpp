@@ -40,6 +40,23 @@ static void dropSpacesWithinChinese(HistorySummary &summary)
         text->remove(stray);
 }
 
+/// "shop / cart went from v1 to v2" becomes "Went from v1 to v2". `path` ends with any spelling.
+static void dropLeadingName(QString &text, const QString &path)
+{
+    for (qsizetype from = 0; from >= 0;) {
+        const QStringView name = QStringView(path).sliced(from);
+        if (const QChar next = text.size() > name.size() + 1 ? text.at(name.size()) : QChar();
+            text.startsWith(name) && (next == u' ' || next == u':' || next == u'：')) {
+            text = text.sliced(name.size() + 1).trimmed();
+            if (next == u' ' && !text.isEmpty()) // after a colon, a version may follow
+                text[0] = text.at(0).toUpper();
+            return;
+        }
+        from = path.indexOf(placeSeparator, from);
+        from += from < 0 ? 0 : placeSeparator.size();
+    }
+}
+
 class HistoryReader::SpanReader
 {
 public:
@@ -209,7 +226,8 @@ private:
             .hasAllServices = !isFiltered,
             .reachesPresent = m_query.to.isNull(),
             .verdict = m_query.verdict,
-            .titles = m_query.titles};
+            .titles = m_query.titles,
+            .subject = m_query.subject};
         for (const Feed &feed : m_reader.feeds())
             context.ttls.insert(storedTtls(feed));
         context.verdict.cluster.testJoins = JournalTable::testJoins(m_database);
@@ -282,6 +300,15 @@ private:
         });
         span.summaries = withNotesInPlace(
             summaries, noted, [](const HistorySummary &each) { return each.when.latest; });
+        if (m_query.subject && m_query.titles) {
+            const QString path = m_query.titles->placeAndName(*m_query.subject);
+            for (HistorySummary &each : span.summaries) {
+                if (each.services.size() != 1)
+                    continue;
+                dropLeadingName(each.title, path);
+                dropLeadingName(each.text, path);
+            }
+        }
         if (withFullStop({}) == u"。") // the texts of this thread are Chinese
             std::ranges::for_each(span.summaries, dropSpacesWithinChinese);
     }

@@ -36,6 +36,7 @@ struct SummaryContext
     ServiceTtls ttls{};
     HistoryVerdict verdict{};
     std::optional<RegistryTitles> titles{}; ///< see HistoryQuery
+    std::optional<ServiceId> subject{};     ///< see HistoryQuery
 };
 
 struct Summaries

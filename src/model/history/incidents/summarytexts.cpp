@@ -59,6 +59,7 @@ static QString departedText(const QString &subject, const QSet<Exit> &exits, QSt
 SummaryTexts::SummaryTexts(const EventTrace &trace, const SummaryContext &context)
     : m_trace(trace)
     , m_titles(context.titles)
+    , m_subject(context.subject)
 {
     if (!m_titles)
         return;
@@ -97,6 +98,8 @@ QString SummaryTexts::namesOf(const QList<ServiceId> &services, qsizetype maxNam
 QString SummaryTexts::instancesOf(const QList<ServiceId> &oneEach) const
 {
     const qsizetype services = QSet(oneEach.begin(), oneEach.end()).size();
+    if (services == 1 && oneEach.first() == m_subject)
+        return instanceCount(oneEach.size());
     const QString name = nameOf(oneEach.first());
     const QString count = QString::number(oneEach.size());
     return oneEach.size() == 1 ? tr("1 instance of %1").arg(name)

@@ -42,6 +42,7 @@ private:
 
     const EventTrace &m_trace;
     const std::optional<RegistryTitles> m_titles;
+    const std::optional<ServiceId> m_subject;
     QHash<std::pair<QString, QString>, RegistryId> m_homes; ///< of each path; null: it has several
 };
 
