@@ -491,24 +491,8 @@
         <translation>答复未能共享。%1</translation>
     </message>
     <message>
-        <source>Its departure no longer counts, here or in scripts and metrics. A later one will.</source>
-        <translation>它的这次离开将不再计入，在此处以及脚本和指标中均如此。之后的离开仍会计入。</translation>
-    </message>
-    <message>
-        <source>Its %L1 departures no longer count, here or in scripts and metrics. A later one will.</source>
-        <translation>它的 %L1 次离开将不再计入，在此处以及脚本和指标中均如此。之后的离开仍会计入。</translation>
-    </message>
-    <message>
         <source>%1 will stay marked as unreachable, but no longer raise an alarm until you check again. Nothing is repaired.</source>
         <translation>%1 仍会标记为不可达，但在你再次检查之前不再触发告警。这不会修复任何故障。</translation>
-    </message>
-    <message>
-        <source>Accept that %1 is gone from %2?</source>
-        <translation>接受 %1 已从 %2 消失？</translation>
-    </message>
-    <message>
-        <source>Accept that %1 is smaller on %2?</source>
-        <translation>接受 %2 上 %1 的实例已减少？</translation>
     </message>
     <message>
         <source>Accepted as normal for everyone: %1. Edit &gt; Undo takes this back.</source>
@@ -545,6 +529,26 @@
     <message>
         <source>Monitoring of %1 for everyone: %2. Edit &gt; Undo takes this back.</source>
         <translation>%1 对所有人的监控方式：%2。可通过“编辑 &gt; 撤销”恢复。</translation>
+    </message>
+    <message>
+        <source>This was already accepted for everyone.</source>
+        <translation>已经为所有人接受过了。</translation>
+    </message>
+    <message>
+        <source>The loss of %1 no longer counts, here or in scripts and metrics. If it loses another instance later, that is reported.</source>
+        <translation>丢失的 %1将不再计入，在此处以及脚本和指标中均如此。如果之后再丢失实例，仍会报告。</translation>
+    </message>
+    <message>
+        <source>Accept that %1 is gone?</source>
+        <translation>接受 %1 已消失？</translation>
+    </message>
+    <message>
+        <source>Accept that %1 is smaller?</source>
+        <translation>接受 %1 的实例已减少？</translation>
+    </message>
+    <message>
+        <source>Cluster: %1</source>
+        <translation>集群：%1</translation>
     </message>
 </context>
 <context>
@@ -3702,6 +3706,10 @@ JSON 字段：type（incident、change，无法观察 etcd 时为 gap）、began
         <source>Each side is an open cluster, now or earlier, or a snapshot file. Save a snapshot now, and compare with it later to see what has changed.</source>
         <translation>每一侧可以是已打开的集群（现在或更早的时刻），也可以是快照文件。现在保存快照，以后与它比较，即可看到发生了哪些变化。</translation>
     </message>
+    <message>
+        <source>Instances have joined or left since this comparison. Press Refresh.</source>
+        <translation>此次比较之后有实例注册或注销。请按“刷新”。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Comparison</name>
@@ -5446,6 +5454,10 @@ JSON 字段：type（incident、change，无法观察 etcd 时为 gap）、began
     <message>
         <source>Registry</source>
         <translation>注册中心</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1（%2）</translation>
     </message>
 </context>
 <context>
@@ -10469,8 +10481,8 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>租约 %1</translation>
     </message>
     <message>
-        <source>%1, remaining: %2</source>
-        <translation>%1，剩余：%2</translation>
+        <source>%1, remaining: %2, ID %3</source>
+        <translation>%1，剩余：%2，ID %3</translation>
     </message>
 </context>
 <context>
@@ -11516,6 +11528,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Compare two clusters, namespaces, snapshots or moments by service</source>
         <translation>按服务比较两个集群、命名空间、快照或时刻</translation>
+    </message>
+    <message>
+        <source>N&amp;otifications</source>
+        <translation>通知(&amp;O)</translation>
     </message>
 </context>
 <context>
@@ -15437,28 +15453,28 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>%1 项变更</translation>
     </message>
     <message>
-        <source>reading past events from etcd...</source>
-        <translation>正在从 etcd 读取过去的事件...</translation>
-    </message>
-    <message>
-        <source>events may be missing</source>
-        <translation>可能缺少事件</translation>
-    </message>
-    <message>
-        <source>not observed before %1</source>
-        <translation>%1 之前未观察</translation>
-    </message>
-    <message>
-        <source>part of this period was not observed</source>
-        <translation>此时段有一部分未观察</translation>
-    </message>
-    <message>
         <source>No incidents or changes</source>
         <translation>没有故障或变更</translation>
     </message>
     <message>
         <source>Nothing recorded</source>
         <translation>没有记录</translation>
+    </message>
+    <message>
+        <source>Reading past events from etcd...</source>
+        <translation>正在从 etcd 读取过去的事件...</translation>
+    </message>
+    <message>
+        <source>Events may be missing</source>
+        <translation>可能缺少事件</translation>
+    </message>
+    <message>
+        <source>Not observed before %1</source>
+        <translation>%1 之前未观察</translation>
+    </message>
+    <message>
+        <source>Partly not observed</source>
+        <translation>部分时段未观察</translation>
     </message>
 </context>
 <context>
@@ -15793,6 +15809,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Test: a test registration from another machine ended.</source>
         <translation>测试：另一台机器的测试注册已结束。</translation>
+    </message>
+    <message>
+        <source>It was intended.</source>
+        <translation>这符合预期。</translation>
     </message>
 </context>
 <context>
@@ -16222,16 +16242,16 @@ This can&apos;t be undone.</source>
         <translation>说明（可选）</translation>
     </message>
     <message>
-        <source>Stored in etcd, as %1</source>
-        <translation>以 %1 的名义保存在 etcd 中</translation>
-    </message>
-    <message>
         <source>Stored only on this machine</source>
         <translation>只保存在本机</translation>
     </message>
     <message>
         <source>Stored only on this machine. %1</source>
         <translation>只保存在本机。%1</translation>
+    </message>
+    <message>
+        <source>Stored in etcd, with your name: %1</source>
+        <translation>保存在 etcd 中，并附上你的名字：%1</translation>
     </message>
 </context>
 <context>
@@ -17307,6 +17327,10 @@ To choose permanently, add api=v3 or api=v2 to the connection.</source>
     <message>
         <source>%1, the first after %2 without a heartbeat</source>
         <translation>%1，其中第一个此前已有 %2 没有心跳</translation>
+    </message>
+    <message>
+        <source>Accepted as normal</source>
+        <translation>已视为正常</translation>
     </message>
 </context>
 <context>

@@ -360,6 +360,8 @@ void TestCompareWindow::savesASnapshotAndComparesLater()
     QTRY_COMPARE(window->session()->rows().size(), 2);
     compare = &openCompare(window);
     QTRY_COMPARE(summary(*compare), u"The only service differs."_s);
+    QVERIFY(join(etcd, {}, 3, R"({"version":"2"})"));
+    QTRY_VERIFY(child<QLabel>(*compare, u"outcome"_s)->text().endsWith(u"Press Refresh."));
 
     window->session()->setPaused(true);
     window.trigger("saveSnapshot");

@@ -213,6 +213,24 @@ private Q_SLOTS:
         QVERIFY(button(past, u"Show in History"_s)->isVisible());
     }
 
+    void anAnsweredQuestionIsNoLongerAsked()
+    {
+        CrowdedCluster cluster;
+        QVERIFY2(cluster.start(), qPrintable(cluster.error()));
+        QVERIFY(cluster.causeQuestion());
+        const CrowdedWindow window;
+        QVERIFY(window.open(cluster));
+        window.trigger("showHistory");
+        const auto &history = *window.browser().historyView().findChild<IncidentList *>();
+        QTRY_COMPARE(history.rows().constFirst().kind, u"Question"_s);
+        const auto &problems = *window->findChild<ProblemList *>();
+        QTRY_COMPARE(problems.rows().value(1).began.text(),
+                     history.rows().constFirst().began.text());
+        window.session().health().answer({window.idOf(u"warehouse/returns"_s)}, std::nullopt);
+        QTRY_COMPARE(history.rows().constFirst().effect, u"Accepted as normal"_s);
+        QCOMPARE(titlesIn(history, u"Question"_s), QString());
+    }
+
     void opensATypedPeriod()
     {
         CrowdedCluster cluster;

@@ -189,11 +189,16 @@ void CompareWindow::takeSnapshot()
 void CompareWindow::refresh()
 {
     const int run = ++m_run;
+    m_liveSides = std::make_unique<QObject>();
     QList<QFuture<Result<CompareSide>>> sides;
     for (SourcePicker *picker : m_pickers) {
         const CompareSource source = picker->source();
         if (!source)
             continue;
+        if (const SourcePicker::Choice &choice = picker->choice();
+            choice.kind == SourcePicker::Kind::Live && choice.tab.session)
+            connect(&choice.tab.session->model(), &RegistryModel::updated, m_liveSides.get(),
+                    [this](const RowsUpdatePtr &update) { noteUpdate(*update); });
         sides.append(source(m_workers));
         sides.constLast() | then(this, [this, run, picker](const Result<CompareSide> &side) {
             if (run == m_run)
@@ -239,6 +244,16 @@ void CompareWindow::showNothing(const QString &title, const QString &hint)
     m_pages->setCurrentWidget(m_empty);
     m_copy->setEnabled(false);
     m_export->setEnabled(false);
+}
+
+/// Changed documents do not count, as some change at every heartbeat.
+void CompareWindow::noteUpdate(const RowsUpdate &update)
+{
+    if (!m_comparison || !update.movesRows())
+        return;
+    m_summary->setSign(InstanceState::Unchecked);
+    m_outcome->say(FieldMessage::Kind::Warning,
+                   tr("Instances have joined or left since this comparison. Press Refresh."));
 }
 
 void CompareWindow::showComparison(const Comparison &comparison)

@@ -12,6 +12,7 @@ class QStackedWidget;
 
 namespace EtcdRegistry {
 
+struct RowsUpdate;
 class DifferenceTables;
 class EmptyState;
 class SignLabel;
@@ -37,6 +38,7 @@ private:
     void refresh();
     void compareSides(const QList<Result<CompareSide>> &sides);
     void showNothing(const QString &title, const QString &hint);
+    void noteUpdate(const RowsUpdate &update);
     void showComparison(const Comparison &comparison);
     void exportTo(const QString &path);
     CompareTab tabWithoutFile() const;
@@ -56,7 +58,8 @@ private:
     QPushButton *m_export = nullptr;
     CompareOptions m_options;
     std::optional<Comparison> m_comparison;
-    int m_run = 0; ///< results of earlier runs are dropped
+    std::unique_ptr<QObject> m_liveSides; ///< the context of their connections
+    int m_run = 0;                        ///< results of earlier runs are dropped
     Workers m_workers;
 };
 

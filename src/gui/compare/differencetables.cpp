@@ -22,7 +22,17 @@ QList<ColumnModel<ServiceDifference>::ColumnSpec> DifferenceTables::serviceColum
          .text = [](Item each) { return registryPath(each.id); },
          .format = registryFormat,
          .shown = [](Item each) { return RegistryTitles().place(each.id); }},
-        {tr("Difference"), kindsText, ColumnFormat{20, 20}, &ServiceDifference::rank},
+        {.title = tr("Difference"),
+         .text = kindsText,
+         .format = {20, 20},
+         .number = &ServiceDifference::rank,
+         .shown =
+             [](Item each) { // often a time stamp, which needs no closer look
+                 const bool isOneField = each.fields.size() == 1 && !each.versionsDiffer;
+                 return isOneField
+                            ? tr("%1 (%2)").arg(kindsText(each), each.fields.constFirst().name)
+                            : kindsText(each);
+             }},
         {tr("In A"), [](Item each) { return QString::number(each.count[0]); }, count},
         {tr("In B"), [](Item each) { return QString::number(each.count[1]); }, count},
         {tr("Versions in A"), [](Item each) { return versionsText(each.versions[0]); }, versions},

@@ -213,7 +213,9 @@ QString ServiceHistory::countsText() const
             parts += count == 1 ? one : several.arg(QLocale().toString(count));
     };
     const qsizetype alarms = std::ranges::count(m_summaries, true, &HistorySummary::isTrouble);
-    const qsizetype changes = std::ranges::count(m_summaries, false, &HistorySummary::isIncident);
+    const qsizetype changes = std::ranges::count_if(m_summaries, [](const HistorySummary &each) {
+        return !each.isIncident || each.isAccepted;
+    });
     add(alarms, tr("1 incident"), tr("%1 incidents"));
     add(m_summaries.size() - alarms - changes, tr("1 question"), tr("%1 questions"));
     add(changes, tr("1 change"), tr("%1 changes"));

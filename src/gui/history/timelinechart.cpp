@@ -99,8 +99,18 @@ void TimelineChart::paintAxis(QPainter &painter, int top) const
         const QDateTime from = m_columns[first].when.latest;
         const QDateTime to = m_columns[end - 1].when.latest;
         const double width = room.right() - xOf(first + 1);
-        for (const auto ticks = roundTimes(from, to, int(width) / Measures::characters(14));
-             const auto &[time, label] : ticks) {
+        const auto ticks = roundTimes(from, to, int(width) / Measures::characters(14));
+        // A short stretch of an earlier day must not look like a part of today.
+        if (const QDate day = shownTime(to).date();
+            ticks.isEmpty() && day != shownTime(QDateTime::currentDateTime()).date()) {
+            const QString label = day.toString(QStringLiteral("MM-dd"));
+            const double half = (metrics.horizontalAdvance(label) + Measures::gap()) / 2.0;
+            if (const double x = room.center().x(); x - half >= free) {
+                painter.drawText(QRectF(x - half, top, 2 * half, height), Qt::AlignCenter, label);
+                free = x + half;
+            }
+        }
+        for (const auto &[time, label] : ticks) {
             const double x =
                 xOf(first + 1) + width * double(from.msecsTo(time)) / double(from.msecsTo(to));
             const double size = metrics.horizontalAdvance(label) + Measures::gap();

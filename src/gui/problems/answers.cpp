@@ -52,6 +52,10 @@ QString Answers::refusal(Kind kind, const Selection &selection) const
     if (kind == Kind::Withdraw)
         return hasSharedAnswer(selection) ? m_session.team().refusal()
                                           : tr("No shared answer applies.");
+    if (kind == Kind::Accept && std::ranges::all_of(verdicts, [](const ServiceCounts *each) {
+            return each->rule == Rule::Dismissed && each->restarts + each->unobservedRestarts == 0;
+        }))
+        return tr("This was already accepted for everyone.");
     if (kind == Kind::Accept)
         return std::ranges::any_of(verdicts,
                                    [](const ServiceCounts *each) { return canDismiss(*each); })
@@ -123,12 +127,9 @@ void Answers::accept(const Selection &selection)
     if (lone && (lone->lost == 0 || lone->restarts > 0))
         lone = nullptr;
     if (lone && selection.losses.isEmpty())
-        effect.warnings += lone->lost == 1
-                               ? tr("Its departure no longer counts, here or in scripts and "
-                                    "metrics. A later one will.")
-                               : tr("Its %L1 departures no longer count, here or in scripts and "
-                                    "metrics. A later one will.")
-                                     .arg(lone->lost);
+        effect.warnings += tr("The loss of %1 no longer counts, here or in scripts and metrics. If "
+                              "it loses another instance later, that is reported.")
+                               .arg(instancesText(lone->lost));
     else if (!changed.isEmpty())
         effect.warnings += tr("%1: the lost instances will no longer count, here or in scripts and "
                               "metrics. Nothing is repaired.")
@@ -154,13 +155,17 @@ void Answers::accept(const Selection &selection)
     for (const ServiceId &id : std::as_const(changed))
         request.departures[id] = departuresToAccept(*m_session.update(), id, selection.losses);
 
-    const QString question = !lone ? tr("Accept the state of %1 on %2 as normal?")
-                             : lone->downSince.isValid() ? tr("Accept that %1 is gone from %2?")
-                                                         : tr("Accept that %1 is smaller on %2?");
-    auto *dialog = new AnswerDialog(
-        m_session,
-        {question.arg(names, m_session.writeGuard().title()), tr("&Accept as normal"), effect},
-        isStored, m_window);
+    const QString cluster = m_session.writeGuard().title();
+    const QString question =
+        !lone ? tr("Accept the state of %1 on %2 as normal?").arg(names, cluster)
+        : lone->downSince.isValid() ? tr("Accept that %1 is gone?").arg(names)
+                                    : tr("Accept that %1 is smaller?").arg(names);
+    auto *dialog = new AnswerDialog(m_session,
+                                    {.question = question,
+                                     .button = tr("&Accept as normal"),
+                                     .plan = effect,
+                                     .hint = lone ? tr("Cluster: %1").arg(cluster) : QString()},
+                                    isStored, m_window);
     connect(dialog, &ConfirmDialog::confirmed, this, [=, this]() mutable {
         m_session.edits().reachability().dismiss(selection.unreachable);
         if (isStored && dialog->choice()->isShared()) {

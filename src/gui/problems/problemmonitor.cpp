@@ -98,10 +98,12 @@ QList<ListedFinding> ProblemMonitor::sessionFindings() const
 QFuture<QList<HistorySummary>> ProblemMonitor::openIncidents(const ProblemSources &sources)
 {
     const StateCounts &counts = sources.rows->counts;
-    const bool isCalm =
-        counts.downServices + counts.shortServices + counts[InstanceState::Broken] == 0
-        && sources.rows->causes.isEmpty() && sources.trouble.kind == ClusterTrouble::Kind::None
-        && std::ranges::none_of(sources.nodes, isLostMember);
+    const bool isCalm = counts.downServices + counts.shortServices + counts.questions
+                                + counts[InstanceState::Broken]
+                            == 0
+                        && sources.rows->causes.isEmpty()
+                        && sources.trouble.kind == ClusterTrouble::Kind::None
+                        && std::ranges::none_of(sources.nodes, isLostMember);
     History &history = m_session.history();
     const bool isDue = std::exchange(m_haveIncidentsChanged, false);
     if (isCalm || !isDue || !history.isOpen())

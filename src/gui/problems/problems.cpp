@@ -70,6 +70,10 @@ public:
                     addChange(service);
             }
         }
+        for (const ServiceCounts &service : m_update.services) {
+            if (service.isRolloutStalled)
+                addChange(service);
+        }
         addFindings();
 
         Problems found{
@@ -244,9 +248,13 @@ private:
         const Cause &cause = incident.cause;
         const QList<const ServiceCounts *> open = openServicesOf(incident);
         const bool isLone = cause.kind >= Cause::Kind::Restarts;
-        if (open.isEmpty() || (isLone && !incident.isTrouble)) // see addChange()
+        if (open.isEmpty())
             return;
         const ServiceCounts &first = *open.constFirst();
+        if (isLone && !incident.isTrouble) { // addChange() has plainer words for it
+            m_askedSince.insert(first.id(), incident.when);
+            return;
+        }
         const auto isDown = [](const ServiceCounts *each) {
             return stateOf(*each) == ServiceState::Down;
         };
@@ -322,10 +330,11 @@ private:
     {
         if (m_taken.contains(service.id()))
             return;
+        m_taken.insert(service.id());
         const bool isAsked = service.counts.questions > 0;
         Problem &row =
             m_rows.emplace_back(serviceRow(service, isAsked ? Kind::Question : Kind::Note));
-        row.since = service.lastDeparture.bounds();
+        row.since = m_askedSince.value(service.id(), service.lastDeparture.bounds());
         if (!isAsked) {
             row.advice = answerTexts(service).isEmpty()
                              ? tr("A small or usual change. It needs no answer.")
@@ -464,6 +473,7 @@ private:
     QHash<QString, Problem *> m_ofNode; ///< by endpoint
     QHash<InstanceId, Problem *> m_ofInstance;
     QSet<ServiceId> m_taken;
+    QHash<ServiceId, TimeBounds> m_askedSince; ///< by History
     bool m_awaitsHistory = false;
 };
 

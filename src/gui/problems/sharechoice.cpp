@@ -48,10 +48,10 @@ void ShareChoice::followInTabOrder(QWidget *previous)
 void ShareChoice::showState()
 {
     const SessionTeam &team = m_session.team();
-    m_ui->where->setHelp(isShared() ? tr("Stored in etcd, as %1").arg(plainLine(team.author()))
-                         : m_ui->everyone->isEnabled()
-                             ? tr("Stored only on this machine")
-                             : tr("Stored only on this machine. %1").arg(team.refusal()));
+    m_ui->where->setHelp(
+        isShared() ? tr("Stored in etcd, with your name: %1").arg(plainLine(team.author()))
+        : m_ui->everyone->isEnabled() ? tr("Stored only on this machine")
+                                      : tr("Stored only on this machine. %1").arg(team.refusal()));
     m_ui->comment->setEnabled(isShared());
     m_ui->comment->setVisible(m_ui->everyone->isEnabled());
 }

@@ -40,10 +40,10 @@ IncidentRow IncidentRow::of(const HistorySummary &summary)
             .title = summary.isIncident ? summary.title : summary.text,
             .effect = summary.sign() ? summary.effect : QString(),
             .details = summary.text,
-            .kind = !summary.isIncident  ? QString()
-                    : !summary.isTrouble ? IncidentTable::tr("Question")
-                    : summary.isOngoing  ? IncidentTable::tr("Open incident")
-                                         : IncidentTable::tr("Incident"),
+            .kind = !summary.isIncident || summary.isAccepted ? QString()
+                    : !summary.isTrouble                      ? IncidentTable::tr("Question")
+                    : summary.isOngoing                       ? IncidentTable::tr("Open incident")
+                                                              : IncidentTable::tr("Incident"),
             .summary = &summary};
 }
 

@@ -73,6 +73,9 @@ QString TimeBounds::text(QString (*format)(const QDateTime &)) const
 {
     if (isExact())
         return format(latest);
+    if (format == recentTimeText && earliest.isValid() && latest.isValid()
+        && shownTime(earliest).date() != shownTime(latest).date())
+        format = dateTimeText; // a bare time would seem to be of the earlier day
     if (earliest.isValid() && latest.isValid())
         return QCoreApplication::translate("EtcdRegistry::TimeBounds", "between %1 and %2")
             .arg(format(earliest), format(latest));

@@ -434,6 +434,10 @@ void History::setVerdict(const RowsUpdate &update)
         if (service.expectation.sharedBy)
             m_verdict.expectations.insert(service.id(), service.expectation);
     }
+    for (const auto &[id, dismissal] : keyValues(update.dismissals))
+        m_verdict.accepted.insert(id, dismissal.departures);
+    for (const auto &[id, answer] : *update.sharedAnswers)
+        m_verdict.accepted.insert(id, answer.accepted.value);
     m_titles = RegistryTitles(update.services);
     const auto shapeOf = [](const Cause &cause) {
         return std::tuple(cause.kind, cause.where, cause.members.size(), cause.count,

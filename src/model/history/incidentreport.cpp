@@ -197,7 +197,8 @@ QString SummaryGroups::countsText() const
     if (alarms > 0)
         parts += alarms == 1 ? IncidentReportText::tr("1 incident")
                              : IncidentReportText::tr("%L1 incidents").arg(alarms);
-    if (const qsizetype questions = all.size() - alarms; questions > 0)
+    const qsizetype answered = std::ranges::count(all, true, &HistorySummary::isAccepted);
+    if (const qsizetype questions = all.size() - alarms - answered; questions > 0)
         parts += questions == 1 ? IncidentReportText::tr("1 question")
                                 : IncidentReportText::tr("%L1 questions").arg(questions);
     if (deploys > 0)

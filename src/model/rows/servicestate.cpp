@@ -373,7 +373,9 @@ QString evidenceText(const ServiceCounts &service)
         if (each.exit == Exit::Failed && service.rule == Rule::Failed)
             reasons += each.instance->failure;
     }
-    if (!service.expiredOn.isEmpty())
+    if (service.rule == Rule::Dismissed)
+        rule = forAudience(rule, ServiceStateText::tr("It was intended."));
+    else if (!service.expiredOn.isEmpty())
         rule = ServiceStateText::tr("Moved: it expired on %1 after an extra process had started. A "
                                     "deploy and a crash after a scale-up look alike.")
                    .arg(hostsText(service.expiredOn));

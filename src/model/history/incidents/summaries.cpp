@@ -161,6 +161,13 @@ private:
                                      && exitsOf(incident.cause.members).contains(Exit::Failed)));
         summary.isOutage =
             summary.isTrouble && std::ranges::any_of(summary.services, &AffectedService::wasDown);
+        const auto isAccepted = [this](const Lifetime &loss) {
+            const auto answers = m_context.verdict.accepted.values(ServiceId::of(*loss.instance));
+            return std::ranges::any_of(
+                answers, [&loss](const AcceptedDepartures &each) { return each.covers(loss); });
+        };
+        summary.isAccepted = !summary.isTrouble && !summary.isOngoing && incident.missing > 0
+                             && std::ranges::all_of(incident.cause.members, isAccepted);
         summary.effect = m_texts.effect(summary, incident.missing);
     }
 

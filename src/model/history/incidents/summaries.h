@@ -15,12 +15,13 @@ struct HistoryVerdict
     ClusterPast cluster{};
     bool isDevelopment = false; ///< then only a reported failure is marked as trouble
     QHash<ServiceId, Expectation> expectations{};
-    QHash<ServiceId, ServiceState> alarms{}; ///< and questions
-    Rows rows{};                             ///< that are registered
-    QSet<ServiceId> lackingSiblings{};       ///< see JournalEntry::isAboutSiblings()
-    QStringList unreachable{};               ///< members of etcd
-    QHash<QString, QString> memberNames{};   ///< of etcd, by their addresses
-    bool isCutOff = false;                   ///< etcd does not respond, or has no leader
+    QMultiHash<ServiceId, AcceptedDepartures> accepted{}; ///< on this machine, or for everyone
+    QHash<ServiceId, ServiceState> alarms{};              ///< and questions
+    Rows rows{};                                          ///< that are registered
+    QSet<ServiceId> lackingSiblings{};                    ///< see JournalEntry::isAboutSiblings()
+    QStringList unreachable{};                            ///< members of etcd
+    QHash<QString, QString> memberNames{};                ///< of etcd, by their addresses
+    bool isCutOff = false; ///< etcd does not respond, or has no leader
     EpochMs now = QDateTime::currentMSecsSinceEpoch();
 };
 

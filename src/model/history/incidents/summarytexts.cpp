@@ -299,6 +299,8 @@ QString SummaryTexts::title(const PastIncident &incident,
 
 QString SummaryTexts::effect(const HistorySummary &summary, int missing, bool isBrief) const
 {
+    if (summary.isAccepted && !isBrief)
+        return tr("Accepted as normal");
     if (summary.lastRestart.isExact() && !isBrief)
         return tr("No restart since %1; the alarm ends within %2")
             .arg(summary.lastRestart.text(), wholeDurationText(HealthRules::restartWindow));

@@ -90,6 +90,8 @@ std::optional<InstanceState> HistorySummary::sign() const
         return kind == Kind::Silence ? std::optional(InstanceState::Unchecked) : std::nullopt;
     if (kind == Kind::Cluster)
         return InstanceState::Broken;
+    if (isAccepted)
+        return InstanceState::Drained;
     return isOutage    ? InstanceState::Down
            : isTrouble ? InstanceState::Late
                        : InstanceState::Question;
@@ -132,7 +134,7 @@ QString lengthText(const TimeBounds &from, const TimeBounds &to)
 
 QString HistorySummary::lastedText(const QDateTime &now) const
 {
-    if (!isIncident && kind != Kind::Silence)
+    if (isAccepted || (!isIncident && kind != Kind::Silence))
         return {};
     if (isOngoing && !when.isExact())
         return HistoryEventText::tr("ongoing");

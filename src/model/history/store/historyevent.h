@@ -84,6 +84,7 @@ struct HistorySummary
     bool isTrouble = false; ///< an incident that is an alarm, and not a question
     bool isOutage = false;  ///< such an alarm took a service down
     bool isOngoing = false;
+    bool isAccepted = false;     ///< a question that was answered with "Accept as normal"
     bool isCurrentCause = false; ///< `text` is that of the banner
     QString title{};
     QString effect{};
