@@ -550,6 +550,10 @@
         <source>Cluster: %1</source>
         <translation>集群：%1</translation>
     </message>
+    <message>
+        <source>The loss of %1 no longer counts, here or in scripts and metrics. If the service returns and goes again, that is reported.</source>
+        <translation>丢失的 %1将不再计入，在此处以及脚本和指标中均如此。如果该服务回来后再次消失，仍会报告。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::Backfill</name>
@@ -15475,6 +15479,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Partly not observed</source>
         <translation>部分时段未观察</translation>
+    </message>
+    <message>
+        <source>Incomplete</source>
+        <translation>不完整</translation>
     </message>
 </context>
 <context>

@@ -59,6 +59,7 @@ ServiceHistory::ServiceHistory(Session &session, QWidget *parent)
     heading->addWidget(m_summary, 1);
     heading->addWidget(m_link);
     QMargins margins = heading->contentsMargins();
+    margins.setTop(Measures::gap());
     margins.setRight(Measures::smallGap()); // the link has padding
     heading->setContentsMargins(margins);
     m_heading->setLayout(heading);
@@ -66,7 +67,8 @@ ServiceHistory::ServiceHistory(Session &session, QWidget *parent)
     auto *layout = Measures::withoutGaps(new QVBoxLayout(this));
     layout->addWidget(m_heading);
     auto *note = new QVBoxLayout;
-    note->setContentsMargins(Measures::dialogMargin(), 0, Measures::dialogMargin(), 0);
+    note->setContentsMargins(Measures::dialogMargin(), 0, Measures::dialogMargin(),
+                             Measures::smallGap());
     note->addWidget(m_unknown);
     layout->addLayout(note);
     layout->addWidget(m_bar);
@@ -165,25 +167,33 @@ void ServiceHistory::load()
     m_isStale = false;
     m_isReading = true;
     const ServiceId service = *m_service;
+    // Causes are found among the events of all services, which is slow for a busy week. So the
+    // first reading looks for them only among the latest.
+    constexpr qsizetype quickEvents = 3000;
+    const bool isQuick = !m_isLoaded;
     QElapsedTimer timer;
     timer.start();
     history.timeline({.from = {periodStart()},
                       .isWanted = [service](const ServiceId &each) { return each == service; },
                       .maxEvents = 1,
-                      .maxSummarized = HistoryQuery::deepMaxEvents,
+                      .maxSummarized = isQuick ? quickEvents : HistoryQuery::deepMaxEvents,
                       .foldsChanges = true,
                       .omitsOtherGaps = true,
                       .titles = history.titles(),
                       .subject = service})
-        | then(this, [this, service, timer](const Result<Timeline> &read) {
+        | then(this, [this, service, isQuick, timer](const Result<Timeline> &read) {
               m_readingTime = std::chrono::milliseconds(timer.elapsed());
               m_isReading = false;
               if (m_service != service)
                   return loadSoon();
-              m_unknown->setText(read ? unknownText(read->span) : read.error().message());
+              m_unknown->setText(read ? unknownText(*read) : read.error().message());
               showTimeline(read ? *read : Timeline());
               m_loadTimer.start(10min); // time passes without events too
-              if (m_isStale)
+              const bool mayLackCauses = isQuick && read
+                                         && (read->span.cutAt
+                                             || std::ranges::any_of(std::as_const(m_summaries),
+                                                                    &HistorySummary::isIncident));
+              if (m_isStale || mayLackCauses)
                   loadSoon();
           });
 }
@@ -225,18 +235,22 @@ QString ServiceHistory::countsText() const
 }
 
 /// Empty: the whole period is known.
-QString ServiceHistory::unknownText(const HistorySpan &span) const
+QString ServiceHistory::unknownText(const Timeline &timeline) const
 {
+    const HistorySpan &span = timeline.span;
+    const auto isObserved = [](const Timeline::Column &each) { return each.when.isExact(); };
+    const bool hasGap = !std::all_of(std::ranges::find_if(timeline.columns, isObserved),
+                                     timeline.columns.end(), isObserved);
     const History &history = m_session.history();
     const auto isOwn = [this](RegistryId registry) {
         return m_service && registry == m_service->registry;
     };
     return !history.isSettled()                 ? tr("Reading past events from etcd...")
            : !history.problems(isOwn).isEmpty() ? tr("Events may be missing")
-           : span.recordedSince.isValid()
-               ? tr("Not observed before %1").arg(recentTimeText(span.recordedSince))
-           : span.isIncomplete() ? tr("Partly not observed")
-                                 : QString();
+           : span.recordedSince.isValid() && !hasGap
+               ? tr("Not observed before %1").arg(briefTimeText(span.recordedSince))
+           : span.isIncomplete() || hasGap ? tr("Partly not observed")
+                                           : QString();
 }
 
 void ServiceHistory::showRows()
@@ -258,9 +272,10 @@ void ServiceHistory::fold()
     QStringList parts{m_counts, m_unknown->text()};
     parts.removeAll(QString());
     int room = height() - m_heading->sizeHint().height() - m_unknown->sizeHint().height();
-    const bool isApart =
-        parts.size() > 1 && room >= 0
-        && Theme::textWidth(m_summary->font(), parts.join(u" · ")) > m_summary->width();
+    const bool isCut = Theme::textWidth(m_summary->font(), parts.join(u" · ")) > m_summary->width();
+    const bool isApart = isCut && parts.size() > 1 && room >= 0;
+    if (isCut && parts.size() > 1)
+        parts.last() = tr("Incomplete");
     m_summary->setText(isApart ? m_counts : parts.join(u" · "));
     m_unknown->setVisible(isApart);
     room += (isApart ? 0 : m_unknown->sizeHint().height()) - m_bar->height();

@@ -45,7 +45,7 @@ private:
     void load();
     void showTimeline(Timeline timeline);
     QString countsText() const;
-    QString unknownText(const HistorySpan &span) const;
+    QString unknownText(const Timeline &timeline) const;
     void showRows();
     void fold();
 

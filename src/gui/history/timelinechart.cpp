@@ -240,7 +240,7 @@ void TimelineChart::paintLegend(QPainter &painter, const QList<const Timeline::S
         tr("Not observed"), [&] {
             painter.fillRect(inner(), shade(unobservedShade));
             if (isHatched)
-                painter.fillRect(inner(), hatching());
+                painter.fillRect(inner().adjusted(sign.width() / 2, 0, 0, 0), hatching());
         });
 }
 

@@ -127,9 +127,13 @@ void Answers::accept(const Selection &selection)
     if (lone && (lone->lost == 0 || lone->restarts > 0))
         lone = nullptr;
     if (lone && selection.losses.isEmpty())
-        effect.warnings += tr("The loss of %1 no longer counts, here or in scripts and metrics. If "
-                              "it loses another instance later, that is reported.")
-                               .arg(instancesText(lone->lost));
+        effect.warnings +=
+            (lone->downSince.isValid()
+                 ? tr("The loss of %1 no longer counts, here or in scripts and metrics. If the "
+                      "service returns and goes again, that is reported.")
+                 : tr("The loss of %1 no longer counts, here or in scripts and metrics. If it "
+                      "loses another instance later, that is reported."))
+                .arg(instancesText(lone->lost));
     else if (!changed.isEmpty())
         effect.warnings += tr("%1: the lost instances will no longer count, here or in scripts and "
                               "metrics. Nothing is repaired.")

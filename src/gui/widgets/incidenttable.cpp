@@ -18,6 +18,13 @@ namespace EtcdRegistry {
 
 using namespace Qt::StringLiterals;
 
+QString briefTimeText(const QDateTime &time)
+{
+    const QDateTime shown = shownTime(time);
+    const bool isToday = shown.date() == shownTime(QDateTime::currentDateTime()).date();
+    return shown.toString(isToday ? u"HH:mm" : u"MM-dd HH:mm");
+}
+
 QString IncidentRow::idOf(const HistorySummary &summary)
 {
     const Moment &before = summary.before;
@@ -74,17 +81,18 @@ private:
         return row.began.latest.isValid() ? row.began.text() : QString();
     }
 
-    static QString briefBeganText(const IncidentRow &row)
+    static QString briefBeganText(const IncidentRow &row, QString (*format)(const QDateTime &))
     {
         if (!row.began.latest.isValid())
             return row.isWide() ? QString() : IncidentTable::tr("unknown");
-        return (row.began.isExact() ? row.began : TimeBounds{.latest = row.began.latest}).text();
+        return (row.began.isExact() ? row.began : TimeBounds{.latest = row.began.latest})
+            .text(format);
     }
 
     static QString sinceText(const IncidentRow &row)
     {
         if (!row.began.isExact())
-            return row.began.latest.isValid() ? briefBeganText(row) : QString();
+            return row.began.latest.isValid() ? briefBeganText(row, recentTimeText) : QString();
         const qint64 age = row.began.latest.secsTo(QDateTime::currentDateTimeUtc());
         return IncidentTable::tr("%1 ago").arg(wholeDurationText(std::chrono::seconds(age)));
     }
@@ -100,7 +108,10 @@ private:
                          .text = beganText,
                          .format = {.width = 11, .minWidth = 30},
                          .toolTip = beganText,
-                         .shown = briefBeganText};
+                         .shown = [form](const IncidentRow &row) {
+                             return briefBeganText(row, form == Form::Service ? briefTimeText
+                                                                              : recentTimeText);
+                         }};
         ColumnSpec lasted{.title = IncidentTable::tr("Lasted"),
                           .text = &IncidentRow::lasted,
                           .format = {.width = 11, .minWidth = 20}};
@@ -114,6 +125,7 @@ private:
         if (form == Form::History)
             return {sign, began, lasted, title, effect};
         if (form == Form::Service) {
+            began.format.width = 0;
             title.format.width = 200; // it takes what the others leave
             lasted.format = ColumnFormat::number(11, 1);
             return {sign, began, title, lasted};

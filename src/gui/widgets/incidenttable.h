@@ -13,6 +13,9 @@ namespace EtcdRegistry {
 
 struct HistorySummary;
 
+/// "14:16", or "01-03 10:02" unless it is today: for a time within the last days.
+QString briefTimeText(const QDateTime &time);
+
 /// A row of an IncidentTable. Its texts are plain lines. A value; any thread.
 struct IncidentRow
 {
