@@ -173,9 +173,8 @@ void TestReachability::aFailureCountsUntilItAnswers()
     const QModelIndex current = browser().instances()->table()->currentIndex();
     QCOMPARE(current.siblingAtColumn(InstanceModel::State).data(), u"Unreachable"_s);
     QCOMPARE(current.data(InstanceModel::StateRole), int(InstanceState::Unreachable));
-    QTRY_COMPARE(problems().size(), 1);
-    QVERIFY2(problems().constFirst().effect.contains(bad.url().authority()),
-             qPrintable(problems().constFirst().title));
+    QTRY_VERIFY(problems().value(0).effect.contains(bad.url().authority()));
+    QCOMPARE(problems().size(), 1);
 
     // Filters, exports and the history keep to what etcd shows.
     QCOMPARE(session().counts()[InstanceState::Alive], 2);
