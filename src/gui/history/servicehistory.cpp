@@ -200,13 +200,11 @@ void ServiceHistory::load()
 
 void ServiceHistory::showTimeline(Timeline timeline)
 {
-    // The rows refer to these until they are replaced.
-    const QList<HistorySummary> former = std::exchange(m_summaries, {});
-    const QList<HistorySummary> &all = timeline.span.summaries;
-    for (auto each = all.crbegin(); each != all.crend(); ++each) {
-        const auto own = std::ranges::find(each->services, m_service, &AffectedService::service);
-        if (own != each->services.end())
-            m_summaries += narrowedTo(*each, *own);
+    m_summaries.clear();
+    for (const HistorySummary &each : std::as_const(timeline.span.summaries)) {
+        const auto own = std::ranges::find(each.services, m_service, &AffectedService::service);
+        if (own != each.services.end())
+            m_summaries.prepend(narrowedTo(each, *own));
     }
     m_isLoaded = true;
     m_counts = countsText();
