@@ -85,8 +85,10 @@ private:
     {
         if (!row.began.latest.isValid())
             return row.isWide() ? QString() : IncidentTable::tr("unknown");
-        return (row.began.isExact() ? row.began : TimeBounds{.latest = row.began.latest})
-            .text(format);
+        if (row.began.isExact())
+            return format(row.began.latest);
+        const int roundUp = format == briefTimeText ? 59 : 0; // it has no seconds
+        return TimeBounds{.latest = row.began.latest.addSecs(roundUp)}.text(format);
     }
 
     static QString sinceText(const IncidentRow &row)

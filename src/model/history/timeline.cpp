@@ -300,8 +300,12 @@ public:
                                                 summary.isTrouble ? state : ServiceState::Unknown);
             }
         };
-        addState(service.firstSilent != 0 ? Stamp{0, service.firstSilent, service.firstSilent}
-                                          : service.began,
+        // A time has no place among the revisions of an unobserved stretch.
+        const Stamp silent{0, service.firstSilent, service.firstSilent};
+        const qsizetype column = service.firstSilent != 0 ? columnOf(silent, service) : m_size;
+        const bool isPlaced =
+            column < m_size && m_timeline.columns.at(std::max<qsizetype>(column, 0)).when.isExact();
+        addState(isPlaced ? silent : service.began,
                  summary.lastRestart.isExact() ? Stamp::of(0, summary.lastRestart)
                                                : service.restored,
                  ServiceState::Degraded);
