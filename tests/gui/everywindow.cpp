@@ -16,6 +16,7 @@
 #include "gui/document/detailspanel.h"
 #include "gui/document/inspectdialog.h"
 #include "gui/edit/plandialog.h"
+#include "gui/history/historyview.h"
 #include "gui/history/timelineview.h"
 #include "gui/keys/keytree.h"
 #include "gui/keys/removaldialog.h"
@@ -400,8 +401,12 @@ const QList<Step> &laterSteps()
          [](MainWindow &window) {
              child<QAction>(window, u"showHistoryAction"_s)->trigger();
              child<QAbstractButton>(window, u"historyTimelinePage"_s)->click();
-             if (!eventually(
-                     [&] { return !window.findChild<TimelineView *>()->rowTexts().isEmpty(); }))
+             if (!eventually([&] {
+                     return !window.findChild<HistoryView *>()
+                                 ->findChild<TimelineView *>()
+                                 ->rowTexts()
+                                 .isEmpty();
+                 }))
                  qFatal("no timeline");
          }},
         {"history-events",

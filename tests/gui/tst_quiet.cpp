@@ -226,7 +226,7 @@ private:
             window.trigger(action);
             check(table, isIncident || table != u"problems");
         }
-        auto *timeline = window->findChild<TimelineView *>();
+        auto *timeline = browser.historyView().findChild<TimelineView *>();
         QTRY_COMPARE(timeline->timeline().series.size(), 18);
         QVERIFY(window->height() < 900 || timeline->verticalScrollBar()->pageStep() >= 16);
         if (isIncident) {

@@ -353,8 +353,7 @@ void HistoryView::confirmFullReplay()
     box->setAttribute(Qt::WA_DeleteOnClose);
     box->setTextFormat(Qt::PlainText);
     box->setInformativeText(m_history.fullReplayWarning());
-    const QPushButton *replay =
-        box->addButton(tr("&Replay all events"), QMessageBox::AcceptRole);
+    const QPushButton *replay = box->addButton(tr("&Replay all events"), QMessageBox::AcceptRole);
     box->setDefaultButton(box->addButton(tr("&Cancel"), QMessageBox::RejectRole));
     connect(replay, &QPushButton::clicked, &m_history, &History::replayAll);
     box->open();
