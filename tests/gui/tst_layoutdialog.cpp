@@ -253,7 +253,7 @@ private Q_SLOTS:
                     gone += u"table: "_s + panel.model().row(row).instance->service;
             }
             const QAbstractItemModel &tree = session.model();
-            for (const auto all = tree.match(tree.index(0, 0), Qt::AccessibleTextRole, u"gone"_s,
+            for (const auto all = tree.match(tree.index(0, 0), Qt::AccessibleTextRole, u"removed"_s,
                                              -1, Qt::MatchContains | Qt::MatchRecursive);
                  const QModelIndex &index : all)
                 gone += u"tree: "_s + index.data().toString();

@@ -257,7 +257,7 @@ void TestInstanceModel::keepsThePlacesOfThoseThatGo()
     shown.show({rows[1], rows[3]});
     QCOMPARE(keysOf(model), all);
     QVERIFY(model.isGone(0) && !model.isGone(1) && model.isGone(2) && !model.isGone(3));
-    QCOMPARE(textAt(model, 0, InstanceModel::LivesOn), u"gone"_s);
+    QCOMPARE(textAt(model, 0, InstanceModel::LivesOn), u"removed"_s);
     QCOMPARE(model.find({.key = u"services/a/x/1"_s}), -1);
     QCOMPARE(model.scopeCounts().total(), 2);
     shown.show({rows[0], rows[1], rows[3]}); // it is back

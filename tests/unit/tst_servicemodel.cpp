@@ -308,7 +308,7 @@ void TestServiceModel::keepsWhatVanishesForAWhile()
     QCOMPARE(news(model.find({u"a"_s, u"x"_s})), News::Gone);
     QCOMPARE(news(model.find({u"b"_s, {}})), News::None);
     QCOMPARE(news(model.find({u"b"_s, u"z"_s})), News::Come);
-    QCOMPARE(model.find({u"a"_s, {}}).data(Qt::AccessibleTextRole).toString(), u"a: gone"_s);
+    QCOMPARE(model.find({u"a"_s, {}}).data(Qt::AccessibleTextRole).toString(), u"a: removed"_s);
     QVERIFY(model.hasNews());
     QCOMPARE(watch.removals, 0);
 
