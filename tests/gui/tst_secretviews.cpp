@@ -181,6 +181,7 @@ void TestSecretViews::marksWhatAColleagueLacks()
     QVERIFY(select(instances, u"10.4.7.1"_s));
     QTRY_VERIFY(!saysSo());
 
+    instances->clearSelection(); // History would keep to its service
     window.trigger("showHistory");
     HistoryView &history = window.page().browser()->historyView();
     history.setPage(HistoryView::Page::Events);
