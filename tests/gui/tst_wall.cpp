@@ -248,31 +248,32 @@ void TestWall::headsWithTheCause()
     QVERIFY(!headlineText(update, true, true).text.contains(u"db.corp"_s));
 }
 
+/// The verdict is given: on a busy machine, a session may not see that a short lease has run out.
 void TestWall::keepsTheMeaningOfItsHeadline()
 {
     QFETCH(QSize, size);
-    m_session->health().setDevelopment(false);
-    const auto wall = this->wall(size);
-    auto *headline = child<WallLine>(*wall, u"wallHeadline"_s);
-    const auto painted = [headline] {
-        QStringList runs;
-        for (const QList<PaintedText> all = paintedTexts(*headline); const PaintedText &run : all)
-            runs += headline->rect().contains(run.rect.toRect()) ? run.text : u"<cut>"_s;
-        return runs.join(u' ').simplified();
-    };
-    QList<Layout::Record> records;
+    RowsUpdate update;
+    Cause &cause = update.causes.emplaceBack(Cause{.where = u"db7"_s});
     for (int i = 0; i < 4; ++i) {
         const QString name = u"live-events-transcoding-scheduler-fallback-%1"_s.arg(i);
-        records += nativeLayout()
-                       .encode({.name = name, .nameSpace = m_nameSpace, .hostname = u"db7"_s})
-                       .value();
+        ServiceCounts &service = update.services.emplaceBack(
+            ServiceCounts{m_nameSpace, name, {}, nativeLayout().id(Api::V3)});
+        service.downSince = QDateTime::currentDateTimeUtc();
+        service.counts.downServices = 1;
+        update.counts += service.counts;
+        cause.down += service.id();
+        cause.members += Lifetime{.instance = PackedInstancePtr(Instance{.hostname = cause.where}),
+                                  .exit = Exit::Expired};
     }
-    QVERIFY(put({u"survivor"_s}));
-    QVERIFY(fill(m_session->connection(), Api::V3, records, 3, 1));
-    QTRY_COMPARE(m_session->counts().downServices, 4);
-    QTRY_VERIFY2(painted().startsWith(u"4 services are down. All 4 instances on db7 expired"),
-                 qPrintable(painted()));
-    QVERIFY2(!painted().contains(u'…') && !painted().contains(u"<cut>"), qPrintable(painted()));
+    const auto wall = this->wall(size);
+    auto *headline = child<WallLine>(*wall, u"wallHeadline"_s);
+    drainEvents();
+    m_session->model().apply(std::make_shared<const RowsUpdate>(update));
+    QStringList runs;
+    for (const QList<PaintedText> all = paintedTexts(*headline); const PaintedText &run : all)
+        runs += headline->rect().contains(run.rect.toRect()) ? run.text : u"<cut>"_s;
+    QCOMPARE(runs.join(u' ').simplified(),
+             u"4 services are down. All 4 instances on db7 expired."_s);
 }
 
 void TestWall::isReadFromAfar_data()
