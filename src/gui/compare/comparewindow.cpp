@@ -157,7 +157,7 @@ void CompareWindow::choose(const SourcePicker::Choice &a, const SourcePicker::Ch
 
 void CompareWindow::chooseLastSnapshot(const CompareTab &tab)
 {
-    if (const QString path = tab.session ? lastSnapshot(*tab.session) : QString(); !path.isEmpty())
+    if (const QString path = tab.session ? tab.session->lastSnapshot() : QString(); !path.isEmpty())
         choose({.text = path}, {.kind = SourcePicker::Kind::Live, .tab = tab});
 }
 

@@ -20,8 +20,6 @@ namespace EtcdRegistry {
 
 namespace {
 
-constexpr auto lastSnapshotProperty = "lastSnapshot";
-
 /// The steps of saveSnapshot().
 class SnapshotJob : public QObject
 {
@@ -45,7 +43,7 @@ public:
                       })
                | then(this, [this](const Saved &saved) {
                      if (saved && !m_only)
-                         m_session.setProperty(lastSnapshotProperty, m_path);
+                         m_session.setLastSnapshot(m_path);
                      deleteLater();
                      return saved;
                  });
@@ -107,11 +105,6 @@ QFuture<Result<SavedSnapshot>> saveSnapshot(Session &session, const QString &pat
                                             const std::optional<QSet<InstanceId>> &only)
 {
     return (new SnapshotJob(session, path, only))->run();
-}
-
-QString lastSnapshot(const Session &session)
-{
-    return session.property(lastSnapshotProperty).toString();
 }
 
 } // namespace EtcdRegistry

@@ -23,7 +23,4 @@ struct SavedSnapshot
 QFuture<Result<SavedSnapshot>> saveSnapshot(Session &session, const QString &path,
                                             const std::optional<QSet<InstanceId>> &only = {});
 
-/// The file that has all of the session's instances, as they were saved last; empty: none.
-QString lastSnapshot(const Session &session);
-
 } // namespace EtcdRegistry

@@ -85,6 +85,10 @@ public:
     /// If nothing is registered here: sentences that say where else something is.
     const QString &elsewhere() const { return m_elsewhere; }
 
+    /// The file to which all instances were last saved; empty: none. See saveSnapshot().
+    const QString &lastSnapshot() const { return m_lastSnapshot; }
+    void setLastSnapshot(const QString &path) { m_lastSnapshot = path; }
+
     /// It stores the journal too, once it has options.
     History &history() const { return *m_history; }
     LiveCluster &live() const { return *m_live; } ///< in another thread
@@ -160,6 +164,7 @@ private:
     bool m_hasError = false; ///< status() had one
 
     QHash<RegistryId, EpochMs> m_rebuilds;
+    QString m_lastSnapshot;
     QString m_elsewhere;
     bool m_lookedElsewhere = false;
     Clock::time_point m_pausedAt;
