@@ -89,6 +89,7 @@ etcd_registry_library(gui
         problems/answerdialog.cpp problems/answerdialog.h
         problems/answers.cpp problems/answers.h
         problems/clusterfindings.cpp problems/clusterfindings.h
+        problems/findingrows.cpp problems/findingrows.h
         problems/monitoringdialog.cpp problems/monitoringdialog.h
         problems/problemdetails.cpp problems/problemdetails.h
         problems/problemlist.cpp problems/problemlist.h

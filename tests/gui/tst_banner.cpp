@@ -28,6 +28,8 @@ private Q_SLOTS:
     void reportsTheQuotaOfTheOtherStore();
     void prefersTheGreaterLoss();
     void listsCausesWithoutAHistory();
+    void showsAnOutageThatFollowsAnIncident();
+    void advisesOnAStalledRollout();
     void keepsNoTroubleWaiting();
 };
 
@@ -198,6 +200,44 @@ void TestBanner::listsCausesWithoutAHistory()
     QCOMPARE(found.rows.at(0).sign, InstanceState::Down);
     QCOMPARE(found.rows.at(0).title, u"All 2 instances on 10.0.0.9 expired"_s);
     QCOMPARE(found.rows.at(0).parts.at(0).title, u"s01x"_s);
+}
+
+/// An incident has degraded a service, which then went down.
+void TestBanner::showsAnOutageThatFollowsAnIncident()
+{
+    RowsUpdate update;
+    update.services = {serviceWith(Fate::Down, 0, false)};
+    const auto incidentOn = [&update](const QString &host, bool isOutage) {
+        HistorySummary incident{.title = host, .cause = hostCause(host)};
+        incident.isTrouble = incident.isOngoing = true;
+        incident.isOutage = isOutage;
+        incident.services.append(
+            {.service = update.services[0].id(), .wasDown = isOutage, .isOngoing = true});
+        return incident;
+    };
+    ProblemSources sources{.rows = std::make_shared<const RowsUpdate>(update),
+                           .incidents = {incidentOn(u"first"_s, false)}};
+    Problems found = findProblems(sources);
+    QCOMPARE(found.counts.text(), u"1 alarm"_s);
+    QVERIFY(found.counts.hasOutage);
+
+    sources.incidents += incidentOn(u"second"_s, true);
+    found = findProblems(sources);
+    QCOMPARE(found.rows.at(0).title, u"second"_s);
+    QCOMPARE(found.rows.at(0).sign, InstanceState::Down);
+    QCOMPARE(found.rows.at(1).sign, InstanceState::Late);
+}
+
+void TestBanner::advisesOnAStalledRollout()
+{
+    RowsUpdate update;
+    ServiceCounts &service = update.services.emplaceBack(serviceWith(Fate::Healthy, 0, false));
+    service.stats.versions = {{u"v1"_s, 1}, {u"v2"_s, 1}};
+    service.isRolloutStalled = true;
+    const Problems found = findProblems({.rows = std::make_shared<const RowsUpdate>(update)});
+    QCOMPARE(found.rows.at(0).kind, Problem::Kind::Note);
+    QVERIFY2(found.rows.at(0).advice.contains(u"finish the rollout"),
+             qPrintable(found.rows.at(0).advice));
 }
 
 void TestBanner::keepsNoTroubleWaiting()

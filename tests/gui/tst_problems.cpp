@@ -42,6 +42,7 @@ private Q_SLOTS:
     void omitsAcceptedKeys();
     void warnsBeforeTheQuota();
     void reportsALostSpare();
+    void countsMembersThatItCannotReach();
     void explainsARebuildWithTheSameId();
     void listsMembersBehindForwardedPort();
 };
@@ -350,6 +351,27 @@ void TestProblems::reportsALostSpare()
     const Node neverReached{.asked = true, .lastError = Error(), .isSpare = true};
     QCOMPARE(findProblems({.nodes = {{.asked = true, .reachable = true}, neverReached}}).counts,
              ProblemCounts());
+}
+
+/// Two of three known members respond, but so do two more: the quorum is not at stake.
+void TestProblems::countsMembersThatItCannotReach()
+{
+    const QString advertised = QString::fromLatin1(closedUrl());
+    EtcdCluster etcd(
+        {.members = 5, .v2 = false, .arguments = {u"--advertise-client-urls"_s, advertised}});
+    QVERIFY2(etcd.start(), qPrintable(etcd.error()));
+    const int leader = etcd.leaderIndex();
+    QStringList named;
+    for (int i = 0; i < 3; ++i)
+        named += etcd.endpoints().at((leader + i) % 5).authority();
+    Session session(connectionTo(named.join(u',')));
+    ProblemsView view(session);
+    showPage(view);
+    session.start();
+    QTRY_COMPARE(std::ranges::count(session.nodes(), true, &Node::reachable), 3);
+    session.registry().setNodesInterval(200ms);
+    QVERIFY(etcd.kill((leader + 2) % 5));
+    TRY_SHOWS(view, u"is unreachable, One member fewer for etcd's quorum");
 }
 
 void TestProblems::explainsARebuildWithTheSameId()

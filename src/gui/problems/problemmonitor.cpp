@@ -126,7 +126,7 @@ void ProblemMonitor::run()
     ProblemSources sources{.rows = m_session.update(),
                            .findings = sessionFindings(),
                            .nodes = m_session.nodes(),
-                           .hasAllMembers = !m_session.connection().namedHostsOnly,
+                           .hasAllMembers = m_session.memberSurvey().areAllPolled(),
                            .trouble = troubleOf(m_session.status(), m_session.nodes(),
                                                 Session::Clock::now(), m_session.usesBothApis()),
                            .rebuilds = m_session.rebuilds()};

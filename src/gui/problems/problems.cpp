@@ -3,6 +3,7 @@
 
 #include "base/plaintext.h"
 #include "doctor/healthfindings.h"
+#include "gui/problems/findingrows.h"
 #include "gui/widgets/incidenttable.h"
 #include "holding/registrationtexts.h"
 #include "model/base/naturalorder.h"
@@ -24,11 +25,6 @@ namespace {
 bool isAlarm(const ServiceCounts &service)
 {
     return stateOf(service) >= ServiceState::Degraded;
-}
-
-QString idOf(const ServiceId &id)
-{
-    return QStringList{id.registry.toString(), id.nameSpace, id.name}.join(u'\n');
 }
 
 /// "03:09:05 to 03:09:41": from the first loss to the last.
@@ -179,7 +175,7 @@ private:
             effects += noteTexts(service);
         const QString evidence = evidenceText(service);
         return {.kind = kind,
-                .id = idOf(service.id()),
+                .id = Problem::idOf(service.id()),
                 .sign = kind == Kind::Note ? std::nullopt : std::optional(summarySignOf(service)),
                 .title = plainLine(service.service),
                 .place = m_titles.place(service.id()),
@@ -243,6 +239,16 @@ private:
         return open;
     }
 
+    bool hasOutageIncident(const ServiceId &id) const
+    {
+        return std::ranges::any_of(m_sources.incidents, [&id](const HistorySummary &incident) {
+            return incident.isOutage
+                   && std::ranges::any_of(incident.services, [&id](const AffectedService &each) {
+                          return each.isOngoing && each.service == id;
+                      });
+        });
+    }
+
     void addIncident(const HistorySummary &incident, const QString &historyRow)
     {
         const Cause &cause = incident.cause;
@@ -255,24 +261,25 @@ private:
             m_askedSince.insert(first.id(), incident.when);
             return;
         }
-        const auto isDown = [](const ServiceCounts *each) {
-            return stateOf(*each) == ServiceState::Down;
-        };
-        const bool isOutage = incident.isOutage && std::ranges::any_of(open, isDown);
-        Problem &row = m_rows.emplace_back(
-            Problem{.kind = incident.isTrouble ? Kind::Alarm : Kind::Question,
-                    .id = isLone ? idOf(first.id()) : cause.kindWord() + u' ' + cause.where,
-                    .sign = !incident.isTrouble ? InstanceState::Question
-                            : isOutage          ? InstanceState::Down
-                                                : InstanceState::Late,
-                    .title = incident.title,
-                    .effect = incident.effect,
-                    .since = incident.when,
-                    .times = timesOf(incident),
-                    .advice = incident.isTrouble ? causeFinding(cause).advice : questionAdvice(),
-                    .evidence = incident.story(),
-                    .host = cause.kind == Cause::Kind::Host ? cause.where : QString(),
-                    .historyRow = historyRow});
+        // A service that this incident has degraded may go down without another incident.
+        const bool isOutage = std::ranges::any_of(open, [&](const ServiceCounts *each) {
+            return stateOf(*each) == ServiceState::Down
+                   && (incident.isOutage || !hasOutageIncident(each->id()));
+        });
+        Problem &row = m_rows.emplace_back(Problem{
+            .kind = incident.isTrouble ? Kind::Alarm : Kind::Question,
+            .id = isLone ? Problem::idOf(first.id()) : cause.kindWord() + u' ' + cause.where,
+            .sign = !incident.isTrouble ? InstanceState::Question
+                    : isOutage          ? InstanceState::Down
+                                        : InstanceState::Late,
+            .title = incident.title,
+            .effect = incident.effect,
+            .since = incident.when,
+            .times = timesOf(incident),
+            .advice = incident.isTrouble ? causeFinding(cause).advice : questionAdvice(),
+            .evidence = incident.story(),
+            .host = cause.kind == Cause::Kind::Host ? cause.where : QString(),
+            .historyRow = historyRow});
         if (cause.kind != Cause::Kind::Service || m_taken.contains(first.id()))
             row.losses = cause.members;
         for (const Lifetime &each : cause.members) {
@@ -336,9 +343,12 @@ private:
             m_rows.emplace_back(serviceRow(service, isAsked ? Kind::Question : Kind::Note));
         row.since = m_askedSince.value(service.id(), service.lastDeparture.bounds());
         if (!isAsked) {
-            row.advice = answerTexts(service).isEmpty()
-                             ? tr("A small or usual change. It needs no answer.")
-                             : tr("If this answer is wrong, use \"Take back\".");
+            row.advice = !answerTexts(service).isEmpty()
+                             ? tr("If this answer is wrong, use \"Take back\".")
+                         : service.isRolloutStalled
+                             ? tr("Unless these versions should run side by side, finish the "
+                                  "rollout or roll it back.")
+                             : tr("A small or usual change. It needs no answer.");
             return;
         }
         const bool isGone = service.downSince.isValid();
@@ -372,69 +382,6 @@ private:
                    : nullptr;
     }
 
-    Problem findingRow(const ListedFinding &listed) const
-    {
-        const Finding &finding = listed.finding;
-        const QList<InstanceId> ids = listed.instanceIds();
-        const bool isError = finding.severity == Finding::Severity::Error;
-        Problem row{.kind = listed.isNote                                    ? Kind::Note
-                            : finding.severity == Finding::Severity::Unknown ? Kind::Unchecked
-                            : listed.isProbed || (isError && finding.check == Check::Alarm)
-                                ? Kind::Alarm
-                                : Kind::Warning,
-                    // Counts and times change `what`, but each rule has its own constant advice.
-                    .id = QStringList{idOf(listed.serviceId()), listed.subject(),
-                                      QString::number(int(finding.check)), finding.advice}
-                              .join(u'\n'),
-                    .sign = isError ? InstanceState::Broken : InstanceState::Late,
-                    .title = listed.subject(),
-                    .effect = withoutToday(finding.what),
-                    .advice = finding.advice,
-                    .evidence = {withoutToday(finding.what)},
-                    .instances = {ids.cbegin(), ids.cend()},
-                    .isAboutNodes = finding.check <= Check::Watch};
-        if (!finding.service.isEmpty())
-            row.place = m_titles.place(listed.serviceId());
-        if (!finding.instances.isEmpty() && !finding.where.isEmpty())
-            row.evidence += tr("Key: %1").arg(finding.where);
-        if (listed.isProbed)
-            row.unreachable = ids;
-        else if (isAboutMissingTtl(finding))
-            row.withoutTtl = ids;
-        if (row.kind >= Kind::Unchecked)
-            row.sign = listed.isNote ? std::nullopt : std::optional(InstanceState::Unchecked);
-        return row;
-    }
-
-    /// The findings of one check are one trouble.
-    void addCheck(Check check, std::vector<Problem> parts)
-    {
-        std::ranges::stable_sort(parts, [](const Problem &a, const Problem &b) {
-            return a.sign != b.sign ? a.sign == InstanceState::Broken
-                                    : compareNames(a.title, b.title) < 0;
-        });
-        Problem &row = m_rows.emplace_back(parts.front());
-        row.id = u"check %1"_s.arg(int(check));
-        if (parts.size() == 1) {
-            row.title = tr("%1: %2").arg(titleOf(check), row.title);
-            return;
-        }
-        row = {.kind = row.kind,
-               .id = row.id,
-               .sign = row.sign,
-               .title = titleOf(check),
-               .effect = tr("%L1 findings").arg(parts.size()),
-               .advice = row.advice,
-               .isAboutNodes = row.isAboutNodes};
-        for (const Problem &part : parts) {
-            row.instances += part.instances;
-            row.withoutTtl += part.withoutTtl;
-            if (part.advice != parts.front().advice)
-                row.advice = tr("Select one of its findings to see what to do.");
-        }
-        row.parts = std::move(parts);
-    }
-
     void addFindings()
     {
         std::map<Check, std::vector<Problem>> checks;
@@ -442,7 +389,7 @@ private:
         std::ranges::stable_sort(worstFirst, std::greater(),
                                  [](const ListedFinding &each) { return each.finding.severity; });
         for (const ListedFinding &listed : std::as_const(worstFirst)) {
-            Problem row = findingRow(listed);
+            Problem row = findingRow(listed, m_titles);
             if (Problem *owner = ownerOf(listed)) {
                 if (owner->parts.empty()) // else its parts say it
                     owner->evidence += row.evidence;
@@ -461,7 +408,7 @@ private:
             }
         }
         for (auto &[check, parts] : checks)
-            addCheck(check, std::move(parts));
+            m_rows.push_back(checkRow(check, std::move(parts)));
     }
 
     const ProblemSources &m_sources;
@@ -478,6 +425,11 @@ private:
 };
 
 } // namespace
+
+QString Problem::idOf(const ServiceId &id)
+{
+    return QStringList{id.registry.toString(), id.nameSpace, id.name}.join(u'\n');
+}
 
 Problems findProblems(ProblemSources sources)
 {

@@ -37,6 +37,8 @@ struct Problem
     bool isAboutNodes = false;
     bool isExplained = false; ///< a question whose reason is known
     std::vector<Problem> parts{};
+
+    static QString idOf(const ServiceId &id); ///< of a row about one service
 };
 
 /// What is known about a session's present. A value; any thread.

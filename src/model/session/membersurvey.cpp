@@ -66,6 +66,13 @@ QList<Node> MemberSurvey::followedNodes() const
     return followed;
 }
 
+bool MemberSurvey::areAllPolled() const
+{
+    const QList<Node> members = m_members.value_or(m_session.firstMembers());
+    return !members.isEmpty()
+           && std::ranges::all_of(members, [this](const Node &each) { return isPolled(each); });
+}
+
 /// The polled members that respond, and their leaders.
 QStringList MemberSurvey::polledState() const
 {

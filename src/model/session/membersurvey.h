@@ -26,6 +26,7 @@ public:
     /// Those whose state is followed even while this is not active: the polled nodes, and the
     /// unreachable members unless the connection is limited to its named hosts.
     QList<Node> followedNodes() const;
+    bool areAllPolled() const; ///< false also while the members are unknown
 
 Q_SIGNALS:
     void nodesChanged();
