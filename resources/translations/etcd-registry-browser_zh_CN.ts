@@ -13204,6 +13204,10 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <source>%1 failed a reachability check</source>
         <translation>%1 未通过可达性检查</translation>
     </message>
+    <message>
+        <source>Unless these versions should run side by side, finish the rollout or roll it back.</source>
+        <translation>如果这些版本不应同时运行，请完成发布或将其回滚。</translation>
+    </message>
 </context>
 <context>
     <name>EtcdRegistry::ProblemsView</name>
@@ -15433,28 +15437,8 @@ field:/regex/   对某个字段使用正则表达式</translation>
         <translation>正在加载...</translation>
     </message>
     <message>
-        <source>1 incident</source>
-        <translation>1 起故障</translation>
-    </message>
-    <message>
-        <source>%1 incidents</source>
-        <translation>%1 起故障</translation>
-    </message>
-    <message>
-        <source>1 question</source>
-        <translation>1 个待确认项</translation>
-    </message>
-    <message>
-        <source>%1 questions</source>
-        <translation>%1 个待确认项</translation>
-    </message>
-    <message>
         <source>1 change</source>
         <translation>1 个变更</translation>
-    </message>
-    <message>
-        <source>%1 changes</source>
-        <translation>%1 项变更</translation>
     </message>
     <message>
         <source>No incidents or changes</source>
@@ -15483,6 +15467,18 @@ field:/regex/   对某个字段使用正则表达式</translation>
     <message>
         <source>Incomplete</source>
         <translation>不完整</translation>
+    </message>
+    <message>
+        <source>%L1 changes</source>
+        <translation>%L1 项变更</translation>
+    </message>
+    <message>
+        <source>1 earlier one is in History</source>
+        <translation>更早的 1 项见“历史”</translation>
+    </message>
+    <message>
+        <source>%L1 earlier ones are in History</source>
+        <translation>更早的 %L1 项见“历史”</translation>
     </message>
 </context>
 <context>

@@ -6,13 +6,17 @@
 #include "gui/history/servicehistory.h"
 #include "gui/overview/banner.h"
 #include "gui/problems/problemlist.h"
+#include "historyrecords.h"
 #include "isolatedtest.h"
+#include "model/history/history.h"
 #include "testmain.h"
 
 #include <QComboBox>
 #include <QDateTimeEdit>
 #include <QLabel>
 #include <QScrollBar>
+#include <QSignalSpy>
+#include <QTemporaryDir>
 #include <QTextEdit>
 
 using namespace EtcdRegistry;
@@ -211,6 +215,47 @@ private Q_SLOTS:
         QTRY_VERIFY(!list.isVisible());
         QTRY_COMPARE(past.height(), past.minimumSizeHint().height());
         QVERIFY(button(past, u"Show in History"_s)->isVisible());
+    }
+
+    void leadsToTheRestOfALongPast()
+    {
+        constexpr EpochMs minute = 60'000;
+        const QTemporaryDir folder;
+        const EpochMs start = QDateTime::currentDateTime().addDays(-5).toMSecsSinceEpoch();
+        HistoryStep step{.from = 1, .to = 1, .began = start, .ended = start};
+        for (int i = 0; i < 205; ++i) {
+            step.ended += 30 * minute;
+            step.changes += HistoryRecords::joined(
+                HistoryRecords::record(u"web"_s, u"host%1"_s.arg(i)), ++step.to, step.ended);
+        }
+        {
+            HistoryStore store;
+            store.open({.folder = folder.path()}, {});
+            store.write(HistoryRecords::source(), Baseline{.revision = 1}, start,
+                        GapReason::Pending);
+            store.write(HistoryRecords::source(), {step});
+        }
+        Session session(connectionTo(u"127.0.0.1:1"_s)); // it is never started
+        History &history = session.history();
+        history.setOptions({.folder = folder.path(), .mode = Database::Mode::ReadOnly});
+        history.setOwner({});
+        QTRY_VERIFY(history.isOpen());
+        history.setRegistries({{HistoryRecords::source().registry, false}});
+        ServiceHistory past(session);
+        past.resize(700, 400);
+        past.setService(ServiceId{HistoryRecords::source().registry, {}, u"web"_s});
+        auto &list = *past.findChild<IncidentTable *>();
+        QTRY_VERIFY(!past.isLoading());
+        QVERIFY(
+            child<QLabel>(past, u"serviceHistorySummary"_s)->text().startsWith("205 changes"_L1));
+        QCOMPARE(list.rows().constLast().title, u"5 earlier ones are in History"_s);
+
+        const QSignalSpy requests(&past, &ServiceHistory::historyRequested);
+        list.selectRow(200);
+        QTest::mouseClick(list.viewport(), Qt::LeftButton, {},
+                          list.visualRect(list.model()->index(200, 0)).center());
+        QCOMPARE(requests.size(), 1);
+        QCOMPARE(requests.at(0).at(1).toString(), QString());
     }
 
     void anAnsweredQuestionIsNoLongerAsked()

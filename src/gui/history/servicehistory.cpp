@@ -10,6 +10,7 @@
 #include "gui/widgets/incidenttable.h"
 #include "model/health/review.h"
 #include "model/history/history.h"
+#include "model/history/incidentreport.h"
 #include "model/session/session.h"
 
 #include <QBoxLayout>
@@ -86,7 +87,8 @@ ServiceHistory::ServiceHistory(Session &session, QWidget *parent)
             Q_EMIT historyRequested(ServiceId(*m_service), row);
     };
     const auto openRow = [this, open](int row) {
-        open(IncidentRow::idOf(*m_list->rows().at(row).summary));
+        const HistorySummary *summary = m_list->rows().at(row).summary;
+        open(summary ? IncidentRow::idOf(*summary) : QString());
         m_list->clearSelection();
     };
     connect(m_link, &QPushButton::clicked, this, [open] { open({}); });
@@ -215,18 +217,13 @@ void ServiceHistory::showTimeline(Timeline timeline)
 
 QString ServiceHistory::countsText() const
 {
-    QStringList parts;
-    const auto add = [&parts](qsizetype count, const QString &one, const QString &several) {
-        if (count > 0)
-            parts += count == 1 ? one : several.arg(QLocale().toString(count));
-    };
     const qsizetype alarms = std::ranges::count(m_summaries, true, &HistorySummary::isTrouble);
     const qsizetype changes = std::ranges::count_if(m_summaries, [](const HistorySummary &each) {
         return !each.isIncident || each.isAccepted;
     });
-    add(alarms, tr("1 incident"), tr("%1 incidents"));
-    add(m_summaries.size() - alarms - changes, tr("1 question"), tr("%1 questions"));
-    add(changes, tr("1 change"), tr("%1 changes"));
+    QStringList parts = incidentCountTexts(alarms, m_summaries.size() - alarms - changes);
+    if (changes > 0)
+        parts += changes == 1 ? tr("1 change") : tr("%L1 changes").arg(changes);
     return !parts.isEmpty()              ? parts.join(u" · ")
            : m_unknown->text().isEmpty() ? tr("No incidents or changes")
                                          : tr("Nothing recorded");
@@ -257,6 +254,10 @@ void ServiceHistory::showRows()
     QList<IncidentRow> rows;
     for (qsizetype i = 0; i < std::min(m_summaries.size(), maxRows); ++i)
         rows += IncidentRow::of(m_summaries.at(i));
+    if (const qsizetype rest = m_summaries.size() - maxRows; rest > 0)
+        rows += IncidentRow{.style = IncidentRow::Style::Wide,
+                            .title = rest == 1 ? tr("1 earlier one is in History")
+                                               : tr("%L1 earlier ones are in History").arg(rest)};
     m_list->setRows(rows);
     if (std::ranges::any_of(std::as_const(m_summaries), &HistorySummary::isOngoing))
         m_clock.start();

@@ -189,18 +189,24 @@ SummaryGroups::SummaryGroups(const HistorySpan &span)
     }
 }
 
-QString SummaryGroups::countsText() const
+QStringList incidentCountTexts(qsizetype alarms, qsizetype questions)
 {
     QStringList parts;
-    const QList<const HistorySummary *> all = incidents + briefLosses + absences;
-    const qsizetype alarms = std::ranges::count(all, true, &HistorySummary::isTrouble);
     if (alarms > 0)
         parts += alarms == 1 ? IncidentReportText::tr("1 incident")
                              : IncidentReportText::tr("%L1 incidents").arg(alarms);
-    const qsizetype answered = std::ranges::count(all, true, &HistorySummary::isAccepted);
-    if (const qsizetype questions = all.size() - alarms - answered; questions > 0)
+    if (questions > 0)
         parts += questions == 1 ? IncidentReportText::tr("1 question")
                                 : IncidentReportText::tr("%L1 questions").arg(questions);
+    return parts;
+}
+
+QString SummaryGroups::countsText() const
+{
+    const QList<const HistorySummary *> all = incidents + briefLosses + absences;
+    const qsizetype alarms = std::ranges::count(all, true, &HistorySummary::isTrouble);
+    const qsizetype answered = std::ranges::count(all, true, &HistorySummary::isAccepted);
+    QStringList parts = incidentCountTexts(alarms, all.size() - alarms - answered);
     if (deploys > 0)
         parts += deploysText(deploys);
     return parts.join(u" · ");

@@ -23,6 +23,9 @@ struct SummaryGroups
     qsizetype deploys = 0; ///< of those changes
 };
 
+/// "3 incidents" and "1 question", without those that are 0. Any thread.
+QStringList incidentCountTexts(qsizetype alarms, qsizetype questions);
+
 /// A report in Markdown that begins with the incidents. Text from the registry is escaped, so it
 /// can't become markup or a link.
 QString markdownReport(const HistorySpan &span, const QString &cluster, const QString &period);
