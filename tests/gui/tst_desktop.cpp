@@ -38,7 +38,7 @@ Q_SIGNALS:
     void SettingChanged(const QString &group, const QString &key, const QDBusVariant &value);
 };
 
-class Notifications : public QObject
+class Notifications : public QObject, protected QDBusContext
 {
     Q_OBJECT
     Q_CLASSINFO("D-Bus Interface", "org.freedesktop.Notifications")
@@ -47,10 +47,15 @@ public:
     QString title, body;
     QStringList actions;
     QVariant urgency;
-    QStringList capabilities{u"body"_s, u"body-markup"_s};
+    QStringList capabilities{u"body"_s, u"body-markup"_s}; ///< empty: the call fails
 
 public Q_SLOTS:
-    QStringList GetCapabilities() { return capabilities; }
+    QStringList GetCapabilities()
+    {
+        if (capabilities.isEmpty())
+            sendErrorReply(QDBusError::UnknownMethod);
+        return capabilities;
+    }
     uint Notify(const QString &, uint, const QString &, const QString &newTitle,
                 const QString &newBody, const QStringList &newActions, const QVariantMap &hints,
                 int)
@@ -200,20 +205,20 @@ private Q_SLOTS:
         QVERIFY(m_etcd.restart(0));
     }
 
-    void escapesOnlyForAServerWithMarkup()
+    void escapesUnlessTheServerLacksMarkup()
     {
         QObject context;
         const QString text = uR"("a" & <b>)"_s;
-        m_notifications.capabilities.removeLast();
-        showNotification({.title = u"plain"_s, .text = text, .clicked = {}}, 0, &context,
-                         [](auto) {});
-        QTRY_COMPARE(m_notifications.title, u"plain"_s);
-        QCOMPARE(m_notifications.body, text);
-        m_notifications.capabilities += u"body-markup"_s;
-        showNotification({.title = u"markup"_s, .text = text, .clicked = {}}, 0, &context,
-                         [](auto) {});
-        QTRY_COMPARE(m_notifications.title, u"markup"_s);
-        QCOMPARE(m_notifications.body, text.toHtmlEscaped());
+        for (const auto &server :
+             {std::pair(QStringList{u"body"_s}, text),
+              std::pair(QStringList(), text.toHtmlEscaped()),
+              std::pair(QStringList{u"body"_s, u"body-markup"_s}, text.toHtmlEscaped())}) {
+            m_notifications.capabilities = server.first;
+            m_notifications.body.clear();
+            showNotification({.title = u"title"_s, .text = text, .clicked = {}}, 0, &context,
+                             [](auto) {});
+            QTRY_COMPARE(m_notifications.body, server.second);
+        }
     }
 
     void theWallKeepsTheScreenAwake()

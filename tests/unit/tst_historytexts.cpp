@@ -20,13 +20,13 @@ using namespace HistoryRecords;
 /// Records changes one revision and `pause` apart, after a baseline.
 struct Story
 {
-    explicit Story(const QList<Layout::Record> &present)
+    explicit Story(const QList<Layout::Record> &present, bool isObserved = true)
     {
         Baseline baseline{1};
         for (const Layout::Record &each : present)
             baseline.instances += instance(each, 1);
         store.open({}, {});
-        store.write(source(), baseline, time, GapReason::Pending);
+        store.write(source(), baseline, isObserved ? time : 0, GapReason::Pending);
     }
 
     void happen(decltype(joined) change, const Layout::Record &record,
@@ -230,6 +230,28 @@ private Q_SLOTS:
         QCOMPARE(series.marks.count(Timeline::Mark::Deploy), 1);
         for (qsizetype i = 0; i < series.counts.size(); ++i)
             QCOMPARE(series.states[i] == ServiceState::Degraded, series.counts[i] == 1);
+    }
+
+    /// The last heartbeat, one TTL before the expiry, falls before the observation.
+    void anEarlyCrashLeavesTheUnobservedPastAlone()
+    {
+        Story story({checkout(0, "v1")}, false);
+        for (int host = 1; host <= 5; ++host)
+            story.happen(joined, checkout(host, "v1"), 1h, false);
+        const auto expiredAfterTtl = [](const Layout::Record &each, qint64 revision, qint64 time) {
+            Instance last = *instance(each, revision);
+            last.ttl = 30s;
+            return RecordedChange{Change::Kind::Expired, PackedInstancePtr(last), revision, time};
+        };
+        story.happen(expiredAfterTtl, checkout(0, "v1"), 5s);
+        story.happen(joined, checkout(0, "v1"), 5min);
+        const Timeline timeline = story.timeline({});
+        const Timeline::Series series = timeline.series.value(0);
+        QVERIFY(!timeline.columns.constFirst().when.isExact());
+        QVERIFY(series.states.contains(ServiceState::Degraded));
+        for (qsizetype i = 0; i < series.states.size(); ++i)
+            QVERIFY(timeline.columns[i].when.isExact()
+                    || series.states[i] == ServiceState::Healthy);
     }
 
     void aLoopNamesTheVersionThatBeganIt()
