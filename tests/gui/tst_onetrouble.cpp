@@ -213,7 +213,7 @@ private Q_SLOTS:
         for (int port = 2; port <= 60; ++port)
             QVERIFY(add(port));
         QTRY_VERIFY(!list.isVisible());
-        QTRY_COMPARE(past.height(), past.minimumSizeHint().height());
+        QTRY_COMPARE(past.height(), past.sizeHint().height());
         QVERIFY(button(past, u"Show in History"_s)->isVisible());
     }
 

@@ -3,6 +3,7 @@
 #include "gui/browser/instancecolumns.h"
 #include "gui/browser/servicetree.h"
 #include "gui/document/detailspanel.h"
+#include "gui/history/servicehistory.h"
 #include "gui/overview/summaryview.h"
 #include "gui/problems/problemsview.h"
 #include "layout/nativelayout.h"
@@ -92,9 +93,11 @@ void TestOverview::answersWithoutAClick()
     panel.enter();
     const auto *details = window->findChild<DetailsPanel *>();
     const TableView &table = *panel.table();
-    const auto rowsThatFit = [&] {
+    const auto rowsThatFit = [&] { // a service's past yields all but its title to further rows
         drainEvents();
-        return table.viewport()->height() / table.sizeHintForRow(0);
+        const ServiceHistory &past = *panel.past();
+        const int spare = past.isVisible() ? past.height() - past.sizeHint().height() : 0;
+        return (table.viewport()->height() + spare) / table.sizeHintForRow(0);
     };
     QVERIFY(details->isVisible());
     QCOMPARE_GE(rowsThatFit(), 18);

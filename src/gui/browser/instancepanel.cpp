@@ -459,7 +459,8 @@ void InstancePanel::fitPast()
     const qint64 rows = m_stack->currentWidget() == m_table ? m_model.rowCount() : emptyStateRows;
     // One more row is a gap, or a horizontal scroll bar.
     const qint64 needed = Measures::headerHeight() + (rows + 1) * Measures::rowHeight();
-    m_content->setMinimumHeight(scope.service.isNull() ? 0 : Measures::headerHeight());
+    m_content->setMinimumHeight(
+        scope.service.isNull() ? 0 : Measures::headerHeight() + 2 * Measures::rowHeight());
     m_content->setMaximumHeight(
         scope.service.isNull() ? QWIDGETSIZE_MAX : int(std::min<qint64>(needed, QWIDGETSIZE_MAX)));
     m_past->setService(scope.service.isNull() ? std::nullopt : std::optional(scope.serviceId()));

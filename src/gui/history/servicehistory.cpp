@@ -111,7 +111,7 @@ QDateTime ServiceHistory::periodStart()
     return QDateTime::currentDateTime().addDuration(-std::chrono::days(7) + 1min);
 }
 
-QSize ServiceHistory::minimumSizeHint() const
+QSize ServiceHistory::sizeHint() const
 {
     return {0, m_heading->minimumSizeHint().height()};
 }
@@ -267,6 +267,7 @@ void ServiceHistory::showRows()
 
 void ServiceHistory::fold()
 {
+    m_heading->setVisible(height() >= sizeHint().height());
     // What is unknown gets a line of its own if it does not fit beside the title.
     QStringList parts{m_counts, m_unknown->text()};
     parts.removeAll(QString());

@@ -16,7 +16,7 @@ class Session;
 class TimelineView;
 
 /// The last seven days of one service, below its instances: its bar from the timeline, and its
-/// incidents and changes. It shows as much as its height allows, and at least its title. It reads
+/// incidents and changes. It shows as much as its height allows, beginning with its title. It reads
 /// the history in the background, and only while it is visible. The session must outlive it.
 class ServiceHistory : public QWidget
 {
@@ -28,8 +28,8 @@ public:
     bool isLoading() const { return m_service && !m_isLoaded; }
     static QDateTime periodStart();
 
-    QSize sizeHint() const override { return minimumSizeHint(); }
-    QSize minimumSizeHint() const override;
+    QSize sizeHint() const override; ///< for its title
+    QSize minimumSizeHint() const override { return {0, 0}; }
 
 Q_SIGNALS:
     /// `row`: see HistoryView::selectWhenRead(); empty: the whole period.
