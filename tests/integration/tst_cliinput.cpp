@@ -159,7 +159,8 @@ void TestCliInput::refusesPastALimit()
 #ifdef ETCD_REGISTRY_SANITIZED // the sanitizer reserves terabytes of addresses
     const QString limits;
 #else
-    const QString limits = u"ulimit -v 1000000 -t 2; "_s; // processor time, whatever the load
+    // Processor time, which includes page faults: 256 MiB take 1.5 s in a virtual machine.
+    const QString limits = u"ulimit -v 1000000 -t 10; "_s;
 #endif
     const auto cli = shell(prepare + u"; "_s + limits + line);
     QVERIFY2(cli->status() == 2 && cli->error.contains(words), cli->error);
