@@ -240,7 +240,7 @@ void TimelineView::paintLine(QPainter &painter, const TimelineChart &chart, qsiz
                 bar.left() - Measures::dialogMargin() - Measures::wideGap(), bar.height());
     if (!line.series) {
         QStyleOption arrow;
-        arrow.palette = palette();
+        arrow.initFrom(this);
         arrow.rect = {label.left(), label.top(), Measures::signWidth(), label.height()};
         style()->drawPrimitive(*line.isOpen ? QStyle::PE_IndicatorArrowDown
                                             : QStyle::PE_IndicatorArrowRight,

@@ -250,6 +250,7 @@ private:
         if (row.isOpen && row.style != Style::Link) {
             QStyleOption arrow;
             arrow.palette = option.palette;
+            arrow.state = option.state;
             arrow.rect = {left, option.rect.top(), Measures::signWidth(), option.rect.height()};
             QApplication::style()->drawPrimitive(*row.isOpen ? QStyle::PE_IndicatorArrowDown
                                                              : QStyle::PE_IndicatorArrowRight,
