@@ -66,6 +66,34 @@ static States statesOf(const Session &session)
     return states;
 }
 
+/// The services and causes among the findings of doctor, sorted.
+static QString subjectsOf(const QJsonArray &findings)
+{
+    QStringList subjects;
+    for (const auto &value : findings) {
+        const QJsonObject each = value.toObject();
+        if (QStringList{u"down"_s, u"degraded"_s, u"restarting"_s, u"cause"_s}.contains(
+                each[u"check"].toString())
+            && each[u"confirmed"].toBool(true))
+            subjects += each[u"where"].toString();
+    }
+    subjects.sort();
+    return subjects.join(u' ');
+}
+
+/// The same for the table that Problems exports.
+static QString subjectsOf(const Session &session)
+{
+    QStringList subjects;
+    for (const auto all = RowFindings::ofServices(*session.update());
+         const ListedFinding &each : all) {
+        if (each.finding.severity != Finding::Severity::Unknown && !each.finding.where.isEmpty())
+            subjects += each.finding.where;
+    }
+    subjects.sort();
+    return subjects.join(u' ');
+}
+
 static void photograph(QWidget &widget, const QString &name)
 {
     if (const QString folder = qEnvironmentVariable("VERDICT_PICTURES"); !folder.isEmpty()) {
@@ -158,17 +186,24 @@ private Q_SLOTS:
         }
         const auto *line = window.findChild<QLabel *>(u"cause"_s);
         QTRY_VERIFY2(line->isVisible() && line->text().contains(cause), qPrintable(line->text()));
-        QVERIFY2(notified.join(u' ').contains(cause) == isWatched,
+        // etcd may expire that many keys in several rounds, and the first one raises the alert.
+        const QString alerted = cause.contains(u" of the ") ? u"instances in etcd"_s : cause;
+        QVERIFY2(notified.join(u' ').contains(alerted) == isWatched,
                  qPrintable(notified.join(u'|') + line->text()));
 
-        const auto span = session.history().span({});
-        QTRY_VERIFY(span.isFinished());
-        const QList<HistorySummary> summaries = span.result()->summaries;
+        // Until the survivors have renewed, a cause can still change. Each reader sees that at
+        // another moment, so they are compared until they agree.
+        QList<HistorySummary> summaries;
         QStringList told;
-        std::ranges::transform(summaries, std::back_inserter(told), &HistorySummary::text);
-        const QString banner = session.update()->causes.first().text();
-        QVERIFY2(told.count(banner) == 1,
-                 qPrintable(banner + u'\n' + told.filter(u"127.4"_s).join(u'\n')));
+        QString banner;
+        const auto historyAgrees = [&] {
+            summaries = await(session.history().span({}))->summaries;
+            told.clear();
+            std::ranges::transform(summaries, std::back_inserter(told), &HistorySummary::text);
+            banner = session.update()->causes.first().text();
+            return told.count(banner) == 1;
+        };
+        QVERIFY2(eventually(historyAgrees), qPrintable(banner + u'\n' + told.join(u'\n')));
         for (const ServiceCounts &each : session.services()) {
             const auto isOutage = [&](const HistorySummary &summary) {
                 return summary.isOutage
@@ -185,25 +220,15 @@ private Q_SLOTS:
         QVERIFY(std::ranges::count(exported, line->text(),
                                    [](const ListedFinding &each) { return each.finding.what; })
                 == (isWatched ? 1 : 0));
-        QStringList inProblems;
-        for (const ListedFinding &each : exported) {
-            if (each.finding.severity != Finding::Severity::Unknown
-                && !each.finding.where.isEmpty())
-                inProblems += each.finding.where;
-        }
-        QStringList inDoctor;
-        const QJsonArray findings = jsonOf(connection, u"doctor --layout all"_s);
-        for (const auto &value : findings) {
-            const QJsonObject each = value.toObject();
-            if (QStringList{u"down"_s, u"degraded"_s, u"restarting"_s, u"cause"_s}.contains(
-                    each[u"check"].toString())
-                && each[u"confirmed"].toBool(true))
-                inDoctor += each[u"where"].toString();
-        }
-        inProblems.sort();
-        inDoctor.sort();
-        QCOMPARE(inDoctor.join(u' '), inProblems.join(u' '));
-        QVERIFY2(findings[0][u"what"].toString().contains(cause), QJsonDocument(findings).toJson());
+        QJsonArray findings;
+        const auto doctorAgrees = [&] {
+            findings = jsonOf(connection, u"doctor --layout all"_s);
+            return subjectsOf(findings) == subjectsOf(session)
+                   && findings.at(0)[u"what"].toString().contains(cause);
+        };
+        QVERIFY2(eventually(doctorAgrees),
+                 qPrintable(subjectsOf(findings) + u'\n' + subjectsOf(session) + u'\n'
+                            + findings.at(0)[u"what"].toString()));
         photograph(window, QString::fromLatin1(QTest::currentDataTag()));
 
         const QStringList service = statesOf(session).firstKey().split(u' ');
