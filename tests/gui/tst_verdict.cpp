@@ -186,9 +186,7 @@ private Q_SLOTS:
         }
         const auto *line = window.findChild<QLabel *>(u"cause"_s);
         QTRY_VERIFY2(line->isVisible() && line->text().contains(cause), qPrintable(line->text()));
-        // etcd may expire that many keys in several rounds, and the first one raises the alert.
-        const QString alerted = cause.contains(u" of the ") ? u"instances in etcd"_s : cause;
-        QVERIFY2(notified.join(u' ').contains(alerted) == isWatched,
+        QVERIFY2(notified.join(u' ').contains(cause) == isWatched,
                  qPrintable(notified.join(u'|') + line->text()));
 
         // Until the survivors have renewed, a cause can still change. Each reader sees that at
